@@ -246,8 +246,9 @@ public static class DataServices
             var constructor = typeof(T)
                 .GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
                 .Single();
-            var needs = constructor.GetParameters().Select(need => provider.GetRequiredService(need.ParameterType));
-            return (T)constructor.Invoke(BindingFlags.DoNotWrapExceptions, binder: null, [.. needs], culture: null);
+            var arguments = constructor.GetParameters()
+                .Select(parameter => provider.GetRequiredService(parameter.ParameterType));
+            return (T)constructor.Invoke(BindingFlags.DoNotWrapExceptions, binder: null, [.. arguments], culture: null);
         });
 
     private static NotifyingTransactionRunner DecorateTransactions(
@@ -274,14 +275,15 @@ public static class DataServices
     {
         services.AddPooledDbContextFactory<SqliteDb>(database => ContextOptions.Use(database, file));
         services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<SqliteDb>>();
-        services.AddSingleton<IQueryRunner>(all => ActivatorUtilities.CreateInstance<SqliteQueryRunner>(all, file));
+        services.AddSingleton<IQueryRunner>(
+            provider => ActivatorUtilities.CreateInstance<SqliteQueryRunner>(provider, file));
         services.AddSingleton(
             provider => new GroupCommitTransactionRunner(() => SqliteDb.OpenForWriting(file, provider)));
         services.AddSingleton<ITransactionRunner>(provider =>
             DecorateTransactions(provider.GetRequiredService<GroupCommitTransactionRunner>(), provider));
         services.AddHostedService(provider => provider.GetRequiredService<GroupCommitTransactionRunner>());
         services.AddSingleton<DatabaseInitializer>(
-            all => ActivatorUtilities.CreateInstance<SqliteInitializer>(all, file));
+            provider => ActivatorUtilities.CreateInstance<SqliteInitializer>(provider, file));
     }
 
     private static void AddPostgreSql(IServiceCollection services, PostgreSqlServer server)
@@ -295,7 +297,7 @@ public static class DataServices
                 provider.GetRequiredService<PoolSwitchInterceptor>(),
                 new ReadOnlyErrorInterceptor());
         });
-        services.AddHostedService(all => ActivatorUtilities.CreateInstance<PostgreSqlMonitor>(all, server));
+        services.AddHostedService(provider => ActivatorUtilities.CreateInstance<PostgreSqlMonitor>(provider, server));
         services.AddSingleton<IDbContextFactory<InterviewDb>, ContextFactory<PostgreSqlDb>>();
         services.AddSingleton<IQueryRunner, PostgreSqlQueryRunner>();
         services.AddSingleton<ITransactionRunner>(provider => DecorateTransactions(

@@ -24,11 +24,12 @@ public static class DatabaseBackup
             throw new DatabaseUnavailableException($"'{target}' already exists: choose another name.");
         }
 
+        var partialFile = target + PartialFileSuffix;
         try
         {
-            PrivateFile.Create(target + PartialFileSuffix);
-            await provider.Write(target + PartialFileSuffix, cancel);
-            File.Move(target + PartialFileSuffix, target);
+            PrivateFile.Create(partialFile);
+            await provider.Write(partialFile, cancel);
+            File.Move(partialFile, target);
             await RecordBackup(provider, cancel);
             return target;
         }
@@ -39,9 +40,9 @@ public static class DatabaseBackup
         }
         finally
         {
-            if (File.Exists(target + PartialFileSuffix))
+            if (File.Exists(partialFile))
             {
-                File.Delete(target + PartialFileSuffix);
+                File.Delete(partialFile);
             }
         }
     }
@@ -56,7 +57,12 @@ public static class DatabaseBackup
         {
             await using var db = provider.Open();
             var origin = await DatabaseOrigin.Find(db);
-            return origin is null ? null : new DatabaseCreation(origin.CreatedAt, await DatabaseOrigin.IsUnused(db));
+            if (origin is null)
+            {
+                return null;
+            }
+
+            return new DatabaseCreation(origin.CreatedAt, await DatabaseOrigin.IsUnused(db));
         }
         catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is { } cause)
         {
@@ -76,7 +82,8 @@ public static class DatabaseBackup
     {
         var provider = BackupProvider.Create(database);
         var replay = await RevocationReplay.Read(provider);
-        return await replay.Apply(await Replace(provider, file, cancel), TimeProvider.System);
+        var restored = await Replace(provider, file, cancel);
+        return await replay.Apply(restored, TimeProvider.System);
     }
 
     /// <summary>Moves a SQLite database to another file, deleting the old file once the copy is verified.</summary>

@@ -97,19 +97,27 @@ public static class DatabaseMove
             return;
         }
 
-        // An earlier attempt may have made the tables, and recorded their origin.
-        var isUsed = (await db.Database.GetPendingMigrationsAsync(cancel)).Any();
-        var tables = TableCopier.CreateAll(db.Model).Where(table => table is not TableCopier<DatabaseOriginRow>);
-        foreach (var table in tables)
-        {
-            isUsed = isUsed || await table.Count(db, cancel) > 0;
-        }
-
-        if (isUsed)
+        var pending = await db.Database.GetPendingMigrationsAsync(cancel);
+        if (pending.Any() || await HasRows(db, cancel))
         {
             throw new DatabaseUnavailableException(
                 $"The database {server.DescribeLocation()} isn't empty: create a new one.");
         }
+    }
+
+    private static async Task<bool> HasRows(InterviewDb db, CancellationToken cancel)
+    {
+        // An earlier attempt may have made the tables, and recorded their origin.
+        var tables = TableCopier.CreateAll(db.Model).Where(table => table is not TableCopier<DatabaseOriginRow>);
+        foreach (var table in tables)
+        {
+            if (await table.Count(db, cancel) > 0)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private static async Task CopyAll(InterviewDb from, InterviewDb to, CancellationToken cancel)

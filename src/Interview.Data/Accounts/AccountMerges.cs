@@ -64,8 +64,8 @@ public sealed class AccountMerges
     {
         var from = other.Id;
         var to = kept.Id;
-        var withoutApp = InheritsAuthenticator(other, kept) ? to : from;
-        await db.Set<IdentityUserToken<Guid>>().Where(row => row.UserId == withoutApp).ExecuteDeleteAsync();
+        var losesTokens = InheritsAuthenticator(other, kept) ? to : from;
+        await db.Set<IdentityUserToken<Guid>>().Where(row => row.UserId == losesTokens).ExecuteDeleteAsync();
         await db.SignIns.Where(row => row.AccountId == from || row.AccountId == to).ExecuteDeleteAsync();
         await db.Emails.Where(row => row.AccountId == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AccountId, to));
@@ -81,11 +81,12 @@ public sealed class AccountMerges
     /// <summary>Copies to the surviving account whatever only the other one had.</summary>
     private static Task CopyMissingData(InterviewDb db, Account other, Account kept)
     {
-        var address = kept.Email is null || (!kept.EmailConfirmed && other.EmailConfirmed) ? other : kept;
+        var isOnlyOtherConfirmed = !kept.EmailConfirmed && other.EmailConfirmed;
+        var emailOwner = kept.Email is null || isOnlyOtherConfirmed ? other : kept;
         return UserActs.Update(db, kept.Id, row => row
-            .SetProperty(account => account.Email, address.Email)
-            .SetProperty(account => account.NormalizedEmail, address.NormalizedEmail)
-            .SetProperty(account => account.EmailConfirmed, address.EmailConfirmed)
+            .SetProperty(account => account.Email, emailOwner.Email)
+            .SetProperty(account => account.NormalizedEmail, emailOwner.NormalizedEmail)
+            .SetProperty(account => account.EmailConfirmed, emailOwner.EmailConfirmed)
             .SetProperty(account => account.PasswordHash, kept.PasswordHash ?? other.PasswordHash)
             .SetProperty(account => account.TwoFactorEnabled, kept.TwoFactorEnabled || other.TwoFactorEnabled)
             .SetProperty(account => account.IsOperator, kept.IsOperator || other.IsOperator));

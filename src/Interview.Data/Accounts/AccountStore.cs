@@ -44,8 +44,10 @@ internal sealed class AccountStore(
     /// <inheritdoc/>
     public override async Task<bool> RedeemCodeAsync(Account user, string code, CancellationToken cancellationToken)
     {
-        var hashes = (await GetTokenAsync(user, CodesProvider, CodesName, cancellationToken) ?? "").Split(';');
-        if (hashes.FirstOrDefault(hash => MatchesHash(user, code, hash)) is not { } used)
+        var stored = await GetTokenAsync(user, CodesProvider, CodesName, cancellationToken) ?? "";
+        var hashes = stored.Split(';');
+        var used = hashes.FirstOrDefault(hash => MatchesHash(user, code, hash));
+        if (used is null)
         {
             return false;
         }

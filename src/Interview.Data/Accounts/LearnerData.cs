@@ -66,12 +66,22 @@ public sealed class LearnerData
         LearnerTable table, Guid learner, [EnumeratorCancellation] CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var exams = table.Row == typeof(AttemptRow) ? await ListRunningExams(db, learner, cancel) : [];
+        List<Guid?> runningExams = [];
+        if (table.Row == typeof(AttemptRow))
+        {
+            runningExams = await ListRunningExams(db, learner, cancel);
+        }
+
         await foreach (var row in table.Read(db, learner).WithCancellation(cancel))
         {
-            yield return row is AttemptRow answer
-                ? ExportedAnswer.Of(answer, isScoreKnown: !exams.Contains(answer.SessionId))
-                : row;
+            if (row is AttemptRow answer)
+            {
+                yield return ExportedAnswer.Of(answer, isScoreKnown: !runningExams.Contains(answer.SessionId));
+            }
+            else
+            {
+                yield return row;
+            }
         }
     }
 }

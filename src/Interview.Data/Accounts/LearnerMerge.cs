@@ -51,14 +51,17 @@ internal static class LearnerMerge
     /// <summary>Copies the visitor's upcoming interview to an account that has none.</summary>
     private static async Task CopyUpcomingInterview(InterviewDb db, Guid visitor, Guid account)
     {
-        if (await db.Settings.SingleOrDefaultAsync(row => row.UserId == visitor)
-            is { Settings: { InterviewOn: { } date } named })
+        var visitorRow = await db.Settings.SingleOrDefaultAsync(row => row.UserId == visitor);
+        if (visitorRow?.Settings.InterviewOn is not { } date)
         {
-            await db.Settings
-                .Where(row => row.UserId == account && row.Settings.InterviewOn == null)
-                .ExecuteUpdateAsync(rows => rows
-                    .SetProperty(row => row.Settings.InterviewOn, date)
-                    .SetProperty(row => row.Settings.Level, named.Level));
+            return;
         }
+
+        var level = visitorRow.Settings.Level;
+        await db.Settings
+            .Where(row => row.UserId == account && row.Settings.InterviewOn == null)
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.Settings.InterviewOn, date)
+                .SetProperty(row => row.Settings.Level, level));
     }
 }

@@ -47,12 +47,14 @@ internal sealed class LearnerTable<T>(
     /// </remarks>
     public override async Task Move(InterviewDb db, Guid visitor, Guid account)
     {
-        if (db.Model.FindEntityType(typeof(T))!.FindProperty(owner) is not { } property)
+        var property = db.Model.FindEntityType(typeof(T))!.FindProperty(owner);
+        if (property is null)
         {
             return;
         }
 
-        if (property.FindContainingPrimaryKey() is { Properties.Count: 1 } && await queryRows(db, account).AnyAsync())
+        var hasOneRowPerLearner = property.FindContainingPrimaryKey() is { Properties.Count: 1 };
+        if (hasOneRowPerLearner && await queryRows(db, account).AnyAsync())
         {
             await Delete(db, visitor);
         }

@@ -34,9 +34,9 @@ public sealed class SignIns
         _transactions.Run(async db =>
         {
             var now = _time.GetNow();
-            if (visitor is { } before && before != account)
+            if (visitor is { } visitorId && visitorId != account)
             {
-                await LearnerMerge.MergeVisitor(db, before, account, now);
+                await LearnerMerge.MergeVisitor(db, visitorId, account, now);
             }
 
             var stamp = await db.Accounts
@@ -77,12 +77,17 @@ public sealed class SignIns
             .Where(row => row.Id == signIn)
             .Select(row => (DateTimeOffset?)row.SeenAt)
             .SingleOrDefaultAsync(cancel);
-        if (seen + LastSeenInterval <= _time.GetNow())
+        if (seen is null)
+        {
+            return false;
+        }
+
+        if (seen.Value + LastSeenInterval <= _time.GetNow())
         {
             await UpdateLastSeen(user, signIn.Value, cancel);
         }
 
-        return seen is not null;
+        return true;
     }
 
     /// <summary>Lists an account's active sign-ins, most recently used first.</summary>

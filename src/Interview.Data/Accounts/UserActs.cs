@@ -60,7 +60,8 @@ public sealed class UserActs
         _transactions.Run(async db =>
         {
             await db.LockUser(account);
-            if (by == account && act is UserAct.Block or UserAct.Delete or UserAct.RemoveOperator)
+            var removesAccess = act is UserAct.Block or UserAct.Delete or UserAct.RemoveOperator;
+            if (by == account && removesAccess)
             {
                 return AccountOutcome.SelfLockout;
             }

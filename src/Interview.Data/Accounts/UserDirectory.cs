@@ -35,6 +35,8 @@ public sealed class UserDirectory
             At = account.SeenAt ?? db.SignIns.Where(row => row.AccountId == account.Id)
                 .Max(row => (DateTimeOffset?)row.SeenAt),
         });
+
+        // Accounts that were never seen count as the most idle.
         var sorted = search.IsIdleFirst
             ? seen.OrderBy(item => item.At != null).ThenBy(item => item.At)
             : seen.OrderBy(item => item.At == null).ThenByDescending(item => item.At);
@@ -50,8 +52,11 @@ public sealed class UserDirectory
     }
 
     /// <summary>Returns an account's summary, or null if the account doesn't exist.</summary>
-    public async Task<UserSummary?> Find(Guid account, CancellationToken cancel = default) =>
-        await Search(new UserSearch { Words = account.ToString() }, 0, 1, cancel) is [var user] ? user : null;
+    public async Task<UserSummary?> Find(Guid account, CancellationToken cancel = default)
+    {
+        var users = await Search(new UserSearch { Words = account.ToString() }, skip: 0, take: 1, cancel);
+        return users.SingleOrDefault();
+    }
 
     /// <summary>Lists an account's audit entries, newest first. They outlive the account.</summary>
     public async Task<IReadOnlyList<UserActEntry>> ListAuditEntries(Guid account, CancellationToken cancel = default)
@@ -100,11 +105,17 @@ public sealed class UserDirectory
 
     private static IQueryable<Account> QueryMatching(InterviewDb db, UserSearch search)
     {
-        var accounts = search.IsBlocked ? db.Accounts.Where(account => account.BlockedAt != null) : db.Accounts;
-        if (search.Operators?.Select(NormalizeEmail).ToList() is { } named)
+        IQueryable<Account> accounts = db.Accounts;
+        if (search.IsBlocked)
         {
+            accounts = accounts.Where(account => account.BlockedAt != null);
+        }
+
+        if (search.Operators is not null)
+        {
+            var emails = search.Operators.Select(NormalizeEmail).ToList();
             accounts = accounts.Where(
-                account => account.IsOperator || (account.EmailConfirmed && named.Contains(account.NormalizedEmail!)));
+                account => account.IsOperator || (account.EmailConfirmed && emails.Contains(account.NormalizedEmail!)));
         }
 
         if (Guid.TryParse(search.Words, out var id))
@@ -114,8 +125,11 @@ public sealed class UserDirectory
 
         // PostgreSQL rejects null characters, and no email address contains one.
         var part = search.Words?.Trim().Replace('\0', ' ').ToUpperInvariant();
-        return string.IsNullOrEmpty(part)
-            ? accounts
-            : accounts.Where(account => account.NormalizedEmail!.Contains(part));
+        if (string.IsNullOrEmpty(part))
+        {
+            return accounts;
+        }
+
+        return accounts.Where(account => account.NormalizedEmail!.Contains(part));
     }
 }

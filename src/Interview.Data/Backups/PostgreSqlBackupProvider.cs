@@ -94,8 +94,7 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
     private static List<string> ReadMigrations(string script, string copy)
     {
         var rows = File.ReadLines(script)
-            .SkipWhile(line => !line.StartsWith("COPY ", StringComparison.Ordinal)
-                || !line.Contains("\"__EFMigrationsHistory\" (", StringComparison.Ordinal))
+            .SkipWhile(line => !StartsMigrationRows(line))
             .Skip(1)
             .TakeWhile(line => line != @"\.")
             .Select(line => line.Split('\t')[0])
@@ -107,4 +106,8 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
 
         return rows;
     }
+
+    private static bool StartsMigrationRows(string line) =>
+        line.StartsWith("COPY ", StringComparison.Ordinal)
+        && line.Contains("\"__EFMigrationsHistory\" (", StringComparison.Ordinal);
 }

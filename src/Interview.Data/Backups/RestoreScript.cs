@@ -14,9 +14,10 @@ internal static class RestoreScript
         using var file = File.OpenHandle(script, FileMode.Open, FileAccess.ReadWrite);
         var head = new byte[HeaderBytes];
         var read = await RandomAccess.ReadAsync(file, head, fileOffset: 0, cancel);
-        if (head.AsSpan(0, read).IndexOf("\nSET transaction_timeout = 0;"u8) is >= 0 and var line)
+        var lineBreak = head.AsSpan(0, read).IndexOf("\nSET transaction_timeout = 0;"u8);
+        if (lineBreak >= 0)
         {
-            await RandomAccess.WriteAsync(file, "-- "u8.ToArray(), line + 1, cancel);
+            await RandomAccess.WriteAsync(file, "-- "u8.ToArray(), lineBreak + 1, cancel);
         }
     }
 }

@@ -20,6 +20,8 @@ internal sealed class UpgradeBackup(DatabaseOptions options, string from, string
 
     private string Extension => IsSqlite ? "db" : "dump";
 
+    private string? DefaultFolder => IsSqlite ? Path.GetDirectoryName(options.DescribeLocation()) : null;
+
     /// <summary>Identifies the upgrade, because databases can share a backup folder.</summary>
     private string MarkerText => $"Upgrading {options.DescribeLocation()} to {to}";
 
@@ -27,7 +29,7 @@ internal sealed class UpgradeBackup(DatabaseOptions options, string from, string
     /// <exception cref="DatabaseUnavailableException">The backup can't be written.</exception>
     public async Task<string?> GetOrCreate(CancellationToken cancel)
     {
-        var setting = options.BackupFolder ?? (IsSqlite ? Path.GetDirectoryName(options.DescribeLocation()) : null);
+        var setting = options.BackupFolder ?? DefaultFolder;
         if (setting is null || setting.Equals(DatabaseOptions.NoBackup, StringComparison.OrdinalIgnoreCase))
         {
             return null;

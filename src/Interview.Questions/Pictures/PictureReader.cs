@@ -49,16 +49,16 @@ internal static class PictureReader
 
     private static ImmutableArray<PictureLine> ReadLines(FencedCodeBlock code, MarkdownBody body, FaultList faults)
     {
-        var first = body.LineOf(code) + 1;
+        var fenceLine = body.LineOf(code);
         ImmutableArray<PictureLine> lines =
         [
             .. code.Lines.ToString().Split('\n').Index()
                 .Where(line => !string.IsNullOrWhiteSpace(line.Item))
-                .Select(line => PictureLine.Of(first + line.Index, line.Item)),
+                .Select(line => PictureLine.Of(fenceLine + 1 + line.Index, line.Item)),
         ];
         if (lines.IsEmpty)
         {
-            faults.Add(first - 1, $"The picture \"{code.Info}\" is empty.", "Write its lines, or remove it.");
+            faults.Add(fenceLine, $"The picture \"{code.Info}\" is empty.", "Write its lines, or remove it.");
         }
 
         return lines;

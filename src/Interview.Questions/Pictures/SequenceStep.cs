@@ -13,16 +13,22 @@ internal sealed record SequenceStep(ImmutableArray<string> Places, string Words,
     public void AddTo(TraceBuilder trace, ImmutableArray<string> places)
     {
         var lane = places.IndexOf(Places[0]);
-        if (Places is not [_, var to])
+        if (Places is not [_, var receiver])
         {
             trace.Add(lane, Kind, Words);
             return;
         }
 
+        var receiverLane = places.IndexOf(receiver);
         var sending = trace.Add(lane, TraceEventKind.Send, IsLost ? $"{Words} (lost)" : Words);
-        _ = IsLost
-            ? trace.Drop(places.IndexOf(to), sending, "")
-            : trace.Receive(places.IndexOf(to), sending, "");
+        if (IsLost)
+        {
+            trace.Drop(receiverLane, sending, "");
+        }
+        else
+        {
+            trace.Receive(receiverLane, sending, "");
+        }
     }
 
     private TraceEventKind Kind => Words.Split(' ')[0] switch

@@ -50,11 +50,11 @@ internal sealed record BankContent
     public required Registers Registers { get; init; }
 
     /// <summary>The usable documents by slug, with those of the manual that the content lacks.</summary>
-    public ImmutableArray<Document> ListDocs() =>
-    [
-        .. Docs.Names.Union(Manual?.Names ?? [], StringComparer.Ordinal).Order(StringComparer.Ordinal)
-            .Select(slug => Docs.Find(slug)?.Document ?? Manual?.Find(slug)?.Document).OfType<Document>(),
-    ];
+    public ImmutableArray<Document> ListDocs()
+    {
+        var slugs = Docs.Names.Union(Manual?.Names ?? [], StringComparer.Ordinal).Order(StringComparer.Ordinal);
+        return [.. slugs.Select(slug => Docs.Find(slug)?.Document ?? Manual?.Find(slug)?.Document).OfType<Document>()];
+    }
 
     /// <summary>One guide per topic. A topic's own file wins over a file that covers it.</summary>
     public ImmutableArray<Guide> ListGuides()

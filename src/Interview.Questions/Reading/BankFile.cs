@@ -10,6 +10,9 @@ namespace Interview.Questions.Reading;
 /// <param name="Faults">The errors found in the file.</param>
 internal sealed partial record BankFile(string Path, string Text, FaultList Faults)
 {
+    private const char ByteOrderMark = '\uFEFF';
+    private const char NonbreakingSpace = '\u00A0';
+
     private static readonly UTF8Encoding StrictUtf8 =
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
@@ -49,10 +52,13 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
 
     private static string Normalize(string text)
     {
-        var lines = text.TrimStart('\uFEFF').ReplaceLineEndings("\n");
-        return lines.Contains('\u00A0', StringComparison.Ordinal)
-            ? LineStartRegex().Replace(lines, start => start.Value.Replace('\u00A0', ' '))
-            : lines;
+        var normalized = text.TrimStart(ByteOrderMark).ReplaceLineEndings("\n");
+        if (!normalized.Contains(NonbreakingSpace, StringComparison.Ordinal))
+        {
+            return normalized;
+        }
+
+        return LineStartRegex().Replace(normalized, start => start.Value.Replace(NonbreakingSpace, ' '));
     }
 
     // Some keyboards type a nonbreaking space while a modifier is held, which breaks headings and lists.
@@ -63,8 +69,8 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
     private static string Decode(byte[] bytes, FaultList faults)
     {
         // UTF-16 without a BOM contains zero bytes, which the UTF-8 decoder would accept.
-        var bad = bytes.AsSpan().IndexOf((byte)0);
-        if (bad < 0)
+        var invalidIndex = bytes.AsSpan().IndexOf((byte)0);
+        if (invalidIndex < 0)
         {
             try
             {
@@ -72,11 +78,11 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
             }
             catch (DecoderFallbackException e)
             {
-                bad = Math.Clamp(e.Index, 0, bytes.Length);
+                invalidIndex = Math.Clamp(e.Index, 0, bytes.Length);
             }
         }
 
-        var line = 1 + bytes.AsSpan(0, bad).Count((byte)'\n');
+        var line = 1 + bytes.AsSpan(0, invalidIndex).Count((byte)'\n');
         faults.Add(line, "This is not UTF-8.", "Save the file as UTF-8.");
         return "";
     }

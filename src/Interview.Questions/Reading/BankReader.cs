@@ -61,11 +61,14 @@ internal sealed class BankReader
     /// <summary>The last folder's list replaces the others, so that it can reorder and remove topics.</summary>
     private ImmutableArray<RankedTopic> ReadRanking(Registers registers)
     {
-        var core = ReadOptional(RankingReader.CoreFileName).TakeLast(1).ToList();
-        return Register(
-            [.. core is [] ? ReadOptional(RankingReader.FileName).TakeLast(1) : core],
-            file => core is [] ? RankingReader.Read(file, registers) : RankingReader.ReadCore(file, registers),
-            entry => entry.Topic).Entries;
+        var coreFiles = ReadOptional(RankingReader.CoreFileName).TakeLast(1).ToList();
+        if (coreFiles.Count > 0)
+        {
+            return Register(coreFiles, file => RankingReader.ReadCore(file, registers), entry => entry.Topic).Entries;
+        }
+
+        var files = ReadOptional(RankingReader.FileName).TakeLast(1).ToList();
+        return Register(files, file => RankingReader.Read(file, registers), entry => entry.Topic).Entries;
     }
 
     private ImmutableArray<SourcedCapacity> ReadCapacities(Registers registers) => Register(
@@ -101,7 +104,9 @@ internal sealed class BankReader
     private Register<T> Register<T>(List<BankFile> files, Func<BankFile, ImmutableArray<T>> read, Func<T, string> name)
     {
         var entries = files.SelectMany(file => read(file))
-            .GroupBy(name, (_, same) => same.Last(), StringComparer.Ordinal).ToImmutableArray();
+            .GroupBy(name, StringComparer.Ordinal)
+            .Select(versions => versions.Last())
+            .ToImmutableArray();
         _faults.AddRange(files.SelectMany(file => file.Faults.ToImmutableArray()));
         return new Register<T>(
             entries,

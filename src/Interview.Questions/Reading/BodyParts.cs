@@ -49,23 +49,21 @@ internal sealed partial record BodyParts(
     /// <param name="faults">Collects the errors.</param>
     public static BodyParts Split(MarkdownBody body, IQuestionKind? kind, FaultList faults)
     {
-        var own = kind?.Sections ?? [];
+        var ownSections = kind?.Sections ?? [];
         var explainsItself = kind?.ExplainsItself ?? false;
-        var first = body.Blocks.Count > 0 ? body.LineOf(body.Blocks[0]) : 1;
         var parts = new BodyParts(
-            first,
-            [],
-            [],
-            [],
-            own.ToImmutableSortedDictionary(name => name, _ => new List<Block>(), StringComparer.Ordinal));
+            body.FirstLine,
+            Prompt: [],
+            Why: [],
+            CommonAnswer: [],
+            ownSections.ToImmutableSortedDictionary(name => name, _ => new List<Block>(), StringComparer.Ordinal));
         var current = parts.Prompt;
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var block in body.Blocks.Where(block => block is not LinkReferenceDefinitionGroup))
         {
-            if (block is HeadingBlock heading && !(explainsItself && IsLower(heading))
-                && (faults.IsForBank || parts.IsSection(PlainText.Extract([heading]))))
+            if (block is HeadingBlock heading && StartsSection(heading))
             {
-                current = parts.Section(body, heading, seen, faults);
+                current = parts.OpenSection(body, heading, seen, faults);
             }
             else
             {
@@ -73,22 +71,44 @@ internal sealed partial record BodyParts(
             }
         }
 
+        parts.ReportMissingSections(kind, seen, faults);
+        return parts;
+
+        bool StartsSection(HeadingBlock heading)
+        {
+            if (explainsItself && IsSubheading(heading))
+            {
+                return false;
+            }
+
+            return faults.IsForBank || parts.IsSection(PlainText.Extract([heading]));
+        }
+    }
+
+    private void ReportMissingSections(IQuestionKind? kind, HashSet<string> seen, FaultList faults)
+    {
+        var explainsItself = kind?.ExplainsItself ?? false;
         if (!seen.Contains(WhyHeading) && !explainsItself)
         {
-            faults.AddGap(first, "The section \"## Why\" is missing.", "Add it and say why the answer is correct.");
+            faults.AddGap(FirstLine, "The section \"## Why\" is missing.", "Add it and say why the answer is correct.");
         }
 
-        foreach (var name in own.Where(name => !seen.Contains(name) && !kind!.IsOptional(name)))
+        if (kind is null)
         {
-            faults.AddGap(first, $"The section \"## {name}\" is missing.", "Add it: this kind of question needs it.");
+            return;
         }
 
-        return parts;
+        foreach (var name in kind.Sections.Where(name => !seen.Contains(name) && !kind.IsOptional(name)))
+        {
+            faults.AddGap(
+                FirstLine, $"The section \"## {name}\" is missing.", "Add it: this kind of question needs it.");
+        }
     }
 
     private bool IsSection(string name) => Own.ContainsKey(name) || SectionName.IsMatch(name);
 
-    private List<Block> Section(MarkdownBody body, HeadingBlock heading, HashSet<string> seen, FaultList faults)
+    /// <summary>Checks a section's heading, and returns the list that collects the blocks under it.</summary>
+    private List<Block> OpenSection(MarkdownBody body, HeadingBlock heading, HashSet<string> seen, FaultList faults)
     {
         var name = PlainText.Extract([heading]);
         var line = body.LineOf(heading);
@@ -102,38 +122,37 @@ internal sealed partial record BodyParts(
             faults.AddGap(line, $"The section \"{name}\" is empty.", advice);
         }
 
-        switch (name)
+        if (FindSection(name) is { } blocks)
         {
-            case WhyHeading:
-                return Why;
-            case CommonAnswerHeading:
-                return CommonAnswer;
-            case HintsHeading:
-                return Hints;
-            case FollowUpsHeading:
-                return FollowUps;
-            case RedFlagsHeading:
-                return RedFlags;
-            case { } when Own.TryGetValue(name, out var blocks):
-                return blocks;
-            default:
-                string[] names = [.. Own.Keys, FollowUpsHeading, RedFlagsHeading, HintsHeading, WhyHeading];
-                faults.Add(
-                    line,
-                    $"The section \"{name}\" is unknown.",
-                    $"Sections are {string.Join(", ", names.Select(known => $"\"## {known}\""))} "
-                    + $"and \"## {CommonAnswerHeading}\".");
-                return [];
+            return blocks;
         }
+
+        string[] knownNames = [.. Own.Keys, FollowUpsHeading, RedFlagsHeading, HintsHeading, WhyHeading];
+        var knownHeadings = string.Join(", ", knownNames.Select(known => $"\"## {known}\""));
+        faults.Add(
+            line,
+            $"The section \"{name}\" is unknown.",
+            $"Sections are {knownHeadings} and \"## {CommonAnswerHeading}\".");
+        return [];
     }
+
+    private List<Block>? FindSection(string name) => name switch
+    {
+        WhyHeading => Why,
+        CommonAnswerHeading => CommonAnswer,
+        HintsHeading => Hints,
+        FollowUpsHeading => FollowUps,
+        RedFlagsHeading => RedFlags,
+        _ => Own.GetValueOrDefault(name),
+    };
 
     private static bool IsEmpty(HeadingBlock heading, MarkdownBody body)
     {
         var next = body.Blocks.IndexOf(heading) + 1;
         return next == body.Blocks.Count
             || body.Blocks[next] is LinkReferenceDefinitionGroup
-            || (body.Blocks[next] is HeadingBlock following && !IsLower(following));
+            || (body.Blocks[next] is HeadingBlock following && !IsSubheading(following));
     }
 
-    private static bool IsLower(HeadingBlock heading) => heading.Level > MarkdownBody.WithinPage;
+    private static bool IsSubheading(HeadingBlock heading) => heading.Level > MarkdownBody.WithinPage;
 }

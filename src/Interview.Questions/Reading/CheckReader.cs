@@ -8,7 +8,8 @@ internal static class CheckReader
     /// <summary>Reads the check, or returns null if the question has none.</summary>
     public static Check? Read(Fields question, FaultList faults)
     {
-        if (question.Map("check") is not { } map)
+        var map = question.Map("check");
+        if (map is null)
         {
             return null;
         }

@@ -13,8 +13,7 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
 
     /// <summary>Lists files, skipping names that start with a dot, such as macOS's <c>._name.md</c>.</summary>
     public static IEnumerable<string> ListVisibleFiles(string folder, string pattern, SearchOption depth) =>
-        Directory.EnumerateFiles(folder, pattern, depth).Where(file =>
-            !Path.GetRelativePath(folder, file).Split(Path.DirectorySeparatorChar).Any(name => name.StartsWith('.')));
+        Directory.EnumerateFiles(folder, pattern, depth).Where(file => !IsHidden(Path.GetRelativePath(folder, file)));
 
     /// <summary>The folders that have a file, in order.</summary>
     /// <param name="path">Its path within a content folder.</param>
@@ -40,6 +39,9 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),
     ];
+
+    private static bool IsHidden(string relativePath) =>
+        relativePath.Split(Path.DirectorySeparatorChar).Any(name => name.StartsWith('.'));
 
     private string GetFolder(string path) => _folders.Length == 1 ? First : FindFolders(path).LastOrDefault(First);
 }

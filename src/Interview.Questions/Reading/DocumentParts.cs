@@ -21,14 +21,15 @@ internal static class DocumentParts
         var blocks = new List<Block>();
         foreach (var block in within)
         {
-            if ((ReadFigure(block) ?? ReadDrawing(block) ?? PictureReader.Read(block, body, faults)) is { } figure)
+            var figure = ReadFigure(block) ?? ReadDrawing(block) ?? PictureReader.Read(block, body, faults);
+            if (figure is null)
             {
-                AddText();
-                parts.Add(figure);
+                blocks.Add(block);
             }
             else
             {
-                blocks.Add(block);
+                AddText();
+                parts.Add(figure);
             }
         }
 
@@ -45,16 +46,26 @@ internal static class DocumentParts
         }
     }
 
-    private static DrawingPart? ReadDrawing(Block block) =>
-        MarkdownBody.LoneLink(block) is var (address, words)
-        && address.Split('/', '.') is ["", "images", "guides", _, "svg"]
-            ? new DrawingPart(address, words)
-            : null;
+    private static DrawingPart? ReadDrawing(Block block)
+    {
+        if (MarkdownBody.LoneLink(block) is not { } link)
+        {
+            return null;
+        }
 
-    private static FigurePart? ReadFigure(Block block) =>
-        MarkdownBody.LoneLink(block) is var (address, words)
-        && address.StartsWith(Folder, StringComparison.Ordinal)
-        && ScenarioLink.FindProblems(ScenarioLink.WithoutSlots(address[Folder.Length..])).IsEmpty
-            ? new FigurePart(address[Folder.Length..], words)
-            : null;
+        var isDrawing = link.Address.Split('/', '.') is ["", "images", "guides", _, "svg"];
+        return isDrawing ? new DrawingPart(link.Address, link.Words) : null;
+    }
+
+    private static FigurePart? ReadFigure(Block block)
+    {
+        if (MarkdownBody.LoneLink(block) is not { } link || !link.Address.StartsWith(Folder, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var scenario = link.Address[Folder.Length..];
+        var problems = ScenarioLink.FindProblems(ScenarioLink.WithoutSlots(scenario));
+        return problems.IsEmpty ? new FigurePart(scenario, link.Words) : null;
+    }
 }

@@ -14,38 +14,40 @@ internal static class FamilyFile
         // Unknown keys are reported when a variant is parsed.
         var fields = new Fields(keys, file.Faults, keys.Entries.Select(entry => entry.Key));
         var texts = FamilyReader.Read(file.Text, fields, file.Faults);
-        var unreadable = file.Faults.CreateEmpty();
-        VariantText.CheckFormulas(file.Text, unreadable);
-        file.Faults.Add(unreadable);
-        if (texts.IsEmpty || !unreadable.IsEmpty)
+        var formulaFaults = file.Faults.CreateEmpty();
+        VariantText.CheckFormulas(file.Text, formulaFaults);
+        file.Faults.Add(formulaFaults);
+        if (texts.IsEmpty || !formulaFaults.IsEmpty)
         {
             return ReadQuestion.Nothing(id, file);
         }
 
         var hash = QuestionReader.ComputeHash(file.Text);
-        var family = new Family(fields.LineOf(FamilyReader.Vary), texts, text => Filled(text).Question);
-        foreach (var drawn in family.InOrder(seed: 0).Select(Filled))
+        var family = new Family(fields.LineOf(FamilyReader.Vary), texts, text => ReadVariant(text).Question);
+        foreach (var text in family.InOrder(seed: 0))
         {
-            if (drawn.Question is { } question)
+            var variant = ReadVariant(text);
+            if (variant.Question is { } question)
             {
-                return drawn with { File = file, Question = question with { Family = family } };
+                return variant with { File = file, Question = question with { Family = family } };
             }
         }
 
-        var first = Filled(texts[0]);
+        // No variant is valid, so report the errors of the first one.
+        var first = ReadVariant(texts[0]);
         file.Faults.Add(first.File.Faults);
         return first with { File = file };
 
-        ReadQuestion Filled(VariantText text)
+        ReadQuestion ReadVariant(VariantText text)
         {
             var faults = file.Faults.CreateEmpty();
             var filled = read(new BankFile(file.Path, text.Fill(faults), faults));
-            return filled with
+            if (filled.Question is null)
             {
-                Question = filled.Question is { } variant
-                    ? variant with { Source = file.Text, ContentHash = hash }
-                    : null,
-            };
+                return filled;
+            }
+
+            return filled with { Question = filled.Question with { Source = file.Text, ContentHash = hash } };
         }
     }
 }

@@ -29,13 +29,13 @@ internal sealed class Fields
     }
 
     /// <summary>The line of a key, or the map's where it is missing.</summary>
-    public int LineOf(string key) => Entry(key)?.Line ?? _map.Line;
+    public int LineOf(string key) => FindEntry(key)?.Line ?? _map.Line;
 
     /// <summary>A key's value with its place in the file, or null if it's missing or isn't a single value.</summary>
-    public YamlText? FindText(string key) => Entry(key)?.Value as YamlText;
+    public YamlText? FindText(string key) => FindEntry(key)?.Value as YamlText;
 
     /// <summary>Whether a key is there.</summary>
-    public bool Has(string key) => Entry(key) is not null;
+    public bool Has(string key) => FindEntry(key) is not null;
 
     /// <summary>Returns a required value, or reports an error and returns an empty string.</summary>
     public string Text(string key)
@@ -44,15 +44,16 @@ internal sealed class Fields
         if (text is null)
         {
             ReportMissing(key);
+            return "";
         }
 
-        return text ?? "";
+        return text;
     }
 
     /// <summary>Returns a value that's required only in the bank, or an empty string if it's missing.</summary>
     public string TextForBank(string key)
     {
-        if (Entry(key)?.Value is YamlText { Value.Length: > 0 } text)
+        if (FindEntry(key)?.Value is YamlText { Value.Length: > 0 } text)
         {
             return text.Value;
         }
@@ -64,7 +65,7 @@ internal sealed class Fields
     /// <summary>A value, or null if the key is missing.</summary>
     public string? OptionalText(string key)
     {
-        switch (Entry(key)?.Value)
+        switch (FindEntry(key)?.Value)
         {
             case null:
                 return null;
@@ -120,16 +121,22 @@ internal sealed class Fields
         if (index < 0)
         {
             _faults.Add(LineOf(key), $"The value of {key} is unknown.", $"Write one of {string.Join(", ", names)}.");
+            index = 0;
         }
 
-        return Enum.GetValues<T>()[Math.Max(0, index)];
+        return Enum.GetValues<T>()[index];
     }
 
     /// <summary>A value that is true or false; false if the key is missing.</summary>
     public bool IsTrue(string key)
     {
-        var isTrue = false;
-        if (OptionalText(key) is { Length: > 0 } text && !bool.TryParse(text, out isTrue))
+        var text = OptionalText(key);
+        if (string.IsNullOrEmpty(text))
+        {
+            return false;
+        }
+
+        if (!bool.TryParse(text, out var isTrue))
         {
             _faults.Add(LineOf(key), $"The value of {key} is \"{text}\".", "Write true or false.");
         }
@@ -140,19 +147,20 @@ internal sealed class Fields
     /// <summary>Returns a list's scalar values, or none if the key is missing.</summary>
     public ImmutableArray<YamlText> Texts(string key)
     {
-        var texts = List(key).Select(item => item as YamlText).ToImmutableArray();
-        if (texts.Any(text => text is not { Value.Length: > 0 }))
+        var items = ReadList(key);
+        var texts = items.OfType<YamlText>().Where(text => text.Value.Length > 0).ToImmutableArray();
+        if (texts.Length < items.Length)
         {
             _faults.Add(LineOf(key), $"An entry of \"{key}\" is not a single value.", "Write one value per entry.");
         }
 
-        return [.. texts.OfType<YamlText>().Where(text => text.Value.Length > 0)];
+        return texts;
     }
 
     /// <summary>Returns a list's nested maps, or none if the key is missing.</summary>
     public ImmutableArray<YamlMap> Maps(string key)
     {
-        var items = List(key);
+        var items = ReadList(key);
         if (items.Any(item => item is not YamlMap))
         {
             _faults.Add(LineOf(key), $"An entry of \"{key}\" has no nested keys.", "Give every entry its keys.");
@@ -164,7 +172,7 @@ internal sealed class Fields
     /// <summary>The keys and values below a key, or null if it is missing.</summary>
     public YamlMap? Map(string key)
     {
-        var value = Entry(key)?.Value;
+        var value = FindEntry(key)?.Value;
         if (value is not (null or YamlMap))
         {
             _faults.Add(LineOf(key), $"The key \"{key}\" has no nested keys.", "Write { name: value }.");
@@ -177,11 +185,11 @@ internal sealed class Fields
     public void ReportMissing(string key) =>
         _faults.Add(_map.Line, $"The key \"{key}\" is missing.", $"Add {key}: and its value.");
 
-    private YamlEntry? Entry(string key) => _map.Entries.FirstOrDefault(entry => entry.Key == key);
+    private YamlEntry? FindEntry(string key) => _map.Entries.FirstOrDefault(entry => entry.Key == key);
 
-    private ImmutableArray<YamlNode> List(string key)
+    private ImmutableArray<YamlNode> ReadList(string key)
     {
-        var value = Entry(key)?.Value;
+        var value = FindEntry(key)?.Value;
         if (value is not (null or YamlList))
         {
             _faults.Add(LineOf(key), $"The key \"{key}\" is not a list.", "Write [one, two], or a line - for each.");

@@ -8,7 +8,8 @@ internal static class GlossaryReader
     /// <summary>Returns the valid terms, sorted by name.</summary>
     public static ImmutableArray<GlossaryTerm> Read(BankFile file, Registers registers)
     {
-        if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)
+        var root = YamlReader.ReadFile(file);
+        if (root is null)
         {
             return [];
         }
@@ -26,9 +27,12 @@ internal static class GlossaryReader
 
             var term = ReadTerm(entry.Key, map, registers, file.Faults);
             terms.Add(term);
-            foreach (var twice in term.Also.Prepend(term.Name).Where(form => !forms.Add(form)))
+            foreach (var form in term.Also.Prepend(term.Name))
             {
-                file.Faults.Add(entry.Line, $"The term \"{twice}\" appears twice.", "Keep one of the two.");
+                if (!forms.Add(form))
+                {
+                    file.Faults.Add(entry.Line, $"The term \"{form}\" appears twice.", "Keep one of the two.");
+                }
             }
         }
 

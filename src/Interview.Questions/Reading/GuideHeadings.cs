@@ -13,14 +13,15 @@ internal static class GuideHeadings
     public const string PushBack = "When they push back";
     public const string Numbers = "Numbers";
     private const string Incident = "It happened";
+    private const string Avoid = "Don't say";
 
     /// <summary>The original wording of the last heading, which is still accepted.</summary>
     private const string AvoidInFull = "Do not say";
 
-    private static readonly ImmutableArray<string> ShortHeadings = [WhyItMatters, TradeOff, Say, "Don't say"];
+    private static readonly ImmutableArray<string> ShortHeadings = [WhyItMatters, TradeOff, Say, Avoid];
     private static readonly ImmutableArray<string> LongOnlyHeadings = [Incident, PushBack, Numbers];
     private static readonly ImmutableArray<string> LongHeadings =
-        [.. ShortHeadings[..2], .. LongOnlyHeadings, .. ShortHeadings[2..]];
+        [WhyItMatters, TradeOff, .. LongOnlyHeadings, Say, Avoid];
 
     private static readonly string Advice =
         $"The headings of a guide are {FormatList(ShortHeadings)}, in this order. The last may also be \"## "
@@ -38,21 +39,22 @@ internal static class GuideHeadings
         var blocks = body.Blocks.Where(block => block is not LinkReferenceDefinitionGroup).ToArray();
         var headings = FindSections(blocks).ToArray();
         var written = headings.Select(heading => PlainText.Extract([heading])).ToArray();
-        var standard = IsLong(body) ? LongHeadings : ShortHeadings;
-        var names = hasOwnHeadings ? [.. written.TakeWhile(name => name != Say), .. standard[^2..]] : standard;
-        var right = written.Zip(names).TakeWhile(pair => IsExpected(pair.First, pair.Second)).Count();
-        if (right < written.Length)
+        var expected = IsLong(body) ? LongHeadings : ShortHeadings;
+        if (hasOwnHeadings)
         {
-            var due = right < names.Length ? $"where \"{names[right]}\" is expected" : "after the last one";
-            faults.Add(
-                body.LineOf(headings[right]), $"The heading \"{written[right]}\" appears {due}.", Advice);
+            expected = [.. written.TakeWhile(name => name != Say), Say, Avoid];
         }
-        else if (right < names.Length)
+
+        var matched = written.Zip(expected).TakeWhile(pair => IsExpected(pair.First, pair.Second)).Count();
+        if (matched < written.Length)
         {
-            faults.Add(
-                blocks.Length > 0 ? body.LineOf(blocks[^1]) : 1,
-                $"The heading \"{names[right]}\" is missing.",
-                Advice);
+            var place = matched < expected.Length ? $"where \"{expected[matched]}\" is expected" : "after the last one";
+            faults.Add(body.LineOf(headings[matched]), $"The heading \"{written[matched]}\" appears {place}.", Advice);
+        }
+        else if (matched < expected.Length)
+        {
+            var lastLine = blocks.Length > 0 ? body.LineOf(blocks[^1]) : 1;
+            faults.Add(lastLine, $"The heading \"{expected[matched]}\" is missing.", Advice);
         }
 
         CheckText(body, blocks, headings, faults);
@@ -68,36 +70,42 @@ internal static class GuideHeadings
                 "Begin with a paragraph, before the first heading.");
         }
 
-        foreach (var heading in headings.Where(heading => blocks.SkipWhile(block => block != heading).Skip(1)
-            .FirstOrDefault() is not { } next || headings.Contains(next)))
+        foreach (var heading in headings)
         {
-            faults.Add(
-                body.LineOf(heading),
-                $"There is nothing under \"{PlainText.Extract([heading])}\".",
-                "Write the section.");
+            var next = blocks.SkipWhile(block => block != heading).Skip(1).FirstOrDefault();
+            if (next is null || headings.Contains(next))
+            {
+                faults.Add(
+                    body.LineOf(heading),
+                    $"There is nothing under \"{PlainText.Extract([heading])}\".",
+                    "Write the section.");
+            }
         }
     }
 
     /// <summary>Returns the section headings, excluding the questions under "When they push back".</summary>
     public static IEnumerable<HeadingBlock> FindSections(IEnumerable<Block> blocks)
     {
-        HeadingBlock? open = null;
+        HeadingBlock? section = null;
         foreach (var heading in blocks.OfType<HeadingBlock>())
         {
-            if (open is null || heading.Level <= open.Level || PlainText.Extract([open]) != PushBack)
+            var isQuestion = section is not null
+                && heading.Level > section.Level
+                && PlainText.Extract([section]) == PushBack;
+            if (!isQuestion)
             {
-                yield return open = heading;
+                section = heading;
+                yield return heading;
             }
         }
     }
 
     /// <summary>Returns a section's URL fragment, such as <c>dont-say</c>.</summary>
-    public static string GetFragment(string heading) =>
-        Anchors.FromHeading(heading == AvoidInFull ? ShortHeadings[^1] : heading);
+    public static string GetFragment(string heading) => Anchors.FromHeading(heading == AvoidInFull ? Avoid : heading);
 
     private static string FormatList(IEnumerable<string> names) =>
         string.Join(", ", names.Select(name => $"\"## {name}\""));
 
     private static bool IsExpected(string written, string name) =>
-        written == name || (written == AvoidInFull && name == ShortHeadings[^1]);
+        written == name || (written == AvoidInFull && name == Avoid);
 }

@@ -21,24 +21,27 @@ internal static class GuidePassages
             question.GetAttributes().Id = Anchors.FromHeading(PlainText.Extract([question]));
         }
 
-        return
-        [
-            .. SplitOpening(body, [.. body.Blocks.TakeWhile(IsText)], hasShortAnswer, faults),
-            .. from heading in headings
-               let name = PlainText.Extract([heading])
-               let blocks = body.Blocks.SkipWhile(block => block != heading).Skip(1).TakeWhile(IsText)
-               select new GuidePassage(
-                   name,
-                   GuideHeadings.GetFragment(name),
-                   name is GuideHeadings.PushBack or GuideHeadings.Numbers
-                       ? [.. WithLabels(body, blocks, faults)]
-                       : DocumentParts.Split(body, blocks, faults))
-               {
-                   FollowUps = [.. ListFollowUps(body, [.. blocks], faults)],
-               },
-        ];
+        var passages = SplitOpening(body, [.. body.Blocks.TakeWhile(IsText)], hasShortAnswer, faults).ToList();
+        foreach (var heading in headings)
+        {
+            var blocks = body.Blocks.SkipWhile(block => block != heading).Skip(1).TakeWhile(IsText).ToArray();
+            passages.Add(ReadSection(body, heading, blocks, faults));
+        }
+
+        return [.. passages];
 
         bool IsText(Block block) => block is not HeadingBlock heading || !headings.Contains(heading);
+    }
+
+    private static GuidePassage ReadSection(MarkdownBody body, HeadingBlock heading, Block[] blocks, FaultList faults)
+    {
+        var name = PlainText.Extract([heading]);
+        var hasLabels = name is GuideHeadings.PushBack or GuideHeadings.Numbers;
+        var parts = hasLabels ? SplitWithLabels(body, blocks, faults) : DocumentParts.Split(body, blocks, faults);
+        return new GuidePassage(name, GuideHeadings.GetFragment(name), parts)
+        {
+            FollowUps = [.. ListFollowUps(body, blocks, faults)],
+        };
     }
 
     private static IEnumerable<GuidePassage> SplitOpening(
@@ -57,17 +60,19 @@ internal static class GuidePassages
         from question in blocks.OfType<HeadingBlock>()
         let answers = blocks.SkipWhile(block => block != question).Skip(1).TakeWhile(block => block is not HeadingBlock)
         let heading = PlainText.Extract([question])
-        select new GuidePassage(heading, Anchors.FromHeading(heading), [.. WithLabels(body, answers, faults)]);
+        select new GuidePassage(heading, Anchors.FromHeading(heading), SplitWithLabels(body, answers, faults));
 
-    private static List<DocumentPart> WithLabels(MarkdownBody body, IEnumerable<Block> blocks, FaultList faults)
+    private static ImmutableArray<DocumentPart> SplitWithLabels(
+        MarkdownBody body, IEnumerable<Block> blocks, FaultList faults)
     {
         var parts = new List<DocumentPart>();
         var before = new List<Block>();
         foreach (var block in blocks)
         {
-            if (block is ListBlock list && Labeled(body, list) is { } labeled)
+            if (block is ListBlock list && RenderLabeledList(body, list) is { } labeled)
             {
-                parts.AddRange([.. DocumentParts.Split(body, before, faults), labeled]);
+                parts.AddRange(DocumentParts.Split(body, before, faults));
+                parts.Add(labeled);
                 before.Clear();
             }
             else
@@ -80,24 +85,32 @@ internal static class GuidePassages
     }
 
     /// <summary>A list in which each item begins with a bold label, as a description list; else null.</summary>
-    private static TextPart? Labeled(MarkdownBody body, ListBlock list)
+    private static TextPart? RenderLabeledList(MarkdownBody body, ListBlock list)
     {
-        var rows = list.Cast<ListItemBlock>().Select(item => Row(body.RenderInline([.. item]).Html)).ToArray();
-        return rows.Any(row => row is null)
-            ? null
-            : new TextPart(new RichText($"<dl>{string.Concat(rows)}</dl>", PlainText.Extract([list])));
-    }
-
-    /// <summary>The colon may be bold or not.</summary>
-    private static string? Row(string html)
-    {
-        if (html.StartsWith(Bold, StringComparison.Ordinal)
-            && html[Bold.Length..].Split(EndOfBold, 2) is [var label, var text]
-            && (label.EndsWith(':') || text.StartsWith(':')))
+        var rows = list.Cast<ListItemBlock>().Select(item => RenderRow(body.RenderInline([.. item]).Html)).ToArray();
+        if (rows.Any(row => row is null))
         {
-            return $"<div><dt>{label.TrimEnd(':')}</dt><dd>{text.TrimStart(':', ' ')}</dd></div>";
+            return null;
         }
 
-        return null;
+        return new TextPart(new RichText($"<dl>{string.Concat(rows)}</dl>", PlainText.Extract([list])));
+    }
+
+    /// <summary>Renders an item as a term and its description, or returns null if it has no bold label.</summary>
+    private static string? RenderRow(string html)
+    {
+        if (!html.StartsWith(Bold, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        if (html[Bold.Length..].Split(EndOfBold, 2) is not [var label, var text])
+        {
+            return null;
+        }
+
+        // The colon may be bold or not.
+        var hasColon = label.EndsWith(':') || text.StartsWith(':');
+        return hasColon ? $"<div><dt>{label.TrimEnd(':')}</dt><dd>{text.TrimStart(':', ' ')}</dd></div>" : null;
     }
 }

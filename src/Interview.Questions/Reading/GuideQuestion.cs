@@ -9,8 +9,9 @@ internal static class GuideQuestion
         var id = $"guides/{topic.Slug.Replace('/', '-')}";
 
         // The file is valid, so its front matter ends, and it has its four headings.
-        var parts = guide.Text.Split("\n---", 2)[^1].Split("\n## ");
-        var say = Section(GuideHeadings.Say);
+        var body = guide.Text.Split("\n---", 2)[^1];
+        var sections = body.Split("\n## ");
+        var say = ReadSection(sections, GuideHeadings.Say);
         var points = say.Split("\n- ").Select(sentence => sentence.TrimStart('-', ' ')).Take(3);
         var text = $"""
             ---
@@ -27,7 +28,7 @@ internal static class GuideQuestion
 
             {guide.Summary}
 
-            {Section(GuideHeadings.TradeOff)}
+            {ReadSection(sections, GuideHeadings.TradeOff)}
 
             {say}
 
@@ -39,13 +40,21 @@ internal static class GuideQuestion
 
             """;
         return QuestionReader.Read(id, BankFile.FromText($"questions/{id}.md", text), registers).Question;
-
-        string Section(string heading) => string.Join("\n\n", parts
-            .Where(part => part.StartsWith(heading + "\n", StringComparison.Ordinal))
-            .SelectMany(part => part[heading.Length..].Trim().Split("\n\n"))
-            .Where(paragraph => !IsPicture(paragraph)));
     }
 
-    private static bool IsPicture(string paragraph) =>
-        paragraph.StartsWith("```", StringComparison.Ordinal) || (paragraph is ['[', .., ')']);
+    /// <summary>Returns the Markdown under a heading, without its pictures.</summary>
+    private static string ReadSection(string[] sections, string heading)
+    {
+        var paragraphs = sections
+            .Where(section => section.StartsWith(heading + "\n", StringComparison.Ordinal))
+            .SelectMany(section => section[heading.Length..].Trim().Split("\n\n"))
+            .Where(paragraph => !IsPicture(paragraph));
+        return string.Join("\n\n", paragraphs);
+    }
+
+    private static bool IsPicture(string paragraph)
+    {
+        var isLink = paragraph.StartsWith('[') && paragraph.EndsWith(')');
+        return isLink || paragraph.StartsWith("```", StringComparison.Ordinal);
+    }
 }

@@ -18,7 +18,8 @@ internal static class GuideReader
     public static ReadGuide Read(string topic, BankFile file, Registers registers, GlossaryMarker terms)
     {
         registers.Topic(topic, line: 1, file.Faults);
-        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown)
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WithinPage);
+        if (markdown is null)
         {
             return new ReadGuide(file, Guide: null, Links: []);
         }
@@ -56,7 +57,8 @@ internal static class GuideReader
 
     private static ShortInterviewScript? ReadInterview(Fields guide, FaultList faults)
     {
-        if (guide.Map("interview") is not { } map)
+        var map = guide.Map("interview");
+        if (map is null)
         {
             return null;
         }
@@ -99,11 +101,10 @@ internal static class GuideReader
 
     private static void CheckParts(Guide guide, MarkdownBody body, FaultList faults)
     {
-        var first = body.Blocks is [var block, ..] ? body.LineOf(block) : 1;
         if (guide.Parts.All(part => part is TextPart))
         {
             faults.Add(
-                first,
+                body.FirstLine,
                 "The guide has no picture.",
                 "Add a paragraph that is only a link to a scenario, or a \"sequence\", \"flow\", or \"race\" block.");
         }
@@ -112,7 +113,7 @@ internal static class GuideReader
         if (guide.Words < MinWords || guide.Words > maxWords)
         {
             faults.Add(
-                first,
+                body.FirstLine,
                 $"The guide has {guide.Words} words, not counting pictures.",
                 $"Write {MinWords} to {maxWords}.");
         }

@@ -15,10 +15,10 @@ internal static class HintsReader
             return [.. list.Cast<ListItemBlock>().Select(item => body.RenderInline([.. item]))];
         }
 
-        if (section is [var first, ..])
+        if (section.Count > 0)
         {
             faults.Add(
-                body.LineOf(first),
+                body.LineOf(section[0]),
                 "The hints aren't a numbered list of one or two.",
                 "Write \"1.\" and where to look, then \"2.\" and the first step.");
         }

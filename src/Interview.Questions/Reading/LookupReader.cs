@@ -16,7 +16,8 @@ internal static class LookupReader
     /// <summary>Parses a lookup and its references. The result has no page if the file has errors.</summary>
     public static ReadLookup Read(string slug, BankFile file, Registers registers)
     {
-        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { Body: var body } markdown)
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WithinPage);
+        if (markdown is null)
         {
             return new ReadLookup(slug, file, Lookup: null, Questions: [], Scenarios: [], Designs: [], Links: []);
         }
@@ -26,11 +27,17 @@ internal static class LookupReader
             file.Faults,
             ["title", "also", "rank", "rounds", "questions", "scenarios", "designs", "sources"]);
         var read = new ReadLookup(
-            slug, file, Lookup: null, Needed("questions"), Needed("scenarios"), Needed("designs"), [.. body.Links]);
-        var lookup = BuildPage(read, fields, body, registers);
+            slug,
+            file,
+            Lookup: null,
+            ReadRequiredList("questions"),
+            ReadRequiredList("scenarios"),
+            ReadRequiredList("designs"),
+            [.. markdown.Body.Links]);
+        var lookup = BuildPage(read, fields, markdown.Body, registers);
         return read with { Lookup = file.Faults.IsEmpty ? lookup : null };
 
-        ImmutableArray<YamlText> Needed(string key)
+        ImmutableArray<YamlText> ReadRequiredList(string key)
         {
             var names = fields.Texts(key);
             if (names.IsEmpty)
@@ -45,13 +52,11 @@ internal static class LookupReader
     private static Lookup? BuildPage(ReadLookup read, Fields fields, MarkdownBody body, Registers registers)
     {
         var faults = read.File.Faults;
-        if (SplitSections(body.Blocks, MarkdownBody.WithinPage) is not
-            [
-                (_, [ParagraphBlock lead, _, ..] top), (_, [_, ..]) first, (_, [_, ..]) second,
-                ("What they ask next", [HeadingBlock, _, ..] asked), ("Say", [_, ..] say), ("Don't say", [_, ..] avoid),
-            ])
+        var sections = SplitSections(body.Blocks, MarkdownBody.WithinPage);
+        if (sections is not [var opening, var firstList, var secondList, var followUps, var say, var dontSay]
+            || !AreComplete(sections))
         {
-            faults.Add(body.Blocks is [var block, ..] ? body.LineOf(block) : 1, "A part is missing or extra.", Advice);
+            faults.Add(body.FirstLine, "A part is missing or extra.", Advice);
             return null;
         }
 
@@ -62,34 +67,48 @@ internal static class LookupReader
             Also = Values(fields.Texts("also")),
             Rank = fields.Integer("rank", 1, MaxRank),
             Rounds = [.. fields.Texts("rounds").Select(round => RankingReader.ReadRound(round, faults))],
-            Lead = body.RenderInline([lead]),
-            Picture = DocumentParts.Split(body, top.Skip(1), faults),
-            Lists = [Rendered(first), Rendered(second)],
-            FollowUps = [.. SplitSections(asked, MarkdownBody.WithinPage + 1).Skip(1).Select(Rendered)],
-            Say = body.Render(say),
-            DontSay = body.Render(avoid),
+            Lead = body.RenderInline([opening.Blocks[0]]),
+            Picture = DocumentParts.Split(body, opening.Blocks.Skip(1), faults),
+            Lists = [Render(firstList), Render(secondList)],
+            FollowUps = [.. SplitSections(followUps.Blocks, MarkdownBody.WithinPage + 1).Skip(1).Select(Render)],
+            Say = body.Render(say.Blocks),
+            DontSay = body.Render(dontSay.Blocks),
             Questions = Values(read.Questions),
             Scenarios = Values(read.Scenarios),
             Designs = Values(read.Designs),
             Sources = registers.ReadCitations(fields, faults),
         };
 
-        (string, RichText) Rendered((string Heading, List<Block> Blocks) section) =>
-            (section.Heading, body.Render(section.Blocks));
+        (string, RichText) Render(Section section) => (section.Heading, body.Render(section.Blocks));
+    }
+
+    /// <summary>Whether each of a page's six sections has the heading and the content that it needs.</summary>
+    private static bool AreComplete(List<Section> sections)
+    {
+        var hasLeadAndPicture = sections[0].Blocks is [ParagraphBlock, _, ..];
+        var hasFollowUp = sections[3].Blocks is [HeadingBlock, _, ..];
+        var hasStandardHeadings = sections.Skip(3).Select(section => section.Heading)
+            .SequenceEqual(["What they ask next", "Say", "Don't say"], StringComparer.Ordinal);
+        if (!hasLeadAndPicture || !hasFollowUp || !hasStandardHeadings)
+        {
+            return false;
+        }
+
+        return sections.TrueForAll(section => section.Blocks.Count > 0);
     }
 
     private static ImmutableArray<string> Values(ImmutableArray<YamlText> texts) =>
         [.. texts.Select(text => text.Value)];
 
     /// <summary>Splits blocks at a heading level. The first section is the text before any heading.</summary>
-    private static List<(string Heading, List<Block> Blocks)> SplitSections(List<Block> blocks, int level)
+    private static List<Section> SplitSections(List<Block> blocks, int level)
     {
-        List<(string Heading, List<Block> Blocks)> sections = [("", [])];
+        List<Section> sections = [new Section(Heading: "", Blocks: [])];
         foreach (var block in blocks.Where(block => block is not LinkReferenceDefinitionGroup))
         {
             if (block is HeadingBlock heading && heading.Level == level)
             {
-                sections.Add((PlainText.Extract([heading]), []));
+                sections.Add(new Section(PlainText.Extract([heading]), Blocks: []));
             }
             else
             {
@@ -99,6 +118,8 @@ internal static class LookupReader
 
         return sections;
     }
+
+    private sealed record Section(string Heading, List<Block> Blocks);
 }
 
 /// <summary>The result of parsing a lookup file.</summary>

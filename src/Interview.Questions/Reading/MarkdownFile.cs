@@ -19,16 +19,17 @@ internal sealed record MarkdownFile(YamlMap FrontMatter, MarkdownBody Body)
         }
 
         var lines = file.Text.Split('\n');
-        var end = lines[0].TrimEnd() == Fence ? Array.FindIndex(lines, 1, line => line.TrimEnd() == Fence) : -1;
-        if (end < 0)
+        var closingFence = Array.FindIndex(lines, 1, IsFence);
+        if (!IsFence(lines[0]) || closingFence < 0)
         {
             file.Faults.Add(
                 1, "The file has no front matter.", "Begin it with a line ---, its keys, and another line ---.");
             return null;
         }
 
-        var keys = YamlReader.Read(string.Join('\n', lines[1..end]), linesBefore: 1, file.Faults);
-        var body = MarkdownBody.Parse(string.Join('\n', lines[(end + 1)..]), end + 1, topHeading, transform);
+        var bodyStart = closingFence + 1;
+        var keys = YamlReader.Read(string.Join('\n', lines[1..closingFence]), linesBefore: 1, file.Faults);
+        var body = MarkdownBody.Parse(string.Join('\n', lines[bodyStart..]), bodyStart, topHeading, transform);
         file.Faults.Add(body.Faults);
         return keys is null ? null : new MarkdownFile(keys, body);
     }
@@ -41,4 +42,6 @@ internal sealed record MarkdownFile(YamlMap FrontMatter, MarkdownBody Body)
         body.Links.AddRange(text.Links);
         return text.RenderInline(text.Blocks);
     }
+
+    private static bool IsFence(string line) => line.TrimEnd() == Fence;
 }

@@ -9,41 +9,55 @@ internal static class MisconceptionsReader
     /// <summary>Returns the valid misconceptions, in file order.</summary>
     public static ImmutableArray<Misconception> Read(BankFile file)
     {
-        if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)
+        var root = YamlReader.ReadFile(file);
+        if (root is null)
         {
             return [];
         }
 
         var found = new Dictionary<string, Misconception>(StringComparer.OrdinalIgnoreCase);
         var modules = new Fields(root, file.Faults, root.Entries.Select(module => module.Key));
-        foreach (var (module, entry) in root.Entries.SelectMany(
-            module => (modules.Map(module.Key)?.Entries ?? []).Select(entry => (module.Key, entry))))
+        foreach (var module in root.Entries)
         {
-            if (entry.Value is not YamlText { Value.Length: > 0 } repair)
+            foreach (var entry in modules.Map(module.Key)?.Entries ?? [])
             {
-                file.Faults.Add(entry.Line, $"\"{entry.Key}\" has no explanation.", "Write what is true instead.");
-            }
-            else if (entry.Key.AsSpan().ContainsAny('.', ':') || !char.IsUpper(entry.Key[0]))
-            {
-                file.Faults.Add(
-                    entry.Line, $"\"{entry.Key}\" isn't a valid name.",
-                        "Begin with a capital letter, and don't use periods or colons.");
-            }
-            else if (!found.TryAdd(entry.Key, ReadMisconception(entry.Key, module, repair, entry.Line, file.Faults)))
-            {
-                file.Faults.Add(
-                    entry.Line, $"The misconception \"{entry.Key}\" appears twice.", "Keep one of the two.");
+                var misconception = ReadMisconception(entry, module.Key, file.Faults);
+                if (misconception is null)
+                {
+                    continue;
+                }
+
+                if (!found.TryAdd(entry.Key, misconception))
+                {
+                    file.Faults.Add(
+                        entry.Line, $"The misconception \"{entry.Key}\" appears twice.", "Keep one of the two.");
+                }
             }
         }
 
         return [.. found.Values.OrderBy(misconception => misconception.Line)];
     }
 
-    private static Misconception ReadMisconception(
-        string name, string module, YamlText repair, int line, FaultList faults)
+    private static Misconception? ReadMisconception(YamlEntry entry, string module, FaultList faults)
     {
+        var name = entry.Key;
+        if (entry.Value is not YamlText { Value.Length: > 0 } repair)
+        {
+            faults.Add(entry.Line, $"\"{name}\" has no explanation.", "Write what is true instead.");
+            return null;
+        }
+
+        if (name.AsSpan().ContainsAny('.', ':') || !char.IsUpper(name[0]))
+        {
+            faults.Add(
+                entry.Line,
+                $"\"{name}\" isn't a valid name.",
+                "Begin with a capital letter, and don't use periods or colons.");
+            return null;
+        }
+
         var text = MarkdownBody.Parse(repair.Value, repair.Line - 1, MarkdownBody.WithinPage);
         faults.Add(text.Faults);
-        return new Misconception(name, module, text.RenderInline(text.Blocks)) { Line = line };
+        return new Misconception(name, module, text.RenderInline(text.Blocks)) { Line = entry.Line };
     }
 }

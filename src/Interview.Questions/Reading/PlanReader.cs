@@ -12,7 +12,8 @@ internal static class PlanReader
     /// <param name="slug">The file name without its extension.</param>
     public static ReadPlan Read(string slug, BankFile file)
     {
-        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown)
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WithinPage);
+        if (markdown is null)
         {
             return new ReadPlan(slug, file, Plan: null, Topics: [], Answers: [], Scenarios: [], Links: []);
         }
@@ -67,9 +68,18 @@ internal static class PlanReader
         [.. day.Texts("read").Select(topic => topic.Value)],
         [.. day.Texts("answer").Select(answer => answer.Value)],
         [.. day.Texts("run").Select(scenario => scenario.Value)],
-        day.OptionalText("do") is { Length: > 0 } words
-            ? MarkdownFile.Inline(words, day.LineOf("do"), body, faults)
-            : null);
+        ReadTask(day, body, faults));
+
+    private static RichText? ReadTask(Fields day, MarkdownBody body, FaultList faults)
+    {
+        var markdown = day.OptionalText("do");
+        if (string.IsNullOrEmpty(markdown))
+        {
+            return null;
+        }
+
+        return MarkdownFile.Inline(markdown, day.LineOf("do"), body, faults);
+    }
 }
 
 /// <summary>The result of parsing a study plan file.</summary>

@@ -53,9 +53,10 @@ internal sealed class QuestionFile
                 line,
                 "The misconception has a name but no explanation.",
                 "End the name with a period and write what is true instead.");
+            return own;
         }
 
-        return repair ?? own;
+        return repair;
     }
 
     /// <summary>Renders Markdown from the front matter.</summary>

@@ -22,6 +22,8 @@ internal static class QuestionReader
     public const int MaxMinutes = 120;
 
     private const string Background = "background";
+    private const int MinLevel = 1;
+    private const int MaxLevel = 5;
 
     private static readonly ImmutableArray<string> CommonKeys =
     [
@@ -34,15 +36,15 @@ internal static class QuestionReader
     /// <param name="registers">The topics and sources.</param>
     public static ReadQuestion Read(string id, BankFile file, Registers registers)
     {
-        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown)
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WithinPage);
+        if (markdown is null)
         {
             return ReadQuestion.Nothing(id, file);
         }
 
-        if (markdown.FrontMatter.Entries.Any(entry => entry.Key == FamilyReader.Vary)
-            && ReadKind(markdown) is not CodeKind)
+        if (IsFamily(markdown))
         {
-            return FamilyFile.Read(id, file, markdown.FrontMatter, variant => ReadSingle(id, variant, registers));
+            return FamilyFile.Read(id, file, markdown.FrontMatter, variant => ReadVariant(id, variant, registers));
         }
 
         return ReadSingle(id, file, markdown, registers);
@@ -51,55 +53,97 @@ internal static class QuestionReader
     /// <summary>Parses a file that may be outside the bank, so its ID is the one that it declares.</summary>
     public static ReadQuestion ReadWithDeclaredId(BankFile file, Registers registers)
     {
-        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown)
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WithinPage);
+        if (markdown is null)
         {
             return ReadQuestion.Nothing(id: "", file);
         }
 
-        if (markdown.FrontMatter.Entries.FirstOrDefault(entry => entry.Key == "id")?.Value is not YamlText id)
+        var id = FindText(markdown, "id");
+        if (id is null)
         {
             file.Faults.Add(markdown.FrontMatter.Line, "The key \"id\" is missing.", "Add id: module/name.");
             return ReadQuestion.Nothing(id: "", file);
         }
 
-        return Read(id.Value, file, QuestionIds.IsReserved(id.Value) ? registers.WithoutMisconceptions() : registers);
+        // A reserved question explains its own misconceptions, because the registered ones are public.
+        if (QuestionIds.IsReserved(id))
+        {
+            return Read(id, file, registers.WithoutMisconceptions());
+        }
+
+        return Read(id, file, registers);
     }
 
-    private static ReadQuestion ReadSingle(string id, BankFile file, Registers registers) =>
-        MarkdownFile.Read(file, MarkdownBody.WithinPage) is { } markdown
-            ? ReadSingle(id, file, markdown, registers)
-            : ReadQuestion.Nothing(id, file);
+    /// <summary>The content hash of a file.</summary>
+    public static string ComputeHash(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    /// <summary>Whether the file is a template for several variants of a question.</summary>
+    private static bool IsFamily(MarkdownFile markdown)
+    {
+        var hasVariables = markdown.FrontMatter.Entries.Any(entry => entry.Key == FamilyReader.Vary);
+        return hasVariables && FindKind(markdown) is not CodeKind;
+    }
+
+    private static IQuestionKind? FindKind(MarkdownFile markdown) => QuestionKinds.Find(FindText(markdown, "kind"));
+
+    /// <summary>Looks up a value in the front matter without reporting any errors.</summary>
+    private static string? FindText(MarkdownFile markdown, string key)
+    {
+        var entry = markdown.FrontMatter.Entries.FirstOrDefault(entry => entry.Key == key);
+        return entry?.Value is YamlText text ? text.Value : null;
+    }
+
+    /// <summary>Parses a family's file after one variant's values are filled in.</summary>
+    private static ReadQuestion ReadVariant(string id, BankFile variant, Registers registers)
+    {
+        var markdown = MarkdownFile.Read(variant, MarkdownBody.WithinPage);
+        if (markdown is null)
+        {
+            return ReadQuestion.Nothing(id, variant);
+        }
+
+        return ReadSingle(id, variant, markdown, registers);
+    }
 
     private static ReadQuestion ReadSingle(string id, BankFile file, MarkdownFile markdown, Registers registers)
     {
-        var kind = ReadKind(markdown);
-        var keys = kind is null ? CommonKeys.AddRange(QuestionKinds.AllKeys) : CommonKeys.AddRange(kind.Keys);
-        var fields = new Fields(markdown.FrontMatter, file.Faults, keys);
-        var declared = fields.Text("id");
-        CheckName(id, declared, fields.LineOf("id"), file.Faults);
-        if (kind is null && fields.Text("kind") is { Length: > 0 } unknown)
+        var kind = FindKind(markdown);
+        var knownKeys = kind is null ? CommonKeys.AddRange(QuestionKinds.AllKeys) : CommonKeys.AddRange(kind.Keys);
+        var fields = new Fields(markdown.FrontMatter, file.Faults, knownKeys);
+        var declaredId = fields.Text("id");
+        CheckId(id, declaredId, fields.LineOf("id"), file.Faults);
+        if (kind is null)
         {
-            file.Faults.Add(
-                fields.LineOf("kind"), $"The kind \"{unknown}\" is unknown.", $"Kinds are {QuestionKinds.Names}.");
+            ReportUnknownKind(fields, file.Faults);
         }
 
         var misconceptions = new List<string>();
-        var question = Question(id, file, fields, markdown.Body, kind, registers, misconceptions);
+        var question = ReadContent(id, file, fields, markdown.Body, kind, registers, misconceptions);
         return new ReadQuestion(
             id,
             file,
-            declared,
-            fields.LineOf("id"),
-            fields.LineOf("scenario"),
-            file.Faults.IsEmpty ? question : null,
-            [.. markdown.Body.Links],
-            [.. misconceptions]);
+            declaredId,
+            IdLine: fields.LineOf("id"),
+            ScenarioLine: fields.LineOf("scenario"),
+            Question: file.Faults.IsEmpty ? question : null,
+            Links: [.. markdown.Body.Links],
+            Misconceptions: [.. misconceptions]);
     }
 
-    private static IQuestionKind? ReadKind(MarkdownFile markdown) => QuestionKinds.Find(
-        (markdown.FrontMatter.Entries.FirstOrDefault(entry => entry.Key == "kind")?.Value as YamlText)?.Value);
+    private static void ReportUnknownKind(Fields fields, FaultList faults)
+    {
+        // Reading the key already reports a missing or empty value.
+        var name = fields.Text("kind");
+        if (name.Length > 0)
+        {
+            faults.Add(fields.LineOf("kind"), $"The kind \"{name}\" is unknown.", $"Kinds are {QuestionKinds.Names}.");
+        }
+    }
 
-    private static Question? Question(
+    /// <summary>Splits the body into sections, and lets the kind build its question from them.</summary>
+    private static Question? ReadContent(
         string id,
         BankFile file,
         Fields fields,
@@ -109,7 +153,7 @@ internal static class QuestionReader
         List<string> misconceptions)
     {
         var parts = BodyParts.Split(body, kind, file.Faults);
-        var question = new QuestionFile
+        var input = new QuestionFile
         {
             Fields = fields,
             Faults = file.Faults,
@@ -119,16 +163,17 @@ internal static class QuestionReader
             BodyLine = parts.FirstLine,
             Registers = registers,
             Misconceptions = misconceptions,
-            Head = question => ReadHead(id, file.Text, question, parts, registers),
+            Head = questionFile => ReadHead(id, file.Text, questionFile, parts, registers),
         };
 
         // If the kind is unknown, still parse the common fields to report their errors.
         if (kind is null)
         {
-            _ = question.Head(question);
+            _ = ReadHead(id, file.Text, input, parts, registers);
+            return null;
         }
 
-        return kind?.Read(question);
+        return kind.Read(input);
     }
 
     private static QuestionHead ReadHead(
@@ -143,18 +188,18 @@ internal static class QuestionReader
 
         return new QuestionHead(
             id,
-            fields.Text("title"),
-            registers.Topic(fields.Text("topic"), fields.LineOf("topic"), faults),
-            fields.Integer("level", 1, 5),
-            [.. fields.Texts("tags").Select(tag => tag.Value)],
-            registers.ReadCitations(fields, faults),
-            fields.OptionalText("scenario"),
-            CheckReader.Read(fields, faults),
-            file.Body.Render(parts.Prompt),
-            file.Body.Render(parts.Why),
-            parts.CommonAnswer.Count > 0 ? file.Body.Render(parts.CommonAnswer) : null,
-            text,
-            ComputeHash(text))
+            Title: fields.Text("title"),
+            Topic: registers.Topic(fields.Text("topic"), fields.LineOf("topic"), faults),
+            Level: fields.Integer("level", MinLevel, MaxLevel),
+            Tags: [.. fields.Texts("tags").Select(tag => tag.Value)],
+            Sources: registers.ReadCitations(fields, faults),
+            Scenario: fields.OptionalText("scenario"),
+            Check: CheckReader.Read(fields, faults),
+            Prompt: file.Body.Render(parts.Prompt),
+            Explanation: file.Body.Render(parts.Why),
+            CommonAnswer: parts.CommonAnswer.Count > 0 ? file.Body.Render(parts.CommonAnswer) : null,
+            Source: text,
+            ContentHash: ComputeHash(text))
         {
             Hints = HintsReader.Read(parts.Hints, file.Body, faults),
             IsBackground = fields.IsTrue(Background),
@@ -169,24 +214,34 @@ internal static class QuestionReader
     }
 
     /// <summary>Renders the items of a section's list. A block outside the list counts as one more item.</summary>
-    private static ImmutableArray<RichText> ReadList(List<Block> section, MarkdownBody body) =>
-    [
-        .. section.SelectMany(block => block is ListBlock list ? list.AsEnumerable() : [block])
-            .Select(block => body.RenderInline(block is ListItemBlock item ? [.. item] : [block])),
-    ];
-
-    /// <summary>The content hash of a file.</summary>
-    public static string ComputeHash(string text) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
-
-    private static void CheckName(string id, string declared, int line, FaultList faults)
+    private static ImmutableArray<RichText> ReadList(List<Block> section, MarkdownBody body)
     {
-        if (declared.Length > 0 && declared != id)
+        var items = new List<RichText>();
+        foreach (var block in section)
         {
-            faults.Add(line, $"The id is \"{declared}\", the path says \"{id}\".", "Make them match.");
+            if (block is ListBlock list)
+            {
+                items.AddRange(list.Cast<ListItemBlock>().Select(item => body.RenderInline([.. item])));
+            }
+            else
+            {
+                items.Add(body.RenderInline([block]));
+            }
         }
 
-        if (!Slug.IsPath(QuestionIds.IsReserved(id) ? id.Split('/', 2)[1] : id))
+        return [.. items];
+    }
+
+    private static void CheckId(string id, string declaredId, int line, FaultList faults)
+    {
+        if (declaredId.Length > 0 && declaredId != id)
+        {
+            faults.Add(line, $"The id is \"{declaredId}\", the path says \"{id}\".", "Make them match.");
+        }
+
+        // A reserved question's ID has one more folder in front: reserved/pool/name.
+        var path = QuestionIds.IsReserved(id) ? id.Split('/', 2)[1] : id;
+        if (!Slug.IsPath(path))
         {
             faults.Add(
                 line,
@@ -217,5 +272,5 @@ internal sealed record ReadQuestion(
 {
     /// <summary>Creates the result for an unreadable file.</summary>
     public static ReadQuestion Nothing(string id, BankFile file) =>
-        new(id, file, DeclaredId: null, IdLine: 1, ScenarioLine: 1, Question: null, [], []);
+        new(id, file, DeclaredId: null, IdLine: 1, ScenarioLine: 1, Question: null, Links: [], Misconceptions: []);
 }

@@ -18,35 +18,42 @@ internal static class QuizReader
     /// <param name="questions">Every question file, good or bad, by id.</param>
     public static ReadQuiz Read(string slug, BankFile file, ContentFiles<ReadQuestion> questions)
     {
-        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not { } markdown)
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WithinPage);
+        if (markdown is null)
         {
             return new ReadQuiz(slug, file, Quiz: null, Line: 1, LeftOut: [], Links: []);
         }
 
         var fields = new Fields(markdown.FrontMatter, file.Faults, ["slug", "title", "minutes", "sections"]);
-        if (fields.Text("slug") is { Length: > 0 } declared && declared != slug)
+        var declared = fields.Text("slug");
+        if (declared.Length > 0 && declared != slug)
         {
             file.Faults.Add(
                 fields.LineOf("slug"), $"The slug is \"{declared}\", the file says \"{slug}\".", "Make them match.");
         }
 
+        var sectionMaps = fields.Maps("sections");
+        var title = fields.Text("title");
+        var introduction = markdown.Body.Render(markdown.Body.Blocks);
+        var duration = TimeSpan.FromMinutes(fields.Integer("minutes", 1, MaxMinutes));
         var leftOut = new List<TextFault>();
         var used = new HashSet<string>(StringComparer.Ordinal);
-        var sections = fields.Maps("sections").Select(map => ReadSection(map, file.Faults, questions, used, leftOut));
+        var sections = new List<QuizSection>();
+        foreach (var map in sectionMaps)
+        {
+            sections.Add(ReadSection(map, file.Faults, questions, used, leftOut));
+        }
+
         var quiz = new Quiz(
-            slug,
-            fields.Text("title"),
-            markdown.Body.Render(markdown.Body.Blocks),
-            TimeSpan.FromMinutes(fields.Integer("minutes", 1, MaxMinutes)),
-            [.. sections.Where(section => !section.Questions.IsEmpty)]);
+            slug, title, introduction, duration, [.. sections.Where(section => !section.Questions.IsEmpty)]);
         if (used.Count == 0)
         {
             file.Faults.Add(fields.LineOf("sections"), "The quiz has no questions.", "Add sections with questions.");
         }
 
-        var isGood = file.Faults.IsEmpty && !quiz.Sections.IsEmpty;
+        var isUsable = file.Faults.IsEmpty && !quiz.Sections.IsEmpty;
         return new ReadQuiz(
-            slug, file, isGood ? quiz : null, fields.LineOf("sections"), [.. leftOut], [.. markdown.Body.Links]);
+            slug, file, isUsable ? quiz : null, fields.LineOf("sections"), [.. leftOut], [.. markdown.Body.Links]);
     }
 
     private static QuizSection ReadSection(
@@ -57,7 +64,7 @@ internal static class QuizReader
         List<TextFault> leftOut)
     {
         var fields = new Fields(map, faults, ["name", "title", "questions"]);
-        var good = ImmutableArray.CreateBuilder<Question>();
+        var included = ImmutableArray.CreateBuilder<Question>();
         foreach (var (line, id) in fields.Texts("questions").Select(text => (text.Line, text.Value)))
         {
             var read = questions.Find(id);
@@ -75,7 +82,7 @@ internal static class QuizReader
             }
             else if (read?.Question is { } question)
             {
-                good.Add(question);
+                included.Add(question);
             }
             else if (read is null)
             {
@@ -90,7 +97,7 @@ internal static class QuizReader
                 leftOut.Add(new TextFault(line, $"The question \"{id}\" {why}.", advice));
         }
 
-        return new QuizSection(fields.Text("name"), fields.Text("title"), good.DrainToImmutable());
+        return new QuizSection(fields.Text("name"), fields.Text("title"), included.DrainToImmutable());
     }
 }
 

@@ -8,28 +8,39 @@ internal static class RankingReader
     public const string FileName = "ranking.yaml";
     public const string CoreFileName = "core.yaml";
 
-    public static ImmutableArray<RankedTopic> Read(BankFile file, Registers registers) =>
-    [
-        .. from map in ReadRoot(file)?.Maps("topics") ?? []
-           let entry = new Fields(map, file.Faults, ["topic", "sources", "rounds", "basic"])
-           select new RankedTopic(
-               registers.Topic(entry.Text("topic"), entry.LineOf("topic"), file.Faults),
-               entry.Has("sources") ? entry.Integer("sources", 0, int.MaxValue) : 0,
-               [.. entry.Texts("rounds").Select(round => ReadRound(round, file.Faults))],
-               entry.IsTrue("basic")),
-    ];
+    public static ImmutableArray<RankedTopic> Read(BankFile file, Registers registers)
+    {
+        var maps = ReadRoot(file)?.Maps("topics") ?? [];
+        return [.. maps.Select(map => ReadTopic(map, registers, file.Faults))];
+    }
 
-    public static ImmutableArray<RankedTopic> ReadCore(BankFile file, Registers registers) =>
-    [
-        .. from topic in ReadRoot(file)?.Texts("topics") ?? []
-           let slug = registers.Topic(topic.Value, topic.Line, file.Faults)
-           select new RankedTopic(slug, Sources: 0, [.. Enum.GetValues<RoundKind>()], IsBasic: true),
-    ];
+    public static ImmutableArray<RankedTopic> ReadCore(BankFile file, Registers registers)
+    {
+        var topics = new List<RankedTopic>();
+        foreach (var topic in ReadRoot(file)?.Texts("topics") ?? [])
+        {
+            var slug = registers.Topic(topic.Value, topic.Line, file.Faults);
+            topics.Add(new RankedTopic(slug, Sources: 0, [.. Enum.GetValues<RoundKind>()], IsBasic: true));
+        }
 
-    private static Fields? ReadRoot(BankFile file) =>
-        file.IsReadable && YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is { } root
-            ? new Fields(root, file.Faults, ["topics"])
-            : null;
+        return [.. topics];
+    }
+
+    private static Fields? ReadRoot(BankFile file)
+    {
+        var root = YamlReader.ReadFile(file);
+        return root is null ? null : new Fields(root, file.Faults, ["topics"]);
+    }
+
+    private static RankedTopic ReadTopic(YamlMap map, Registers registers, FaultList faults)
+    {
+        var entry = new Fields(map, faults, ["topic", "sources", "rounds", "basic"]);
+        return new RankedTopic(
+            registers.Topic(entry.Text("topic"), entry.LineOf("topic"), faults),
+            entry.Has("sources") ? entry.Integer("sources", 0, int.MaxValue) : 0,
+            [.. entry.Texts("rounds").Select(round => ReadRound(round, faults))],
+            entry.IsTrue("basic"));
+    }
 
     public static RoundKind ReadRound(YamlText text, FaultList faults)
     {

@@ -44,12 +44,10 @@ internal sealed class Registers(
 
     /// <summary>Returns the display names of a scenario's settings, from its story.</summary>
     public SettingWords GetWords(IScenario scenario) =>
-        stories.FirstOrDefault(story => story.Slug == scenario.Id) is { } story ? new(story.Words) : SettingWords.None;
+        FindStory(scenario) is { } story ? new SettingWords(story.Words) : SettingWords.None;
 
     public PhraseReplacer GetPhrases(IScenario scenario) =>
-        stories.FirstOrDefault(story => story.Slug == scenario.Id) is { } story
-            ? new(story.Terms)
-            : PhraseReplacer.None;
+        FindStory(scenario) is { } story ? new PhraseReplacer(story.Terms) : PhraseReplacer.None;
 
     /// <summary>Returns the topic slug, and reports an error if it's unknown.</summary>
     public string Topic(string slug, int line, FaultList faults)
@@ -82,8 +80,9 @@ internal sealed class Registers(
         if (written.IsEmpty)
         {
             faults.AddGap(
-                fields.LineOf("sources"), "No source is named.",
-                    "Add sources: with at least one key from sources.yaml.");
+                fields.LineOf("sources"),
+                "No source is named.",
+                "Add sources: with at least one key from sources.yaml.");
         }
 
         return [.. written.Select(source => ReadCitation(source, faults))];
@@ -95,10 +94,18 @@ internal sealed class Registers(
     /// </summary>
     public RichText? Repair(string misconception, int line, FaultList faults)
     {
-        var known = misconceptions.ByName.GetValueOrDefault(misconception);
+        if (misconceptions.ByName.TryGetValue(misconception, out var known))
+        {
+            return known.Repair;
+        }
+
+        if (!misconceptions.IsWhole)
+        {
+            return RichText.Of("");
+        }
 
         // This register is optional. Without it, any name is allowed.
-        if (known is null && misconceptions is { IsWhole: true, Entries.IsEmpty: false })
+        if (!misconceptions.Entries.IsEmpty)
         {
             faults.Add(
                 line,
@@ -106,10 +113,12 @@ internal sealed class Registers(
                 "Choose one from misconceptions.yaml, or add it there.");
         }
 
-        return known?.Repair ?? (misconceptions.IsWhole ? null : RichText.Of(""));
+        return null;
     }
 
     private static Register<T> Unknown<T>() => new([], FrozenDictionary<string, T>.Empty, IsWhole: false);
+
+    private ScenarioStory? FindStory(IScenario scenario) => stories.FirstOrDefault(story => story.Slug == scenario.Id);
 
     /// <summary>A citation from its written form: a key, or a key, a comma and a place.</summary>
     private Citation ReadCitation(YamlText written, FaultList faults)
@@ -123,8 +132,9 @@ internal sealed class Registers(
             if (sources.IsWhole)
             {
                 faults.Add(
-                    written.Line, $"The source \"{key}\" is unknown.",
-                        "Choose one from sources.yaml, or add it there.");
+                    written.Line,
+                    $"The source \"{key}\" is unknown.",
+                    "Choose one from sources.yaml, or add it there.");
             }
         }
 

@@ -17,16 +17,18 @@ internal static class ScenarioFileReader
     /// <param name="registers">The topics that it may name.</param>
     public static ReadScenario Read(string slug, BankFile file, Registers registers)
     {
-        if (MarkdownFile.Read(file, MarkdownBody.WholePage) is not var (keys, body))
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WholePage);
+        if (markdown is null)
         {
             return new ReadScenario(slug, file, Text: null, Story: null, Links: []);
         }
 
+        var (keys, body) = markdown;
         var fields = new Fields(keys, file.Faults, ["title", "summary", Lead, "topics", .. StoryReader.Keys]);
 
         // Without story keys, "Story" is an ordinary heading.
         var hasStory = StoryReader.Keys.Append(Lead).Any(fields.Has);
-        var article = body.Blocks.TakeWhile(block => !hasStory || !BeginsStory(block)).ToArray();
+        var article = hasStory ? body.Blocks.TakeWhile(block => !BeginsStory(block)).ToArray() : [.. body.Blocks];
         var setup = article.TakeWhile(block => block is not HeadingBlock).ToArray();
         var text = new ScenarioText(
             slug,
@@ -35,11 +37,11 @@ internal static class ScenarioFileReader
             registers.ReadTopics(fields, file.Faults),
             DocumentParts.Split(body, setup, file.Faults),
             DocumentParts.Split(body, article[setup.Length..], file.Faults));
-        var story = hasStory ? StoryOf(text, file, body, fields) : null;
+        var story = hasStory ? ParseStory(text, file, body, fields) : null;
         return new ReadScenario(slug, file, file.Faults.IsEmpty ? text : null, story, [.. body.Links]);
     }
 
-    private static ReadStory? StoryOf(ScenarioText text, BankFile file, MarkdownBody body, Fields fields)
+    private static ReadStory? ParseStory(ScenarioText text, BankFile file, MarkdownBody body, Fields fields)
     {
         var heading = body.Blocks.FindIndex(BeginsStory);
         if (heading < 0)

@@ -26,11 +26,17 @@ internal static class SlotReader
         return slots;
     }
 
-    public static bool IsValid(string value) => value.Split(" | ") is { Length: <= 2 } forms && forms.All(IsPlain);
+    public static bool IsValid(string value)
+    {
+        var forms = value.Split(" | ");
+        return forms.Length <= 2 && forms.All(IsPlain);
+    }
 
     /// <summary>Other punctuation has a meaning in stage actions and picture labels.</summary>
-    private static bool IsPlain(string phrase) => phrase.Split(' ').All(word =>
+    private static bool IsPlain(string phrase) => phrase.Split(' ').All(IsPlainWord);
+
+    private static bool IsPlainWord(string word) =>
         word.Length > 0
         && char.IsLetterOrDigit(word[0])
-        && word.All(character => char.IsLetterOrDigit(character) || character is '-' or '\''));
+        && word.All(character => char.IsLetterOrDigit(character) || character is '-' or '\'');
 }

@@ -8,7 +8,8 @@ internal static class SourcesReader
     /// <summary>Returns the valid sources.</summary>
     public static ImmutableArray<Source> Read(BankFile file)
     {
-        if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)
+        var root = YamlReader.ReadFile(file);
+        if (root is null)
         {
             return [];
         }
@@ -36,16 +37,28 @@ internal static class SourcesReader
     {
         var fields = new Fields(map, faults, ["authors", "title", "published", "url", "sections"]);
         var url = ValidateUrl(fields.OptionalText("url"), fields, faults);
-        var sections =
-            from entry in fields.Maps("sections")
-            let section = new Fields(entry, faults, ["name", "url"])
-            let sectionUrl = ValidateUrl(section.Text("url"), section, faults)
-            where !string.IsNullOrEmpty(sectionUrl)
-            select (section.Text("name"), sectionUrl);
+        var sectionMaps = fields.Maps("sections");
         return new Source(key, fields.Text("authors"), fields.Text("title"), fields.Text("published"), url)
         {
-            Sections = [.. sections],
+            Sections = ReadSections(sectionMaps, faults),
         };
+    }
+
+    private static ImmutableArray<(string Name, string Url)> ReadSections(
+        ImmutableArray<YamlMap> maps, FaultList faults)
+    {
+        var sections = new List<(string Name, string Url)>();
+        foreach (var map in maps)
+        {
+            var fields = new Fields(map, faults, ["name", "url"]);
+            var url = ValidateUrl(fields.Text("url"), fields, faults);
+            if (!string.IsNullOrEmpty(url))
+            {
+                sections.Add((fields.Text("name"), url));
+            }
+        }
+
+        return [.. sections];
     }
 
     private static string? ValidateUrl(string? url, Fields fields, FaultList faults)

@@ -10,7 +10,8 @@ internal static class SynonymsReader
     /// <summary>The groups of terms that search treats as the same, each separated by commas.</summary>
     public static ImmutableArray<string> Read(BankFile file)
     {
-        if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)
+        var root = YamlReader.ReadFile(file);
+        if (root is null)
         {
             return [];
         }

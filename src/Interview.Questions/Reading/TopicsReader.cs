@@ -8,7 +8,8 @@ internal static class TopicsReader
     /// <summary>Returns the valid topics, in file order.</summary>
     public static ImmutableArray<Topic> Read(BankFile file)
     {
-        if (!file.IsReadable || YamlReader.Read(file.Text, linesBefore: 0, file.Faults) is not { } root)
+        var root = YamlReader.ReadFile(file);
+        if (root is null)
         {
             return [];
         }
@@ -22,9 +23,11 @@ internal static class TopicsReader
             topics.AddRange(fields.Maps("topics").Select(topic => ReadTopic(topic, module, file.Faults)));
         }
 
-        foreach (var twice in topics.GroupBy(topic => topic.Slug, StringComparer.Ordinal).Where(g => g.Skip(1).Any()))
+        var duplicates = topics.GroupBy(topic => topic.Slug, StringComparer.Ordinal)
+            .Where(group => group.Skip(1).Any());
+        foreach (var duplicate in duplicates)
         {
-            file.Faults.Add(1, $"The topic \"{twice.Key}\" appears twice.", "Keep one of the two.");
+            file.Faults.Add(1, $"The topic \"{duplicate.Key}\" appears twice.", "Keep one of the two.");
         }
 
         return

@@ -11,15 +11,19 @@ internal sealed class YamlReader
     private readonly int _linesBefore;
     private readonly FaultList _faults;
     private readonly Parser _parser;
-    private readonly int _lines;
+    private readonly int _lineCount;
 
     private YamlReader(string yaml, int linesBefore, FaultList faults)
     {
         _linesBefore = linesBefore;
         _faults = faults;
         _parser = new Parser(new StringReader(yaml));
-        _lines = yaml.TrimEnd('\n').Count('\n') + 1;
+        _lineCount = yaml.TrimEnd('\n').Count('\n') + 1;
     }
+
+    /// <summary>Parses a whole YAML file, or returns null if it can't be read as a mapping.</summary>
+    public static YamlMap? ReadFile(BankFile file) =>
+        file.IsReadable ? Read(file.Text, linesBefore: 0, file.Faults) : null;
 
     /// <summary>Parses a YAML mapping, or reports an error and returns null.</summary>
     /// <param name="linesBefore">How many lines of the file come before it.</param>
@@ -52,7 +56,7 @@ internal sealed class YamlReader
 
     private void ReportUnreadable(int line, string reason) =>
         _faults.Add(
-            Math.Min(line, _lines) + _linesBefore,
+            Math.Min(line, _lineCount) + _linesBefore,
             $"This cannot be read as YAML: {reason}.",
             "Put quotes around a value that contains a colon followed by a space, or any of # [ ] { }.");
 
@@ -92,12 +96,12 @@ internal sealed class YamlReader
 
         if (_parser.TryConsume<SequenceStart>(out var sequence))
         {
-            return List(GetLine(sequence));
+            return ReadList(GetLine(sequence));
         }
 
         if (_parser.TryConsume<MappingStart>(out var mapping))
         {
-            return Map(GetLine(mapping));
+            return ReadMap(GetLine(mapping));
         }
 
         var alias = _parser.Consume<AnchorAlias>();
@@ -116,7 +120,7 @@ internal sealed class YamlReader
         return GetLine(scalar) + 1 + blankLines;
     }
 
-    private YamlList List(int line)
+    private YamlList ReadList(int line)
     {
         var items = ImmutableArray.CreateBuilder<YamlNode>();
         while (!_parser.TryConsume<SequenceEnd>(out _))
@@ -127,7 +131,7 @@ internal sealed class YamlReader
         return new YamlList(line, items.DrainToImmutable());
     }
 
-    private YamlMap Map(int line)
+    private YamlMap ReadMap(int line)
     {
         var entries = ImmutableArray.CreateBuilder<YamlEntry>();
         var keys = new HashSet<string>(StringComparer.Ordinal);
@@ -153,5 +157,5 @@ internal sealed class YamlReader
     }
 
     // The parser counts a NUL at the end as a line of its own.
-    private int GetLine(ParsingEvent part) => Math.Min((int)part.Start.Line, _lines) + _linesBefore;
+    private int GetLine(ParsingEvent part) => Math.Min((int)part.Start.Line, _lineCount) + _linesBefore;
 }

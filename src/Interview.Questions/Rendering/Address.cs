@@ -18,31 +18,39 @@ internal static class Address
             return AddressKind.Refused;
         }
 
-        var colon = address.AsSpan().IndexOfAny(":/?#");
-        if (colon >= 0 && address[colon] == ':')
+        var delimiter = address.AsSpan().IndexOfAny(":/?#");
+        var hasScheme = delimiter >= 0 && address[delimiter] == ':';
+        if (hasScheme)
         {
-            return ClassifyScheme(address, address[..colon]);
+            return ClassifyScheme(address, address[..delimiter]);
         }
 
         return address[0] == '/' ? AddressKind.Site : AddressKind.Relative;
     }
 
     /// <summary>Determines whether a URL refers to an image on this site.</summary>
-    public static bool IsOwnImage(string? address) =>
-        Classify(address) == AddressKind.Site
-        && (address!.StartsWith("/images/", StringComparison.Ordinal) || PictureFile.IsBesideQuestions(address))
-        && !address.Contains("..", StringComparison.Ordinal);
+    public static bool IsOwnImage(string? address)
+    {
+        if (address is null || Classify(address) != AddressKind.Site)
+        {
+            return false;
+        }
+
+        var isInImageFolder =
+            address.StartsWith("/images/", StringComparison.Ordinal) || PictureFile.IsBesideQuestions(address);
+        return isInImageFolder && !address.Contains("..", StringComparison.Ordinal);
+    }
 
     /// <summary>Converts <c>/guides/module#topic</c> to its page's URL, or returns null for any other URL.</summary>
     public static string? PageOfGuide(string address)
     {
-        if (address.Split('#') is [var chapter, { Length: > 0 } topic]
-            && chapter.Split('/') is ["", "guides", { Length: > 0 }])
+        if (address.Split('#') is not [var path, var topic] || topic.Length == 0)
         {
-            return $"{chapter}/{topic}";
+            return null;
         }
 
-        return null;
+        var isModuleOfGuides = path.Split('/') is ["", "guides", { Length: > 0 }];
+        return isModuleOfGuides ? $"{path}/{topic}" : null;
     }
 
     private static AddressKind ClassifyScheme(string address, string scheme)
@@ -54,9 +62,13 @@ internal static class Address
 
         var isWeb = scheme.Equals("http", StringComparison.OrdinalIgnoreCase)
             || scheme.Equals("https", StringComparison.OrdinalIgnoreCase);
-        return isWeb && Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri.Host.Length > 0
-            ? AddressKind.External
-            : AddressKind.Refused;
+        if (!isWeb)
+        {
+            return AddressKind.Refused;
+        }
+
+        var hasHost = Uri.TryCreate(address, UriKind.Absolute, out var uri) && uri.Host.Length > 0;
+        return hasHost ? AddressKind.External : AddressKind.Refused;
     }
 
     private static bool IsDeceptive(char c) =>

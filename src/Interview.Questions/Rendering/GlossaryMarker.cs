@@ -20,16 +20,17 @@ internal sealed class GlossaryMarker
             .DistinctBy(pair => pair.Key, StringComparer.Ordinal)
             .ToFrozenDictionary(StringComparer.Ordinal);
 
+        if (_terms.Count == 0)
+        {
+            return;
+        }
+
         // Group forms by first letter, so that most words are rejected after a character or two.
-        var forms = _terms.Keys
-            .GroupBy(form => form[..1], StringComparer.Ordinal)
-            .Select(alike => $"(?:{Regex.Escape(alike.Key)}|{Regex.Escape(Capital(alike.Key))})(?:{Rest(alike)})");
+        var patterns = _terms.Keys.GroupBy(form => form[..1], StringComparer.Ordinal).Select(BuildPattern);
 
         // Nothing in the pattern repeats, so no text can make it slow.
-        _words = _terms.Count == 0 ? null : new Regex(
-            $@"\b(?:{string.Join('|', forms)})\b",
-            RegexOptions.CultureInvariant,
-            Regex.InfiniteMatchTimeout);
+        _words = new Regex(
+            $@"\b(?:{string.Join('|', patterns)})\b", RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout);
     }
 
     /// <summary>
@@ -47,7 +48,8 @@ internal sealed class GlossaryMarker
         var seen = new HashSet<GlossaryTerm>(_terms.Values.Where(term => term.Topic == topic));
         foreach (var text in blocks.SelectMany(FindLiterals).ToArray())
         {
-            for (var rest = text; rest is not null;)
+            var rest = text;
+            while (rest is not null)
             {
                 rest = MarkFirst(rest, topic, seen);
             }
@@ -75,13 +77,14 @@ internal sealed class GlossaryMarker
     private LiteralInline? MarkFirst(LiteralInline text, string topic, HashSet<GlossaryTerm> seen)
     {
         var words = text.Content.ToString();
-        var found = _words!.Matches(words).FirstOrDefault(match => seen.Add(_terms[Key(match.Value)]));
+        var found = _words!.Matches(words).FirstOrDefault(match => !seen.Contains(_terms[Key(match.Value)]));
         if (found is null)
         {
             return null;
         }
 
         var term = _terms[Key(found.Value)];
+        seen.Add(term);
         var marked = new TermInline(found.Value, $"{topic}/{term.Name}".Replace(' ', '-'), term);
         var rest = new LiteralInline(words[(found.Index + found.Length)..]);
         text.Content = new Markdig.Helpers.StringSlice(words[..found.Index]);
@@ -90,11 +93,15 @@ internal sealed class GlossaryMarker
         return rest;
     }
 
-    /// <summary>Builds the pattern after the first letter, longest form first because the first match wins.</summary>
-    private static string Rest(IEnumerable<string> forms) =>
-        string.Join('|', forms.OrderByDescending(form => form.Length).Select(form => Regex.Escape(form[1..])));
+    /// <summary>Builds the pattern for the forms that share a first letter.</summary>
+    private static string BuildPattern(IGrouping<string, string> forms)
+    {
+        var firstLetter = $"{Regex.Escape(forms.Key)}|{Regex.Escape(forms.Key.ToUpperInvariant())}";
 
-    private static string Capital(string form) => form[..1].ToUpperInvariant();
+        // The longest form comes first, because the first match wins.
+        var endings = forms.OrderByDescending(form => form.Length).Select(form => Regex.Escape(form[1..]));
+        return $"(?:{firstLetter})(?:{string.Join('|', endings)})";
+    }
 
     /// <summary>Lowercases the first letter, unless the second is uppercase, as in an acronym.</summary>
     private static string Key(string form) =>

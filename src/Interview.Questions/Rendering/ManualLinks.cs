@@ -38,8 +38,9 @@ internal static class ManualLinks
         }
 
         var parts = url.Split('#', 2);
-        var fragment = parts is [_, var anchor] ? $"#{Anchors.ManualPrefix}{anchor}" : "";
-        var file = parts is ["", _] ? $"{slug}.md" : parts[0];
+        var fragment = parts.Length == 2 ? $"#{Anchors.ManualPrefix}{parts[1]}" : "";
+        var isSamePage = url.StartsWith('#');
+        var file = isSamePage ? $"{slug}.md" : parts[0];
         var isManualPage = file.EndsWith(".md", StringComparison.Ordinal) && !file.AsSpan().ContainsAny('/', ':');
         return isManualPage ? $"/docs/{Path.GetFileNameWithoutExtension(file)}{fragment}" : null;
     }

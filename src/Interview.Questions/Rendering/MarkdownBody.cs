@@ -41,6 +41,9 @@ internal sealed class MarkdownBody
     /// <summary>The blocks of the text in order.</summary>
     public List<Block> Blocks { get; }
 
+    /// <summary>The line of the file on which the first block begins, or 1 if there are no blocks.</summary>
+    public int FirstLine => Blocks.Count > 0 ? LineOf(Blocks[0]) : 1;
+
     /// <summary>The errors in the text, with file line numbers.</summary>
     public List<TextFault> Faults { get; } = [];
 
@@ -80,13 +83,18 @@ internal sealed class MarkdownBody
     /// <summary>Returns the URL and text of a paragraph that contains only a link, or null otherwise.</summary>
     public static (string Address, string Words)? LoneLink(Block block)
     {
-        if (block is ParagraphBlock { Inline: { FirstChild: LinkInline { IsImage: false, NextSibling: null } link } }
-            && (link.GetDynamicUrl?.Invoke() ?? link.Url) is { } address)
+        if (block is not ParagraphBlock { Inline.FirstChild: LinkInline link })
         {
-            return (address, PlainText.Extract(link));
+            return null;
         }
 
-        return null;
+        if (link.IsImage || link.NextSibling is not null)
+        {
+            return null;
+        }
+
+        var address = link.GetDynamicUrl?.Invoke() ?? link.Url;
+        return address is null ? null : (address, PlainText.Extract(link));
     }
 
     /// <summary>Renders blocks as block-level HTML.</summary>
@@ -103,10 +111,16 @@ internal sealed class MarkdownBody
     }
 
     /// <summary>Renders a single paragraph without its <c>p</c>, so that it fits into a label.</summary>
-    public RichText RenderInline(IReadOnlyList<Block> blocks) =>
-        blocks is [ParagraphBlock { Inline: { } words }]
-            ? new RichText(CaptureHtml(() => _renderer.WriteChildren(words)), PlainText.Extract(words).Trim())
-            : Render(blocks);
+    public RichText RenderInline(IReadOnlyList<Block> blocks)
+    {
+        if (blocks is not [ParagraphBlock { Inline: { } words }])
+        {
+            return Render(blocks);
+        }
+
+        var html = CaptureHtml(() => _renderer.WriteChildren(words));
+        return new RichText(html, PlainText.Extract(words).Trim());
+    }
 
     private static MarkdownPipeline NewPipeline()
     {
@@ -128,14 +142,14 @@ internal sealed class MarkdownBody
 
     private void Clean(int topHeading)
     {
-        var tree = new MarkdownSanitizer(topHeading);
+        var sanitizer = new MarkdownSanitizer(topHeading);
         foreach (var block in Blocks)
         {
-            tree.Clean(block);
+            sanitizer.Clean(block);
         }
 
-        Faults.AddRange(tree.Faults.Select(fault => fault with { Line = fault.Line + _linesBefore }));
-        Links.AddRange(tree.Links.Select(link => link with { Line = link.Line + _linesBefore }));
+        Faults.AddRange(sanitizer.Faults.Select(fault => fault with { Line = fault.Line + _linesBefore }));
+        Links.AddRange(sanitizer.Links.Select(link => link with { Line = link.Line + _linesBefore }));
     }
 
     private string CaptureHtml(Action render)

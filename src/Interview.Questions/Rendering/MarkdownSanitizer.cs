@@ -12,6 +12,11 @@ namespace Interview.Questions.Rendering;
 /// </summary>
 internal sealed class MarkdownSanitizer(int topHeading)
 {
+    /// <summary>The level of <c>##</c>, which becomes the top heading.</summary>
+    private const int SectionLevel = 2;
+
+    private const int MaxHeadingLevel = 6;
+
     /// <summary>The errors for removed content, with one-based line numbers.</summary>
     public List<TextFault> Faults { get; } = [];
 
@@ -24,11 +29,11 @@ internal sealed class MarkdownSanitizer(int topHeading)
         switch (block)
         {
             case HeadingBlock heading:
-                heading.Level = Math.Clamp(heading.Level + topHeading - 2, topHeading, 6);
+                heading.Level = Math.Clamp(heading.Level + topHeading - SectionLevel, topHeading, MaxHeadingLevel);
                 break;
             case Table table:
                 AlignByClass(table);
-                ReleaseEmptyHeaders(table);
+                MarkEmptyHeadersAsCells(table);
                 break;
             default:
                 break;
@@ -49,8 +54,10 @@ internal sealed class MarkdownSanitizer(int topHeading)
 
     private void CleanChildren(ContainerInline parent)
     {
-        for (var inline = parent.FirstChild; inline is not null;)
+        var inline = parent.FirstChild;
+        while (inline is not null)
         {
+            // Cleaning may remove the inline from its parent.
             var next = inline.NextSibling;
             Clean(inline);
             inline = next;
@@ -83,7 +90,8 @@ internal sealed class MarkdownSanitizer(int topHeading)
     {
         var address = link.GetDynamicUrl?.Invoke() ?? link.Url;
         var kind = Address.Classify(address);
-        if (link.IsImage ? Address.IsOwnImage(address) : kind != AddressKind.Refused)
+        var isAllowed = link.IsImage ? Address.IsOwnImage(address) : kind != AddressKind.Refused;
+        if (isAllowed)
         {
             AcceptLink(link, kind, address!);
             if (Address.PageOfGuide(address!) is { } page)
@@ -95,12 +103,7 @@ internal sealed class MarkdownSanitizer(int topHeading)
             return;
         }
 
-        Faults.Add(link.IsImage
-            ? new TextFault(
-                link.Line + 1,
-                $"The image \"{address}\" isn't hosted on this site.",
-                "Put the file beside the question, and write /pictures/, its module, a slash, and its name.")
-            : RefusedLink(link.Line, address));
+        Faults.Add(link.IsImage ? RefusedImage(link.Line, address) : RefusedLink(link.Line, address));
         var words = new LiteralInline(PlainText.Extract(link));
         link.ReplaceBy(words, copyChildren: false);
     }
@@ -126,13 +129,13 @@ internal sealed class MarkdownSanitizer(int topHeading)
         }
         else if (kind != AddressKind.Mail)
         {
-            if (link is LinkInline { IsImage: true })
+            var isImage = link is LinkInline { IsImage: true };
+            if (isImage)
             {
                 link.GetAttributes().AddProperty("loading", "lazy");
             }
 
-            var lacksAltText = link is LinkInline { IsImage: true }
-                && string.IsNullOrWhiteSpace(PlainText.Extract(link));
+            var lacksAltText = isImage && string.IsNullOrWhiteSpace(PlainText.Extract(link));
             Links.Add(new LinkUse(link.Line + 1, address, lacksAltText, TakeProof(link)));
         }
     }
@@ -150,11 +153,16 @@ internal sealed class MarkdownSanitizer(int topHeading)
         return title[LinkUse.FactKey.Length..];
     }
 
+    private static TextFault RefusedImage(int line, string? address) => new(
+        line + 1,
+        $"The image \"{address}\" isn't hosted on this site.",
+        "Put the file beside the question, and write /pictures/, its module, a slash, and its name.");
+
     private static TextFault RefusedLink(int line, string? address) =>
         new(line + 1, $"The link \"{address}\" is not allowed.", "Use http, https, mailto or a path of this site.");
 
     // Expose an empty header, such as a table's corner, to screen readers as an ordinary cell.
-    private static void ReleaseEmptyHeaders(Table table)
+    private static void MarkEmptyHeadersAsCells(Table table)
     {
         var headers = table.OfType<TableRow>().Where(row => row.IsHeader).SelectMany(row => row.OfType<TableCell>());
         foreach (var header in headers.Where(header => PlainText.Extract([header]).Length == 0))

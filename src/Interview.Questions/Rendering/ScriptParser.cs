@@ -30,8 +30,10 @@ internal sealed class ScriptParser : InlineParser
 
         var letters = slice.Text.Substring(slice.Start + 1, length);
         var isRaised = mark == Raised;
-        if (slice.PeekChar(length + 1) != mark
-            || !ScriptText.Fits(isRaised, slice.PeekCharExtra(-1), letters, slice.PeekChar(length + 2)))
+        var isClosed = slice.PeekChar(length + 1) == mark;
+        var charBefore = slice.PeekCharExtra(-1);
+        var charAfter = slice.PeekChar(length + 2);
+        if (!isClosed || !ScriptText.Fits(isRaised, charBefore, letters, charAfter))
         {
             return false;
         }

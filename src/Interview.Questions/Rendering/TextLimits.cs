@@ -29,13 +29,13 @@ internal static class TextLimits
             return new TextFault(1, $"The text is longer than {MaxLength / 1024} KB.", "Split it.");
         }
 
-        var number = 0;
+        var lineNumber = 0;
         var depth = 0;
         var length = 0;
         var marks = 0;
         foreach (var line in text.AsSpan().EnumerateLines())
         {
-            number++;
+            lineNumber++;
             if (line.IsWhiteSpace())
             {
                 depth = 0;
@@ -49,12 +49,13 @@ internal static class TextLimits
             if (length > MaxParagraph)
             {
                 return new TextFault(
-                    number, $"A paragraph is longer than {MaxParagraph / 1024} KB.", "Split it with a blank line.");
+                    lineNumber, $"A paragraph is longer than {MaxParagraph / 1024} KB.", "Split it with a blank line.");
             }
 
-            if (Deepest(line, "[(", "])", ref depth) > MaxDepth || marks > MaxMarks || Containers(line) > MaxDepth)
+            var deepest = TrackDepth(line, "[(", "])", ref depth);
+            if (deepest > MaxDepth || marks > MaxMarks || CountContainers(line) > MaxDepth)
             {
-                return TooDeep(number);
+                return TooDeep(lineNumber);
             }
         }
 
@@ -68,7 +69,8 @@ internal static class TextLimits
         var depth = 0;
         foreach (var yamlLine in text.AsSpan().EnumerateLines())
         {
-            if (Deepest(yamlLine, "[{", "]}", ref depth) > MaxDepth)
+            var deepest = TrackDepth(yamlLine, "[{", "]}", ref depth);
+            if (deepest > MaxDepth)
             {
                 return TooDeep(line);
             }
@@ -83,7 +85,8 @@ internal static class TextLimits
     public static TextFault TooDeep(int line) =>
         new(line, "The text is nested too deeply.", "Close any open markup, or reduce the nesting.");
 
-    private static int Deepest(
+    /// <summary>Updates the bracket depth across a line, and returns the greatest depth that it reaches.</summary>
+    private static int TrackDepth(
         ReadOnlySpan<char> line, ReadOnlySpan<char> opening, ReadOnlySpan<char> closing, ref int depth)
     {
         var deepest = depth;
@@ -91,7 +94,8 @@ internal static class TextLimits
         {
             if (opening.Contains(c))
             {
-                deepest = Math.Max(deepest, ++depth);
+                depth++;
+                deepest = Math.Max(deepest, depth);
             }
             else if (closing.Contains(c) && depth > 0)
             {
@@ -103,14 +107,15 @@ internal static class TextLimits
     }
 
     /// <summary>How many quotes and lists a line opens, one within the other.</summary>
-    private static int Containers(ReadOnlySpan<char> line)
+    private static int CountContainers(ReadOnlySpan<char> line)
     {
         var count = 0;
         foreach (var range in line.Split(' '))
         {
             var mark = line[range];
             var isQuote = mark.TrimStart('>').IsEmpty;
-            if (!isQuote && mark.TrimStart("0123456789") is not ("-" or "*" or "+" or "." or ")"))
+            var isListMarker = mark.TrimStart("0123456789") is "-" or "*" or "+" or "." or ")";
+            if (!isQuote && !isListMarker)
             {
                 break;
             }

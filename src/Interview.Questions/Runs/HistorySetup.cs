@@ -63,7 +63,7 @@ internal sealed record HistorySetup(string Initial, YamlText History) : RunSetup
         }
         catch (FormatException error) when (ErrorPosition.Find(error) is { } position)
         {
-            var line = History.BlockLine + position.Line - 1 ?? History.Line;
+            var line = History.BlockLine is { } firstLine ? firstLine + position.Line - 1 : History.Line;
             throw new InvalidRunException(line, position.Problem, error);
         }
     }

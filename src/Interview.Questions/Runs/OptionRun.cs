@@ -48,7 +48,8 @@ internal sealed class OptionRun(ImmutableArray<RunSetup> cases)
         var results = cases.SelectMany(setup => setup.Run()).ToList();
         var counterexample = Always is null ? null : results.Find(result => !result.Satisfies(Always));
         var example = Sometimes is null ? results[0] : results.Find(result => result.Satisfies(Sometimes));
-        return new(counterexample is null && example is not null, counterexample ?? example ?? results[0]);
+        var isConfirmed = counterexample is null && example is not null;
+        return new OptionVerdict(isConfirmed, Evidence: counterexample ?? example ?? results[0]);
     }
 }
 

@@ -70,7 +70,17 @@ internal sealed record ProgramSetup : RunSetup
         var value = run.System.ValueOf(run.Last, name);
         var isMissing = run.Last.Ttls.ElementAtOrDefault(run.Program.Variable(name)) == RedisKeys.Missing;
         var texts = run.Program.Labels.Texts;
-        return isMissing && !texts.IsEmpty ? "nil" : texts.Find(value) ?? (object)(decimal)value;
+        if (isMissing && !texts.IsEmpty)
+        {
+            return "nil";
+        }
+
+        if (texts.Find(value) is { } text)
+        {
+            return text;
+        }
+
+        return (decimal)value;
     }
 
     /// <summary>The parser reports positions in the expanded text, which the author never sees.</summary>

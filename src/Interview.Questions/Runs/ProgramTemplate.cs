@@ -22,7 +22,8 @@ internal sealed partial class ProgramTemplate(YamlText program, IReadOnlyDiction
     /// <summary>Finds the file's line for a one-based line and column of the expanded text.</summary>
     public int FindFileLine(int line, int column)
     {
-        var offset = Expand().Split('\n').Take(line - 1).Sum(text => text.Length + 1) + column - 1;
+        var lineStart = Expand().Split('\n').Take(line - 1).Sum(text => text.Length + 1);
+        var offset = lineStart + column - 1;
         var fileLine = program.Line;
         foreach (var part in ListParts().Where(part => part.Value.Length > 0))
         {

@@ -49,9 +49,10 @@ internal sealed class RunReader
 
     private QuestionRun? Read()
     {
-        if ((FindSubjectProblem() ?? FindKeyProblem()) is var (problem, advice))
+        var error = FindSubjectProblem() ?? FindKeyProblem();
+        if (error is not null)
         {
-            _faults.Add(_question.LineOf(Key), problem, advice);
+            _faults.Add(_question.LineOf(Key), error.Value.Problem, error.Value.Advice);
             return null;
         }
 
@@ -68,12 +69,19 @@ internal sealed class RunReader
         {
             Answer = _run.OptionalText("answer"),
             Goal = _run.OptionalText("goal"),
-            BetterStep = _run.OptionalText("best") switch { "smallest" => -1, "largest" => 1, _ => null },
+            BetterStep = ReadBetterStep(),
             HasOptionBlocks = _hasOptionBlocks,
             Names = ReadNames(),
             Situation = ReadSituation(),
         };
     }
+
+    private int? ReadBetterStep() => _run.OptionalText("best") switch
+    {
+        "smallest" => -1,
+        "largest" => 1,
+        _ => null,
+    };
 
     private (string Problem, string Advice)? FindSubjectProblem()
     {
@@ -150,17 +158,21 @@ internal sealed class RunReader
         }
 
         var symptom = _run.OptionalText("symptom");
-        return new OptionRun(option.Has("with") || option.Has("order") ? ReadCases(option) : [])
+        var isFix = symptom is null;
+        var canRun = option.Has("with") || option.Has("order");
+        return new OptionRun(canRun ? ReadCases(option) : [])
         {
             Label = label,
             Line = option.LineOf("tab"),
-            Role = symptom is null ? OptionRole.Fix : OptionRole.Explanation,
-            Always = symptom is null ? _run.OptionalText("goal") ?? RunResult.Holds : null,
+            Role = isFix ? OptionRole.Fix : OptionRole.Explanation,
+            Always = isFix ? ReadGoal() : null,
             Sometimes = symptom,
             Waits = option.IsTrue("waits"),
             Changes = [.. SetupReader.ListValues(option)],
         };
     }
+
+    private string ReadGoal() => _run.OptionalText("goal") ?? RunResult.Holds;
 
     private OptionRun ReadPrediction(Fields option, string label) => new(ReadCases(option))
     {
@@ -203,7 +215,14 @@ internal sealed class RunReader
             return [_setups.Read(layers, overrides)];
         }
 
-        return [.. _cases.Select(one => _setups.Read([one, .. layers], overrides) with { Case = one.Text("name") })];
+        var setups = new List<RunSetup>();
+        foreach (var runCase in _cases)
+        {
+            var setup = _setups.Read([runCase, .. layers], overrides);
+            setups.Add(setup with { Case = runCase.Text("name") });
+        }
+
+        return [.. setups];
     }
 
     private ScenarioSetup? ReadSituation()

@@ -42,7 +42,8 @@ internal sealed partial record RunResult(RunSetup Setup, ImmutableArray<(string 
         RequireOutput(template, string.Concat(PlaceholderRegex().Matches(template)));
         return PlaceholderRegex().Replace(template, match =>
         {
-            var value = ProseNumbers.GroupThousands(Compute(match.Value[1..^1]));
+            var formula = match.Value[1..^1];
+            var value = ProseNumbers.GroupThousands(Compute(formula));
             return decorate is null ? value : decorate(value);
         });
     }

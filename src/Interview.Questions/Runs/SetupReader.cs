@@ -45,6 +45,9 @@ internal sealed class SetupReader(Fields question, Fields run, FaultList faults)
 
     private static YamlText GetText(YamlEntry entry) => entry.Value as YamlText ?? new YamlText(entry.Line, "");
 
+    private static bool IsValidOrder(string order) =>
+        order.Length <= MaxOrderLength && order.All(letter => letter is >= 'A' and <= 'D');
+
     private static string? FindText(IEnumerable<Fields> layers, string key) =>
         layers.FirstOrDefault(layer => layer.Has(key))?.Text(key);
 
@@ -56,10 +59,10 @@ internal sealed class SetupReader(Fields question, Fields run, FaultList faults)
 
     private ScenarioSetup ReadScenario(Dictionary<string, YamlText> values)
     {
-        var link = question.Text("scenario").Split('?', '&');
-        var settings = values.Select(value => $"{value.Key}={value.Value.Value}")
-            .Concat(link.Skip(1).Where(setting => !values.ContainsKey(setting.Split('=')[0])));
-        return new ScenarioSetup($"{link[0]}?{string.Join('&', settings)}");
+        var linkParts = question.Text("scenario").Split('?', '&');
+        var ownSettings = values.Select(value => $"{value.Key}={value.Value.Value}");
+        var inheritedSettings = linkParts.Skip(1).Where(setting => !values.ContainsKey(setting.Split('=')[0]));
+        return new ScenarioSetup($"{linkParts[0]}?{string.Join('&', ownSettings.Concat(inheritedSettings))}");
     }
 
     private ProgramTemplate ReadTemplate(Dictionary<string, YamlText> values)
@@ -77,7 +80,7 @@ internal sealed class SetupReader(Fields question, Fields run, FaultList faults)
     private string? ReadOrder(Fields[] layers)
     {
         var order = FindText(layers, "order");
-        if (order is not null && (order.Length > MaxOrderLength || order.Any(letter => letter is < 'A' or > 'D')))
+        if (order is not null && !IsValidOrder(order))
         {
             var line = Array.Find(layers, layer => layer.Has("order"))!.LineOf("order");
             faults.Add(line, "An order isn't valid.", "Write one letter per step, such as ABAB.");

@@ -16,23 +16,24 @@ internal sealed record CommonIntents(
 {
     public static CommonIntents Read(BankFile file)
     {
-        var map = (file.IsReadable ? YamlReader.Read(file.Text, 0, file.Faults) : null) ?? new YamlMap(1, []);
+        var map = YamlReader.ReadFile(file) ?? new YamlMap(Line: 1, Entries: []);
         var fields = new Fields(map, file.Faults, ["same", "intents", "unknown", "more", "again"]);
-        ImmutableArray<Intent> intents =
-        [
-            .. fields.Maps("intents")
-                .Select(
-                    map => ReadIntent(new Fields(map, file.Faults, ["id", "means", "words", "asked", "not", "says"])))
-                .DistinctBy(intent => intent.Id, StringComparer.Ordinal),
-        ];
+        var intents = fields.Maps("intents")
+            .Select(entry => new Fields(entry, file.Faults, ["id", "means", "words", "asked", "not", "says"]))
+            .Select(ReadIntent)
+            .DistinctBy(intent => intent.Id, StringComparer.Ordinal)
+            .ToImmutableArray();
         var replies = new StockReplies(
-            Lines("unknown", "That's up to you. State your assumption and move on."),
-            Lines("more", "That's all I know about it."),
-            Lines("again", "As I said: {answer}"));
+            ReadReplies("unknown", "That's up to you. State your assumption and move on."),
+            ReadReplies("more", "That's all I know about it."),
+            ReadReplies("again", "As I said: {answer}"));
         return new CommonIntents(intents, ReadSynonyms(map, file.Faults), replies, file.Faults.ToImmutableArray());
 
-        ImmutableArray<string> Lines(string key, string otherwise) =>
-            ReadValues(fields, key) is { IsEmpty: false } lines ? lines : [otherwise];
+        ImmutableArray<string> ReadReplies(string key, string fallback)
+        {
+            var lines = ReadValues(fields, key);
+            return lines.IsEmpty ? [fallback] : lines;
+        }
     }
 
     /// <summary>Reads an entry, here or in the file of a mock.</summary>
@@ -45,14 +46,25 @@ internal sealed record CommonIntents(
         };
 
     /// <summary>Reads the groups below <c>same</c>, here or in the file of a mock.</summary>
-    public static ImmutableArray<ImmutableArray<string>> ReadSynonyms(YamlMap map, FaultList faults) =>
-    [
-        .. from entry in map.Entries
-           where entry.Key == "same"
-           from words in entry.Value is YamlList groups ? groups.Items : [entry.Value]
-           let wrapper = new YamlMap(words.Line, [new YamlEntry(words.Line, "same", words)])
-           select ReadValues(new Fields(wrapper, faults, ["same"]), "same"),
-    ];
+    public static ImmutableArray<ImmutableArray<string>> ReadSynonyms(YamlMap map, FaultList faults)
+    {
+        var same = map.Entries.FirstOrDefault(entry => entry.Key == "same");
+        if (same is null)
+        {
+            return [];
+        }
+
+        var synonyms = new List<ImmutableArray<string>>();
+        var groups = same.Value is YamlList list ? list.Items : [same.Value];
+        foreach (var group in groups)
+        {
+            // Fields reads a list only under a key, so each group gets a map of its own.
+            var wrapper = new YamlMap(group.Line, [new YamlEntry(group.Line, "same", group)]);
+            synonyms.Add(ReadValues(new Fields(wrapper, faults, ["same"]), "same"));
+        }
+
+        return [.. synonyms];
+    }
 
     public static ImmutableArray<string> ReadValues(Fields fields, string key) =>
         [.. fields.Texts(key).Select(text => text.Value)];

@@ -21,8 +21,9 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
         var model = ReadMap("model", "cause", "price");
         var fixes = entry.Maps("fixes")
             .Select(fix => new Fields(fix, faults, ["fix", "outcome", "settings", "fact", "why", "heard"]))
-            .ToLookup(fix => fix.Has("fix") || fix.Has("outcome"));
-        var options = ReadOptions(fixes[true]);
+            .ToList();
+        var legacyFixes = fixes.Where(IsLegacy);
+        var options = ReadOptions(fixes.Where(fix => !IsLegacy(fix)));
         var predictions = ReadPredictions();
         return new Curveball
         {
@@ -34,7 +35,7 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
             ModelPrice = model?.OptionalText("price"),
             Predictions = predictions,
             Options = options,
-            LegacyFixes = [.. fixes[false].Select(fix => new LegacyFix(ReadPhrases(fix, "heard"), ReadRun(fix)))],
+            LegacyFixes = [.. legacyFixes.Select(fix => new LegacyFix(ReadPhrases(fix, "heard"), ReadRun(fix)))],
             Claims = [.. _claims],
             Slots = SlotReader.Read(entry, faults),
             SlotsLine = entry.Has("slots") ? entry.LineOf("slots") : null,
@@ -125,10 +126,10 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
             return null;
         }
 
-        var broken = prompt.Run.Split('?', '&');
-        var merged = settings.Split('&').Concat(broken.Skip(1))
+        var linkParts = prompt.Run.Split('?', '&');
+        var merged = settings.Split('&').Concat(linkParts.Skip(1))
             .DistinctBy(pair => pair.Split('=')[0], StringComparer.Ordinal);
-        var run = $"{broken[0]}?{string.Join('&', merged)}";
+        var run = $"{linkParts[0]}?{string.Join('&', merged)}";
         var problems = ScenarioLink.FindProblems(run);
         foreach (var problem in problems)
         {
@@ -143,6 +144,8 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
 
     private Fields? ReadMap(string key, params string[] keys) =>
         entry.Map(key) is { } map ? new Fields(map, faults, keys) : null;
+
+    private static bool IsLegacy(Fields fix) => !fix.Has("fix") && !fix.Has("outcome");
 
     private static Phrases ReadPhrases(Fields fields, string key) => new(CommonIntents.ReadValues(fields, key));
 }

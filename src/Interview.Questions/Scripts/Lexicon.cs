@@ -13,9 +13,7 @@ internal sealed class Lexicon
     public Lexicon(string synonyms, WordVectors vectors)
     {
         Vectors = vectors;
-        var groups = synonyms.Split('\n')
-            .Select(line => Array.FindAll(line.Split('#')[0].Split(','), Stems.Word.IsMatch))
-            .ToList();
+        var groups = synonyms.Split('\n').Select(ParseGroup).ToList();
         Terms = [.. groups.SelectMany(group => group)];
         foreach (var group in groups)
         {
@@ -35,19 +33,34 @@ internal sealed class Lexicon
     public string[] ReplaceSynonyms(string[] stems)
     {
         var result = new List<string>();
-        for (var start = 0; start < stems.Length;)
+        var start = 0;
+        while (start < stems.Length)
         {
-            var length = Math.Min(MaxTermWords, stems.Length - start);
-            string[]? replacement;
-            while (!_replacements.TryGetValue(string.Join(' ', stems, start, length), out replacement) && length > 1)
-            {
-                length--;
-            }
-
-            result.AddRange(replacement ?? [stems[start]]);
+            var (replacement, length) = FindLongestTerm(stems, start);
+            result.AddRange(replacement);
             start += length;
         }
 
         return [.. result];
+    }
+
+    private static string[] ParseGroup(string line)
+    {
+        var withoutComment = line.Split('#')[0];
+        return Array.FindAll(withoutComment.Split(','), Stems.Word.IsMatch);
+    }
+
+    /// <summary>Finds the term at an index. A stem that begins no term is its own replacement.</summary>
+    private (string[] Replacement, int Length) FindLongestTerm(string[] stems, int start)
+    {
+        for (var length = Math.Min(MaxTermWords, stems.Length - start); length > 0; length--)
+        {
+            if (_replacements.TryGetValue(string.Join(' ', stems, start, length), out var replacement))
+            {
+                return (replacement, length);
+            }
+        }
+
+        return ([stems[start]], 1);
     }
 }

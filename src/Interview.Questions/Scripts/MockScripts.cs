@@ -28,9 +28,7 @@ internal sealed class MockScripts
         _content = content;
         _registers = registers;
         _common = new(() => CommonIntents.Read(ReadOptional($"{Folder}/intents.yaml", "{}")));
-        _vectors = new(() => _content.Has(VectorsPath)
-            ? WordVectors.Read(File.ReadAllBytes(_content.GetPath(VectorsPath)))
-            : WordVectors.None);
+        _vectors = new(ReadVectors);
         _current = mocks.Where(mock => mock.Mock is not null).ToFrozenDictionary(
             mock => mock.Slug,
             mock => CreateVersion(
@@ -47,9 +45,7 @@ internal sealed class MockScripts
         .Concat(_current.Keys.SelectMany(CheckExamples))
         .Concat(FindOrphans("answers", ".yaml"))
         .Concat(FindOrphans("questions", ".tsv"))
-        .Concat(_vectors.Value is null
-            ? [new Fault(VectorsPath, 1, "This isn't a word vector file.", "Regenerate it, or delete it.")]
-            : []);
+        .Concat(CheckVectors());
 
     /// <summary>The script of a mock of this bank, or of one that <see cref="FindMock"/> restored.</summary>
     public MockScript GetScript(MockInterview mock)
@@ -62,36 +58,68 @@ internal sealed class MockScripts
     public string? CreateSnapshot(string slug) => _current.GetValueOrDefault(slug)?.Snapshot.Value;
 
     /// <summary>A mock as it was in a snapshot. Without a snapshot, the bank's current version, if any.</summary>
-    public MockInterview? FindMock(string slug, string? snapshot) =>
-        snapshot is null || snapshot == CreateSnapshot(slug)
-            ? _current.GetValueOrDefault(slug)?.Mock
-            : _restored.GetOrAdd((slug, snapshot), key => Restore(key.Slug, key.Snapshot))?.Mock;
+    public MockInterview? FindMock(string slug, string? snapshot)
+    {
+        if (snapshot is null || snapshot == CreateSnapshot(slug))
+        {
+            return _current.GetValueOrDefault(slug)?.Mock;
+        }
+
+        return _restored.GetOrAdd((slug, snapshot), key => Restore(key.Slug, key.Snapshot))?.Mock;
+    }
+
+    private WordVectors? ReadVectors()
+    {
+        if (!_content.Has(VectorsPath))
+        {
+            return WordVectors.None;
+        }
+
+        return WordVectors.Read(File.ReadAllBytes(_content.GetPath(VectorsPath)));
+    }
+
+    private Fault[] CheckVectors()
+    {
+        if (_vectors.Value is null)
+        {
+            return [new Fault(VectorsPath, 1, "This isn't a word vector file.", "Regenerate it, or delete it.")];
+        }
+
+        return [];
+    }
 
     private MockVersion? Restore(string slug, string snapshot)
     {
         var source = MockSource.Deserialize(snapshot);
         var mock = MockReader.Read(slug, BankFile.FromText(MockSource.MockPath(slug), source.Mock), _registers.Lenient);
-        return mock.Mock is null
-            ? null
-            : CreateVersion(mock, new(BankFile.FromText(MockSource.ScriptPath(slug), source.Script)));
+        if (mock.Mock is null)
+        {
+            return null;
+        }
+
+        var script = BankFile.FromText(MockSource.ScriptPath(slug), source.Script);
+        return CreateVersion(mock, new Lazy<BankFile>(script));
     }
 
     private MockVersion CreateVersion(ReadMock mock, Lazy<BankFile> script) => new(
         mock.Mock!,
-        new(() => new MockSource(mock.File.Text, script.Value.Text).Serialize()),
-        new(() => Read(mock, script.Value)));
+        Snapshot: new(() => new MockSource(mock.File.Text, script.Value.Text).Serialize()),
+        Parsed: new(() => Read(mock, script.Value)));
 
     private (MockScript, FaultList) Read(ReadMock mock, BankFile file)
     {
         var reader = new ScriptReader(mock, file, _registers);
-        var script = reader.Read(_common.Value, (script, same) => new QuestionMatcher(
-            new IntentFinder(
-                script.Intents.RemoveAll(intent => intent.Id == "several"),
-                same,
-                ReadExamples(ExamplesFile(mock.Slug)),
-                _vectors.Value ?? WordVectors.None),
-            script.Find("summary")));
+        var script = reader.Read(_common.Value, (script, synonyms) => CreateMatcher(mock.Slug, script, synonyms));
         return (script, file.Faults);
+    }
+
+    private QuestionMatcher CreateMatcher(
+        string slug, MockScript script, ImmutableArray<ImmutableArray<string>> synonyms)
+    {
+        var intents = script.Intents.RemoveAll(intent => intent.Id == "several");
+        var examples = ReadExamples(ExamplesFile(slug));
+        var finder = new IntentFinder(intents, synonyms, examples, _vectors.Value ?? WordVectors.None);
+        return new QuestionMatcher(finder, script.Find("summary"));
     }
 
     private BankFile ExamplesFile(string slug) => ReadOptional($"{Folder}/questions/{slug}.tsv", "");
@@ -107,15 +135,17 @@ internal sealed class MockScripts
                 continue;
             }
 
-            if (line.Split('\t', StringSplitOptions.TrimEntries) is [var mock, [_, ..] question, var expected])
+            if (line.Split('\t', StringSplitOptions.TrimEntries) is [var mock, var question, var expected]
+                && question.Length > 0)
             {
                 examples.Add(new LabeledQuestion(index + 1, mock, question, expected));
             }
             else
             {
                 file.Faults.Add(
-                    index + 1, "This isn't a valid example.",
-                        "Write the mock, a tab, the question, a tab, and its id.");
+                    index + 1,
+                    "This isn't a valid example.",
+                    "Write the mock, a tab, the question, a tab, and its id.");
             }
         }
 

@@ -14,14 +14,20 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
 
     /// <summary>Expands a phrase's alternatives: "was read/seen" becomes "was read" and "was seen".</summary>
     /// <param name="read">Turns words into stems.</param>
-    public static IEnumerable<Phrase> Read(string written, Func<string, string[]> read) => written
-        .Split(' ', StringSplitOptions.RemoveEmptyEntries)
-        .Aggregate(
-            (IEnumerable<string>)[""],
-            (starts, word) => starts.SelectMany(start => word.Split('/').Select(value => $"{start} {value}")))
-        .Take(MaxExpansions)
-        .Select(text => new Phrase([.. read(text)]))
-        .Where(phrase => phrase.Words.Any());
+    public static IEnumerable<Phrase> Read(string written, Func<string, string[]> read)
+    {
+        IEnumerable<string> expansions = [""];
+        foreach (var word in written.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        {
+            var alternatives = word.Split('/');
+            expansions = expansions.SelectMany(start => alternatives.Select(alternative => $"{start} {alternative}"));
+        }
+
+        return expansions
+            .Take(MaxExpansions)
+            .Select(text => new Phrase([.. read(text)]))
+            .Where(phrase => phrase.Words.Any());
+    }
 
     /// <summary>Returns the start index of each match in a text.</summary>
     /// <param name="text">The stems of the text.</param>
@@ -49,17 +55,27 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
                 continue;
             }
 
-            while (at < text.Length && text[at] != part && (Stems.StopWords.Contains(text[at]) || gap-- > 0))
+            while (at < text.Length && text[at] != part)
             {
+                if (!Stems.StopWords.Contains(text[at]))
+                {
+                    if (gap <= 0)
+                    {
+                        return false;
+                    }
+
+                    gap--;
+                }
+
                 at++;
             }
 
-            if (at == text.Length || text[at] != part)
+            if (at == text.Length)
             {
                 return false;
             }
 
-            at = at + 1;
+            at++;
             gap = 0;
         }
 

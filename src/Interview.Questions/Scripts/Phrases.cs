@@ -33,12 +33,14 @@ internal sealed class Phrases
     public ImmutableArray<string> Written { get; }
 
     /// <summary>Determines whether an utterance contains any of the phrases.</summary>
-    public bool AreIn(Utterance utterance) => Starts(utterance).Any();
+    public bool AreIn(Utterance utterance) => FindStarts(utterance).Any();
 
     /// <summary>Determines whether an utterance contains any of the phrases without negating it.</summary>
-    public bool AreAffirmedIn(Utterance utterance) =>
-        Starts(utterance).Any(start => !utterance.ClauseBefore(start).TakeLast(DenialReach).Any(Denials.Contains));
+    public bool AreAffirmedIn(Utterance utterance) => FindStarts(utterance).Any(start => !IsNegated(utterance, start));
 
-    private IEnumerable<int> Starts(Utterance utterance) =>
+    private static bool IsNegated(Utterance utterance, int start) =>
+        utterance.ClauseBefore(start).TakeLast(DenialReach).Any(Denials.Contains);
+
+    private IEnumerable<int> FindStarts(Utterance utterance) =>
         _phrases.Value.SelectMany(phrase => phrase.FindIn(utterance.Stems, Reach));
 }

@@ -9,7 +9,7 @@ namespace Interview.Questions.Scripts;
 internal sealed class ScriptReader
 {
     private readonly MockInterview _mock;
-    private readonly ImmutableArray<StatedNumber> _stated;
+    private readonly ImmutableArray<StatedNumber> _statedNumbers;
     private readonly Registers _registers;
     private readonly FaultList _faults;
     private readonly YamlMap _map;
@@ -19,13 +19,19 @@ internal sealed class ScriptReader
     public ScriptReader(ReadMock mock, BankFile file, Registers registers)
     {
         _mock = mock.Mock!;
-        _stated = StatedNumber.FindAll(mock.File.Text);
+        _statedNumbers = StatedNumber.FindAll(mock.File.Text);
         _registers = registers;
         _faults = file.Faults;
-        _map = (file.IsReadable ? YamlReader.Read(file.Text, 0, _faults) : null) ?? new YamlMap(1, []);
+        _map = YamlReader.ReadFile(file) ?? new YamlMap(Line: 1, Entries: []);
         _fields = new Fields(
             _map, _faults, ["same", "answers", "questions", "numbers", "points", "flags", "dives", "curveballs"]);
     }
+
+    private ImmutableArray<MockPrompt> ClarifyingQuestions => _mock.Stages[0].Prompts;
+
+    private MockStage DiveStage => _mock.Stages[^2];
+
+    private MockStage CurveballStage => _mock.Stages[^1];
 
     /// <summary>Builds the script from the file and the intents common to all mocks.</summary>
     /// <param name="common">What all mocks share.</param>
@@ -41,10 +47,10 @@ internal sealed class ScriptReader
             Numbers = [.. numbers],
             Points = ReadPoints(numbers),
             Flags = [.. ReadEntries("flags", ["flag", "heard", "unless", "ask", "open", "read"]).Select(ReadFlag)],
-            Dives = ReadPrompts(_mock.Stages[^2], "dive", ["ask", "easier", "harder"], ReadDive),
-            Curveballs = ReadPrompts(_mock.Stages[^1], "curveball", CurveballReader.Keys, ReadCurveball),
+            Dives = ReadPrompts(DiveStage, "dive", ["ask", "easier", "harder"], ReadDive),
+            Curveballs = ReadPrompts(CurveballStage, "curveball", CurveballReader.Keys, ReadCurveball),
             Replies = common.Replies,
-            StatedNumbers = _stated,
+            StatedNumbers = _statedNumbers,
         };
     }
 
@@ -68,23 +74,28 @@ internal sealed class ScriptReader
             intents[own.Id] = intents.GetValueOrDefault(own.Id) is { } known ? Merge(own, known) : own;
         }
 
-        var rest = _mock.Stages[0].Prompts.Index()
+        var unscripted = ClarifyingQuestions.Index()
             .Where(prompt => intents.Values.All(intent => intent.Prompt != prompt.Index));
-        return [.. intents.Values, .. rest.Select(prompt => FromMock(prompt.Index, prompt.Item))];
+        return [.. intents.Values, .. unscripted.Select(prompt => FromMock(prompt.Index, prompt.Item))];
     }
 
     private Intent ReadQuestion(Fields question)
     {
         var own = CommonIntents.ReadIntent(question) with { IsFact = true };
-        var prompts = _mock.Stages[0].Prompts;
-        var prompt = FindIndex(question, "file", prompts.Select(prompt => prompt.Question), "clarifying question");
+        var prompts = ClarifyingQuestions;
+        var promptIndex = FindIndex(question, "file", prompts.Select(prompt => prompt.Question), "clarifying question");
         if (FindIndex(question, "meets", Rubric.Select(point => point.Text), "point of the rubric") is { } point)
         {
             _meets.Add((Rubric.ElementAt(point).Text, own.Id));
         }
 
         CheckNumbers(own.Says, question.LineOf("says"));
-        return prompt is { } place ? own with { Prompt = place, Asked = own.Asked.Add(prompts[place].Question) } : own;
+        if (promptIndex is null)
+        {
+            return own;
+        }
+
+        return own with { Prompt = promptIndex, Asked = own.Asked.Add(prompts[promptIndex.Value].Question) };
     }
 
     private static Intent Merge(Intent own, Intent known) => own with
@@ -114,8 +125,8 @@ internal sealed class ScriptReader
         var stated = StatedNumber.FindAll(number.Text(key));
         if (stated.Length != 1 && number.Has(key))
         {
-            _faults.Add(number.LineOf(key), $"The value of {key} isn't a number.",
-                "Write one, such as 70 or 6 million.");
+            _faults.Add(
+                number.LineOf(key), $"The value of {key} isn't a number.", "Write one, such as 70 or 6 million.");
         }
 
         return stated.FirstOrDefault()?.Value ?? 0;
@@ -137,14 +148,14 @@ internal sealed class ScriptReader
         {
             if (ReadRequired(entry, "point", points.Select(point => point.Text), "point of the rubric") is { } place)
             {
-                points[place] = Point(points[place], entry, numbers);
+                points[place] = ReadPoint(points[place], entry, numbers);
             }
         }
 
         return [.. points];
     }
 
-    private RubricPoint Point(RubricPoint point, Fields entry, List<ExpectedNumber> numbers)
+    private RubricPoint ReadPoint(RubricPoint point, Fields entry, List<ExpectedNumber> numbers)
     {
         var named = entry.Texts("numbers");
         foreach (var name in named.Where(name => !numbers.Exists(number => number.Of == name.Value)))
@@ -158,7 +169,7 @@ internal sealed class ScriptReader
             Numbers = [.. numbers.Where(number => named.Any(name => name.Value == number.Of))],
             Curveballs =
                 (CurveballPart?)FindIndex(entry, "curveballs", Enum.GetNames<CurveballPart>(), "part of an answer"),
-            Dive = entry.Has("dive") ? entry.Integer("dive", 1, _mock.Stages[^2].Prompts.Length) - 1 : null,
+            Dive = ReadDiveIndex(entry),
             Ask = entry.OptionalText("ask"),
             Model = entry.OptionalText("model"),
             Unheard = entry.OptionalText("unheard"),
@@ -188,9 +199,13 @@ internal sealed class ScriptReader
         return new CurveballReader(prompt, entry, _faults).Read() with
         {
             Way = entry.Has("way") ? ReadFact(entry, "way") : null,
-            Dive = entry.Has("dive") ? entry.Integer("dive", 1, _mock.Stages[^2].Prompts.Length) - 1 : null,
+            Dive = ReadDiveIndex(entry),
         };
     }
+
+    /// <summary>Converts the file's one-based number of a deep dive to an index.</summary>
+    private int? ReadDiveIndex(Fields entry) =>
+        entry.Has("dive") ? entry.Integer("dive", 1, DiveStage.Prompts.Length) - 1 : null;
 
     /// <summary>Reads a value for each prompt of a stage, from the entry with its title if there is one.</summary>
     private ImmutableArray<T> ReadPrompts<T>(
@@ -211,19 +226,21 @@ internal sealed class ScriptReader
     /// <summary>Returns the index of the mock text that a key quotes, ignoring case and punctuation.</summary>
     private int? FindIndex(Fields entry, string key, IEnumerable<string> known, string what)
     {
-        if (entry.OptionalText(key) is not { Length: > 0 } text)
+        var text = entry.OptionalText(key);
+        if (string.IsNullOrEmpty(text))
         {
             return null;
         }
 
-        var place =
-            known.ToList().FindIndex(value => Stems.SplitWords(value).AsSpan().SequenceEqual(Stems.SplitWords(text)));
-        if (place < 0)
+        var words = Stems.SplitWords(text);
+        var index = known.ToList().FindIndex(value => Stems.SplitWords(value).AsSpan().SequenceEqual(words));
+        if (index < 0)
         {
             _faults.Add(entry.LineOf(key), $"The mock has no {what} \"{text}\".", "Write it as the mock does.");
+            return null;
         }
 
-        return place < 0 ? null : place;
+        return index;
     }
 
     private string ReadFact(Fields fields, string key)
@@ -235,7 +252,7 @@ internal sealed class ScriptReader
 
     private void CheckNumbers(string says, int line)
     {
-        foreach (var number in StatedNumber.FindAll(says).Where(number => !_stated.Any(number.IsSame)))
+        foreach (var number in StatedNumber.FindAll(says).Where(number => !_statedNumbers.Any(number.IsSame)))
         {
             _faults.Add(
                 line,

@@ -15,6 +15,7 @@ internal sealed partial record StatedNumber(double Value, string Written, string
         | RegexOptions.IgnorePatternWhitespace;
 
     private const string ScaleWords = "hundred|thousand|million|billion|trillion";
+    private const double RelativeTolerance = 1e-9;
 
     /// <summary>This number, followed by anything else that its text can mean.</summary>
     /// <remarks>"22 B" is billions or bytes, and "3 500 GB disks" has one number or two.</remarks>
@@ -33,7 +34,7 @@ internal sealed partial record StatedNumber(double Value, string Written, string
 
     /// <summary>Whether both can mean the same value, however they're written.</summary>
     public bool IsSame(StatedNumber other) => Readings.Any(left =>
-        other.Readings.Any(right => Math.Abs(left.Value - right.Value) <= left.Value * 1e-9));
+        other.Readings.Any(right => Math.Abs(left.Value - right.Value) <= left.Value * RelativeTolerance));
 
     /// <summary>Lists what a match can mean, most likely first.</summary>
     private static IEnumerable<StatedNumber?> ListReadings(string text, Match match)
@@ -72,7 +73,8 @@ internal sealed partial record StatedNumber(double Value, string Written, string
             return null;
         }
 
-        var factor = Units.Factor(scale.Trim() == "T" ? "trillion" : scale.Trim()) ?? 1;
+        var scaleName = scale.Trim() == "T" ? "trillion" : scale.Trim();
+        var factor = Units.Factor(scaleName) ?? 1;
         var written = number.Value + scale;
         var after = RestOfClause.Match(text, number.Index + written.Length).Value;
         return new StatedNumber((double)value * (double)factor, written, after);

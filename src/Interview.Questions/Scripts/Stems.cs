@@ -30,7 +30,8 @@ internal static partial class Stems
     public static string[] SplitWords(string text) =>
     [
         .. Word.Matches(text.ToLowerInvariant().Replace('’', '\''))
-            .Select(match => Without(match.Value, "'s", 1).Replace("'", "", StringComparison.Ordinal)),
+            .Select(match => RemoveSuffix(match.Value, "'s", minStemLength: 1))
+            .Select(word => word.Replace("'", "", StringComparison.Ordinal)),
     ];
 
     /// <summary>Returns a word's stem, which is the same for "delete", "deleted", and "deleting".</summary>
@@ -41,30 +42,44 @@ internal static partial class Stems
             return word;
         }
 
-        if (word is [_, _, .., 'i', 'e', 's'])
-        {
-            word = $"{word[..^3]}y";
-        }
-
-        if (word is [.., not ('s' or 'u' or 'i'), 's'])
+        word = RemovePlural(word);
+        var verbSuffix = word.EndsWith("ing", StringComparison.Ordinal) ? "ing" : "ed";
+        word = RemoveSuffix(word, verbSuffix, minStemLength: 3);
+        if (EndsWithDoubledConsonant(word))
         {
             word = word[..^1];
         }
 
-        word = Without(word, word.EndsWith("ing", StringComparison.Ordinal) ? "ing" : "ed", 3);
-        var isDoubled = word is [_, _, .., var previous, var last] && previous == last && !"aeiouls".Contains(previous);
-        if (isDoubled)
+        if (word.Length >= 4 && word.EndsWith('y'))
         {
-            word = word[..^1];
+            return $"{word[..^1]}i";
         }
 
-        return word is [_, _, _, .., 'y'] ? $"{word[..^1]}i" : Without(word, "e", 3);
+        return RemoveSuffix(word, "e", minStemLength: 3);
     }
 
-    private static string Without(string word, string ending, int rest) =>
-        word.Length >= ending.Length + rest && word.EndsWith(ending, StringComparison.Ordinal)
-            ? word[..^ending.Length]
-            : word;
+    private static string RemovePlural(string word)
+    {
+        if (word.Length >= 5 && word.EndsWith("ies", StringComparison.Ordinal))
+        {
+            return $"{word[..^3]}y";
+        }
+
+        // Words such as "class", "status", and "analysis" aren't plurals.
+        var isPlural = word.EndsWith('s') && word[^2] is not ('s' or 'u' or 'i');
+        return isPlural ? word[..^1] : word;
+    }
+
+    /// <summary>Detects an ending like that of "dropp". The "ll" of "call" and the "ss" of "miss" stay.</summary>
+    private static bool EndsWithDoubledConsonant(string word) =>
+        word.Length >= 4 && word[^1] == word[^2] && !"aeiouls".Contains(word[^1]);
+
+    private static string RemoveSuffix(string word, string suffix, int minStemLength)
+    {
+        var stemLength = word.Length - suffix.Length;
+        var canRemove = stemLength >= minStemLength && word.EndsWith(suffix, StringComparison.Ordinal);
+        return canRemove ? word[..stemLength] : word;
+    }
 
     [GeneratedRegex(@"…|[0-9]+([.,:][0-9]+)*|[a-z][a-z0-9]*('[a-z]+)?", RegexOptions.ExplicitCapture, 5000)]
     public static partial Regex Word { get; }

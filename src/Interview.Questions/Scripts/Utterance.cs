@@ -34,8 +34,8 @@ internal sealed partial class Utterance(string text)
         {
             if (field.IsDefault)
             {
-                return field =
-                [.. Ends.Split(text).Select(value => new Utterance(value.Trim())).Where(utterance => utterance.Length > 0)];
+                var sentences = Ends.Split(text).Select(sentence => new Utterance(sentence.Trim()));
+                field = [.. sentences.Where(sentence => sentence.Length > 0)];
             }
 
             return field;
@@ -43,26 +43,43 @@ internal sealed partial class Utterance(string text)
     }
 
     /// <summary>The numbers that it contains, in order.</summary>
-    public ImmutableArray<StatedNumber> Numbers => field.IsDefault ? field = StatedNumber.FindAll(text) : field;
+    public ImmutableArray<StatedNumber> Numbers
+    {
+        get
+        {
+            if (field.IsDefault)
+            {
+                field = StatedNumber.FindAll(text);
+            }
+
+            return field;
+        }
+    }
 
     public string[] Stems => field ??= Scripts.Stems.Extract(text);
 
     /// <summary>For each clause, the place of its first stem.</summary>
-    private int[] Clauses =>
-        field ??= Starts(Pauses.Split(text).Select(clause => Scripts.Stems.SplitWords(clause).Length));
+    private int[] ClauseStarts => field ??= FindClauseStarts();
 
     /// <summary>Returns the stems from the start of the clause up to an index.</summary>
     public ArraySegment<string> ClauseBefore(int place)
     {
-        var found = Array.BinarySearch(Clauses, place);
-        var start = Clauses[found < 0 ? ~found - 1 : found];
+        // Without an exact match, the search returns the complement of the next clause's index.
+        var found = Array.BinarySearch(ClauseStarts, place);
+        var clause = found >= 0 ? found : ~found - 1;
+        var start = ClauseStarts[clause];
         return new ArraySegment<string>(Stems, start, place - start);
     }
 
-    private static int[] Starts(IEnumerable<int> lengths)
+    private int[] FindClauseStarts()
     {
-        var start = 0;
-        return [0, .. lengths.Select(length => start += length)];
+        List<int> starts = [0];
+        foreach (var clause in Pauses.Split(text))
+        {
+            starts.Add(starts[^1] + Scripts.Stems.SplitWords(clause).Length);
+        }
+
+        return [.. starts];
     }
 
     [GeneratedRegex(@"[,.;:!?]\s|\n|\s(?=(until|unless|but|so)\s)", RegexOptions.ExplicitCapture, 5000)]

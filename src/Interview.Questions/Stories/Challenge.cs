@@ -39,14 +39,18 @@ internal sealed record Challenge(
     {
         var changed = FixedSettings.FirstOrDefault(
             setting => settings.Text(setting.Name) != Solution.Text(setting.Name));
+        if (changed is null)
+        {
+            return Conditions.FirstOrDefault(condition => !condition.IsMet(settings, run, selection))?.Hint;
+        }
+
+        var name = words.NameOf(changed);
+        var value = Solution.Text(changed.Name);
         return changed switch
         {
-            null => Conditions.FirstOrDefault(condition => !condition.IsMet(settings, run, selection))?.Hint,
-            Switch => $"Turn “{words.NameOf(changed)}” {Solution.Text(changed.Name)}.",
-            OneOf => $"Set “{words.NameOf(changed)}” to “{words.ValueOf(changed, Solution.Text(changed.Name))}”.",
-            _ => string.Create(
-                CultureInfo.InvariantCulture,
-                $"Set “{words.NameOf(changed)}” to {ParseNumber(Solution.Text(changed.Name)):#,0.######}."),
+            Switch => $"Turn “{name}” {value}.",
+            OneOf => $"Set “{name}” to “{words.ValueOf(changed, value)}”.",
+            _ => string.Create(CultureInfo.InvariantCulture, $"Set “{name}” to {ParseNumber(value):#,0.######}."),
         };
     }
 

@@ -18,12 +18,16 @@ internal sealed class ChallengeReader(IScenario scenario, FaultList faults)
     {
         var challenges = story.Maps("challenges").Select(Read).ToImmutableArray();
         var ids = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var challenge in challenges.Where(challenge => !IsValidId(challenge.Id) || !ids.Add(challenge.Id)))
+        foreach (var challenge in challenges)
         {
-            faults.Add(
-                challenge.Line,
-                $"The challenge ID \"{challenge.Id}\" is invalid or already in use.",
-                $"Use up to {MaxIdLength} lowercase letters, digits, and hyphens.");
+            var isNew = ids.Add(challenge.Id);
+            if (!isNew || !IsValidId(challenge.Id))
+            {
+                faults.Add(
+                    challenge.Line,
+                    $"The challenge ID \"{challenge.Id}\" is invalid or already in use.",
+                    $"Use up to {MaxIdLength} lowercase letters, digits, and hyphens.");
+            }
         }
 
         return challenges;
@@ -59,14 +63,17 @@ internal sealed class ChallengeReader(IScenario scenario, FaultList faults)
     private ChallengeCondition? ReadCondition(YamlMap map)
     {
         var fields = new Fields(map, faults, [.. Subjects, "is", "for-every", "hint"]);
-        if (Subjects.Where(fields.Has).ToList() is not [var subject])
+        var subjects = Subjects.Where(fields.Has).ToList();
+        if (subjects.Count != 1)
         {
             faults.Add(map.Line, "A requirement needs exactly one subject.", "Add setting, fact, or invariant.");
             return null;
         }
 
+        var subject = subjects[0];
         var name = fields.Text(subject);
-        if (FindGetter(subject, name) is not { } getValue)
+        var getValue = FindGetter(subject, name);
+        if (getValue is null)
         {
             faults.Add(map.Line, $"The scenario has no {subject} \"{name}\".", "Correct the name.");
             return null;
@@ -89,18 +96,32 @@ internal sealed class ChallengeReader(IScenario scenario, FaultList faults)
         "setting" when scenario.Parameters.Any(parameter => parameter.Name == name) =>
             (settings, _, _) => new WordValue(settings.Text(name)),
         "fact" when scenario.Facts.Any(fact => fact.Name == name) => (_, run, _) => run.Find(name)!.Value,
-        "invariant" when scenario.Invariants.Any(invariant => invariant.Name == name) => (_, run, _) =>
-            new WordValue(run.Verdicts.First(verdict => verdict.Invariant.Name == name).Holds ? "holds" : "breaks"),
-        "order" => (_, run, selection) => EventPairFacts.GetOrder(run.Trace, name == Selected ? selection : name),
-        "lamport-gap" => (_, run, selection) =>
-            EventPairFacts.GetLamportGap(run.Trace, name == Selected ? selection : name),
+        "invariant" when scenario.Invariants.Any(invariant => invariant.Name == name) =>
+            (_, run, _) => GetVerdict(run, name),
+        "order" => (_, run, selection) => EventPairFacts.GetOrder(run.Trace, ChoosePair(name, selection)),
+        "lamport-gap" => (_, run, selection) => EventPairFacts.GetLamportGap(run.Trace, ChoosePair(name, selection)),
         _ => null,
     };
+
+    private static WordValue GetVerdict(ScenarioRun run, string invariant)
+    {
+        var holds = run.Verdicts.First(verdict => verdict.Invariant.Name == invariant).Holds;
+        return new WordValue(holds ? "holds" : "breaks");
+    }
+
+    private static string ChoosePair(string name, string selection) => name == Selected ? selection : name;
 
     private ImmutableArray<KeyValuePair<string, string>> ReadVariants(Fields fields)
     {
         var line = fields.LineOf("for-every");
-        if (fields.OptionalText("for-every") is not { } name || FindParameter(name, line) is not { } parameter)
+        var name = fields.OptionalText("for-every");
+        if (name is null)
+        {
+            return [];
+        }
+
+        var parameter = FindParameter(name, line);
+        if (parameter is null)
         {
             return [];
         }

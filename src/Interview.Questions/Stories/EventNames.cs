@@ -31,50 +31,80 @@ internal sealed class EventNames
     public int Count => _names.Length;
 
     /// <summary>The indexes of the events that have a name. <c>X after Y</c> is the first X that follows a Y.</summary>
-    public ImmutableArray<int> Find(string name) =>
-        !_events.Contains(name) && name.Split(After, 2) is [var wanted, var before]
-            ? [.. Find(before).SelectMany(from => _events[wanted].Where(index => index > from).Take(1)).Distinct()]
-            : [.. _events[name]];
+    public ImmutableArray<int> Find(string name)
+    {
+        if (_events.Contains(name) || name.Split(After, 2) is not [var wanted, var earlier])
+        {
+            return [.. _events[name]];
+        }
+
+        return [.. Find(earlier).SelectMany(start => _events[wanted].Where(index => index > start).Take(1)).Distinct()];
+    }
 
     /// <summary>Returns an event's simplest unique name, or null if it has none.</summary>
-    public string? GetUniqueName(int index) => Own(index) ?? (
-        from name in _names[index]
-        from before in Enumerable.Range(0, index).Reverse().Select(Own).OfType<string>()
-        let both = $"{name}{After}{before}"
-        where Find(both).SequenceEqual([index])
-        select both).FirstOrDefault();
+    public string? GetUniqueName(int index) => FindOwnName(index) ?? FindRelativeName(index);
 
-    private string? Own(int index) => _names[index].FirstOrDefault(name => _events[name].Count() == 1);
+    /// <summary>Finds a unique name of the form <c>X after Y</c>, with the closest possible Y.</summary>
+    private string? FindRelativeName(int index)
+    {
+        foreach (var name in _names[index])
+        {
+            foreach (var earlier in Enumerable.Range(0, index).Reverse().Select(FindOwnName).OfType<string>())
+            {
+                var relativeName = $"{name}{After}{earlier}";
+                if (Find(relativeName).SequenceEqual([index]))
+                {
+                    return relativeName;
+                }
+            }
+        }
+
+        return null;
+    }
+
+    private string? FindOwnName(int index) => _names[index].FirstOrDefault(name => _events[name].Count() == 1);
 
     /// <summary>All names of an event, the plainest first.</summary>
-    private IEnumerable<string> GetNames(int index)
+    private List<string> GetNames(int index)
     {
         var happened = _trace.Events[index];
-        string[] end = index == _trace.Events.Length - 1 ? ["end"] : [];
-        string[] named = [.. ListActions(index).Select(action => $"{GetLane(happened)} {action}")];
+        var names = new List<string>();
+        if (index == _trace.Events.Length - 1)
+        {
+            names.Add("end");
+        }
+
+        var actionNames = ListActions(index).Select(action => $"{GetLane(happened)} {action}").ToList();
+        names.AddRange(actionNames);
         if (happened.AtMicroseconds is not { } at)
         {
-            return [.. end, .. named];
+            return names;
         }
 
         var time = string.Create(CultureInfo.InvariantCulture, $"{at / MicrosecondsInSecond:0.######} s");
-        string[] latest = _trace.Events.ElementAtOrDefault(index + 1)?.AtMicroseconds == at ? [] : [time];
-        return [.. end, .. named, .. named.Select(name => $"{name} at {time}"), .. latest];
+        names.AddRange(actionNames.Select(name => $"{name} at {time}"));
+        var isLastAtThisTime = _trace.Events.ElementAtOrDefault(index + 1)?.AtMicroseconds != at;
+        if (isLastAtThisTime)
+        {
+            names.Add(time);
+        }
+
+        return names;
     }
 
     private IEnumerable<string> ListActions(int index)
     {
         var happened = _trace.Events[index];
         var arrivals = _trace.Events.Where(other => happened.Kind == TraceEventKind.Send && other.Cause == index);
-        string?[] deeds =
+        var changes = happened.Changes.Except(_trace.StateAfter(index - 1)[happened.Lane]);
+        string?[] actions =
         [
             happened.Name,
             DescribeAction(happened),
             .. arrivals.Select(arrival => $"sends to {GetLane(arrival)}"),
-            .. happened.Changes.Except(_trace.StateAfter(index - 1)[happened.Lane])
-                .Select(change => $"has {change.Variable} = {change.Value}"),
+            .. changes.Select(change => $"has {change.Variable} = {change.Value}"),
         ];
-        return deeds.OfType<string>();
+        return actions.OfType<string>();
     }
 
     /// <summary>Describes an event's action. Local steps have none, since any added step would share it.</summary>

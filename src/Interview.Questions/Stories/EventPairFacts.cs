@@ -11,15 +11,28 @@ internal static class EventPairFacts
     private static readonly WordValue Missing = new("missing");
 
     /// <summary>Whether the first is <c>before</c>, <c>after</c>, or <c>concurrent</c> with the second.</summary>
-    public static FactValue GetOrder(Trace trace, string pair) => FindEvents(trace, pair) is [{ } first, { } second]
-        ? new WordValue(VectorClock.Of(first.Stamp).Compare(VectorClock.Of(second.Stamp)).ToString())
-        : Missing;
+    public static FactValue GetOrder(Trace trace, string pair)
+    {
+        if (FindEvents(trace, pair) is not [TraceEvent first, TraceEvent second])
+        {
+            return Missing;
+        }
+
+        var order = VectorClock.Of(first.Stamp).Compare(VectorClock.Of(second.Stamp));
+        return new WordValue(order.ToString());
+    }
 
     /// <summary>The distance between their Lamport timestamps.</summary>
-    public static FactValue GetLamportGap(Trace trace, string pair) =>
-        FindEvents(trace, pair).Select(FindTimestamp).ToList() is [{ } first, { } second]
-            ? new WholeValue(Math.Abs(first - second))
-            : Missing;
+    public static FactValue GetLamportGap(Trace trace, string pair)
+    {
+        var timestamps = FindEvents(trace, pair).Select(FindTimestamp).ToList();
+        if (timestamps is not [int first, int second])
+        {
+            return Missing;
+        }
+
+        return new WholeValue(Math.Abs(first - second));
+    }
 
     private static TraceEvent?[] FindEvents(Trace trace, string pair) =>
     [
@@ -27,8 +40,13 @@ internal static class EventPairFacts
             name => trace.Events.FirstOrDefault(item => item.Text.StartsWith($"{name}: ", StringComparison.Ordinal))),
     ];
 
-    private static int? FindTimestamp(TraceEvent? item) =>
-        item?.Changes.FirstOrDefault(change => change.Variable == "L") is { } timestamp
-            ? int.Parse(timestamp.Value, CultureInfo.InvariantCulture)
-            : null;
+    private static int? FindTimestamp(TraceEvent? item)
+    {
+        if (item?.Changes.FirstOrDefault(change => change.Variable == "L") is not { } timestamp)
+        {
+            return null;
+        }
+
+        return int.Parse(timestamp.Value, CultureInfo.InvariantCulture);
+    }
 }

@@ -26,32 +26,54 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
         var inlines = item is [ParagraphBlock { Inline: { } text }] ? text.ToArray() : [];
         if (inlines is not [EmphasisInline { DelimiterCount: 2 } happens, ..])
         {
-            faults.Add(line, "This isn't a valid moment.",
-                "Write what happens in bold, why it matters, and `A: text`.");
+            faults.Add(
+                line, "This isn't a valid moment.", "Write what happens in bold, why it matters, and `A: text`.");
             return new Moment("", "", [], IsKept: null, Event: null);
         }
 
-        var marks = inlines.OfType<CodeInline>().ToLookup(code => code.Content.StartsWith('@'));
-        var codes = marks[false].Select(code => code.Content).ToArray();
+        var codeSpans = inlines.OfType<CodeInline>().ToArray();
+        var codes = codeSpans.Where(span => !IsPointer(span)).Select(span => span.Content).ToArray();
         var why = string.Concat(inlines.Skip(1).Where(inline => inline is not CodeInline).Select(PlainText.Extract));
-        var pointers = marks[true]
-            .Select(code => new EventPointer(code.Content[1..], body.LineOf(code), index))
+        var pointers = codeSpans.Where(IsPointer)
+            .Select(span => new EventPointer(span.Content[1..], body.LineOf(span), index))
             .ToArray();
         Pointers.AddRange(pointers);
+        var lastPointer = pointers.LastOrDefault();
         var moment = new Moment(
             PlainText.Extract(happens),
             string.Join(' ', why.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
-            ReadActions(
-                codes.Where(code => code is not ("kept" or "broken" or "asks") && ReadTime(code) is null), line),
-            codes.Contains("kept") ? true : codes.Contains("broken") ? false : null,
-            pointers.LastOrDefault()?.Number)
+            ReadActions(codes.Where(IsAction), line),
+            ReadIsKept(codes),
+            lastPointer?.Number)
         {
             At = codes.Max(ReadTime),
             Asks = codes.Contains("asks"),
         };
-        return pointers.LastOrDefault() is { Number: null } named
-            ? moment with { NamedEvent = ResolveLazily(named, _names) }
-            : moment;
+        if (lastPointer is { Number: null })
+        {
+            return moment with { NamedEvent = ResolveLazily(lastPointer, _names) };
+        }
+
+        return moment;
+    }
+
+    private static bool IsPointer(CodeInline span) => span.Content.StartsWith('@');
+
+    private static bool IsAction(string code) => code is not ("kept" or "broken" or "asks") && ReadTime(code) is null;
+
+    private static bool? ReadIsKept(string[] codes)
+    {
+        if (codes.Contains("kept"))
+        {
+            return true;
+        }
+
+        if (codes.Contains("broken"))
+        {
+            return false;
+        }
+
+        return null;
     }
 
     /// <summary>The number in <c>at 2.5</c>.</summary>

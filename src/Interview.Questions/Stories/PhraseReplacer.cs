@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace Interview.Questions.Stories;
@@ -17,10 +18,15 @@ internal sealed partial class PhraseReplacer(IEnumerable<KeyValuePair<string, st
 
     public static PhraseReplacer None { get; } = new([]);
 
-    public string Replace(string text) => _phrases.Aggregate(text, (sentence, term) => GetPattern(term.Key).Replace(
-        sentence,
-        found => string.Concat(
-            term.Value.Split('*').Select((words, star) => star == 0 ? words : found.Groups[star].Value + words))));
+    public string Replace(string text)
+    {
+        foreach (var (phrase, replacement) in _phrases)
+        {
+            text = GetPattern(phrase).Replace(text, match => FillStars(replacement, match));
+        }
+
+        return text;
+    }
 
     /// <summary>Rewords a drill's sentence. A program's step, such as <c>A: read x -> v</c>, stays code.</summary>
     public string Reword(string text)
@@ -31,29 +37,57 @@ internal sealed partial class PhraseReplacer(IEnumerable<KeyValuePair<string, st
         }
 
         var reworded = Replace(text);
-        return text is [>= 'A' and <= 'Z', ..] ? char.ToUpperInvariant(reworded[0]) + reworded[1..] : reworded;
+        var wasCapitalized = text.Length > 0 && char.IsAsciiLetterUpper(text[0]);
+        return wasCapitalized ? char.ToUpperInvariant(reworded[0]) + reworded[1..] : reworded;
     }
 
     /// <summary>Puts a program's step into words, such as "A reads the counter". Other text is unchanged.</summary>
     public string DescribeStep(string text)
     {
-        if (_terms.Count == 0 || ProgramStepRegex().Match(text) is not { Success: true } step)
+        if (_terms.Count == 0)
+        {
+            return text;
+        }
+
+        var step = ProgramStepRegex().Match(text);
+        if (!step.Success)
         {
             return text;
         }
 
         var actions = step.Groups["program"].Value.Split("; ").Select(DescribeStatement);
-        var list = actions.Where(action => action.Length > 0).ToArray() switch
-        {
-            [] => "does nothing",
-            { Length: <= 2 } few => string.Join(" and ", few),
-            [.. var first, var last] => $"{string.Join(", ", first)}, and {last}",
-        };
+        var list = JoinActions([.. actions.Where(action => action.Length > 0)]);
         return $"{step.Groups["thread"]} {list}{step.Groups["end"]}";
     }
 
-    private string DescribeStatement(string statement) =>
-        _terms.GetValueOrDefault(statement) ?? statement.Split(' ')[0] switch
+    private static string JoinActions(string[] actions) => actions.Length switch
+    {
+        0 => "does nothing",
+        <= 2 => string.Join(" and ", actions),
+        _ => $"{string.Join(", ", actions[..^1])}, and {actions[^1]}",
+    };
+
+    /// <summary>Replaces each star in a replacement with the words that the phrase's star matched.</summary>
+    private static string FillStars(string replacement, Match match)
+    {
+        var pieces = replacement.Split('*');
+        var filled = new StringBuilder(pieces[0]);
+        for (var star = 1; star < pieces.Length; star++)
+        {
+            filled.Append(match.Groups[star].Value).Append(pieces[star]);
+        }
+
+        return filled.ToString();
+    }
+
+    private string DescribeStatement(string statement)
+    {
+        if (_terms.TryGetValue(statement, out var term))
+        {
+            return term;
+        }
+
+        return statement.Split(' ')[0] switch
         {
             "begin" => "begins a transaction",
             "commit" => "commits",
@@ -61,6 +95,7 @@ internal sealed partial class PhraseReplacer(IEnumerable<KeyValuePair<string, st
             "skip" => "",
             _ => $"runs “{statement}”",
         };
+    }
 
     private static Regex GetPattern(string phrase) => Patterns.GetOrAdd(phrase, static words => new Regex(
         $@"\b{Regex.Escape(words).Replace(@"\*", @"([^.]+?)", StringComparison.Ordinal)}\b",

@@ -16,29 +16,34 @@ internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultL
     {
         foreach (var (index, pointer) in read.Pointers.Index())
         {
-            if ((_events[index] is null ? CheckAmbiguity(index) : CheckOrder(index)) is var (problem, advice))
+            var error = _events[index] is null ? DescribeUnresolved(index) : CheckOrder(index);
+            if (error is not null)
             {
+                var (problem, advice) = error.Value;
                 faults.Add(pointer.Line, $"{read.Situation.Name}: {problem}", advice);
             }
         }
     }
 
-    private (string Problem, string Advice)? CheckAmbiguity(int index)
+    private (string Problem, string Advice) DescribeUnresolved(int index)
     {
         var pointer = read.Pointers[index];
-        if (pointer.FindIn(names) is [_, _, ..] several)
+        var matches = pointer.FindIn(names);
+        if (matches.Length > 1)
         {
-            return ($"{several.Length} events are named `@{pointer.Text}`.", Choice(several));
+            return ($"{matches.Length} events are named `@{pointer.Text}`.", SuggestNames(matches));
         }
 
         // Only the events between those of its neighbors can be meant.
         var first = _events.Take(index).Max() ?? 0;
         var last = Math.Max(first, _events.Skip(index + 1).Min() ?? names.Count - 1);
-        return (
-            pointer.Number is { } number
-                ? $"the run has no event {number}, the last one is {names.Count - 1}."
-                : $"no event is named `@{pointer.Text}`.",
-            Choice(Enumerable.Range(first, last - first + 1)));
+        var advice = SuggestNames(Enumerable.Range(first, last - first + 1));
+        if (pointer.Number is { } number)
+        {
+            return ($"the run has no event {number}, the last one is {names.Count - 1}.", advice);
+        }
+
+        return ($"no event is named `@{pointer.Text}`.", advice);
     }
 
     private (string Problem, string Advice)? CheckOrder(int index)
@@ -52,19 +57,29 @@ internal sealed class PointerChecks(ReadSituation read, EventNames names, FaultL
         var pointer = read.Pointers[index];
         if (before.Moment == pointer.Moment)
         {
-            return ($"`@{before.Text}` and `@{pointer.Text}` are different events.", "Keep one of them in this moment.");
+            return (
+                $"`@{before.Text}` and `@{pointer.Text}` are different events.",
+                "Keep one of them in this moment.");
         }
 
         if (earlier > _events[index])
         {
-            return ($"`@{pointer.Text}` happens before `@{before.Text}`.", "Let each moment end where the next begins.");
+            return (
+                $"`@{pointer.Text}` happens before `@{before.Text}`.",
+                "Let each moment end where the next begins.");
         }
 
         return null;
     }
 
-    private string Choice(IEnumerable<int> events) =>
-        events.Select(names.GetUniqueName).OfType<string>().Select(name => $"`@{name}`").ToArray() is [_, ..] choices
-            ? $"Write one of {string.Join(", ", choices)}."
-            : "Name the event in the scenario's code, or point at another one.";
+    private string SuggestNames(IEnumerable<int> events)
+    {
+        var choices = events.Select(names.GetUniqueName).OfType<string>().Select(name => $"`@{name}`").ToArray();
+        if (choices.Length == 0)
+        {
+            return "Name the event in the scenario's code, or point at another one.";
+        }
+
+        return $"Write one of {string.Join(", ", choices)}.";
+    }
 }

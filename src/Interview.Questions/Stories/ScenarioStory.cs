@@ -86,7 +86,15 @@ public sealed record Situation(
     internal int Deciding => Moments.TakeWhile(moment => moment.IsKept is null).Count();
 
     /// <summary>The index of the moment that follows the prediction question. By default, the second.</summary>
-    internal int Asking => Math.Min(Deciding, Math.Max(1, Moments.ToList().FindIndex(moment => moment.Asks)));
+    internal int Asking
+    {
+        get
+        {
+            var marked = Moments.ToList().FindIndex(moment => moment.Asks);
+            var preferred = Math.Max(1, marked);
+            return Math.Min(Deciding, preferred);
+        }
+    }
 
     internal bool HasActions => Moments.Any(moment => !moment.Actions.IsEmpty);
 }
@@ -117,7 +125,11 @@ public sealed record Moment(
     public int? Event
     {
         get => _named is null ? field : _named.Value;
-        init => (field, _named) = (value, null);
+        init
+        {
+            field = value;
+            _named = null;
+        }
     } = Event;
 
     /// <summary>Whether the prediction question is asked just before this moment.</summary>

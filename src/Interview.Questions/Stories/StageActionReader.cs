@@ -8,6 +8,8 @@ internal static class StageActionReader
     private const string Cut = "cut ";
     private const string Heal = "heal";
     private const string Outline = "outline ";
+    private const string Down = " down";
+    private const string Up = " up";
 
     /// <summary>Parses an action, or returns null if the text is invalid.</summary>
     /// <param name="text">The text between backquotes.</param>
@@ -42,7 +44,12 @@ internal static class StageActionReader
             return new NodePoints(node, target, shown.Text, shown.IsWrong);
         }
 
-        return ReadMessage(before, after) ?? (StageAction)shown;
+        if (ReadMessage(before, after) is { } message)
+        {
+            return message;
+        }
+
+        return shown;
     }
 
     /// <summary>Reads <c>Client / (S1 (leader) | S2 | S3)</c>: rows from top to bottom.</summary>
@@ -51,24 +58,39 @@ internal static class StageActionReader
     private static StageRow ReadRow(string text)
     {
         var row = text.Trim();
-        var isCircle = row is ['(', .., ')'];
-        return new StageRow(isCircle, [.. (isCircle ? row[1..^1] : row).Split('|').Select(ReadNode)]);
+        var isCircle = row.StartsWith('(') && row.EndsWith(')');
+        var nodes = isCircle ? row[1..^1] : row;
+        return new StageRow(isCircle, [.. nodes.Split('|', StringSplitOptions.TrimEntries).Select(ReadNode)]);
     }
 
-    private static StageNode ReadNode(string text) =>
-        WithRole(text.Trim()) is var (name, role) ? new StageNode(name, role) : new StageNode(text.Trim(), "");
+    private static StageNode ReadNode(string text) => ReadNodeWithRole(text) ?? new StageNode(text, Role: "");
 
-    private static StageAction? ReadChange(string text) => text switch
+    private static StageAction? ReadChange(string text)
     {
-        [.. var node, ' ', 'd', 'o', 'w', 'n'] => new NodeRuns(node, IsUp: false),
-        [.. var node, ' ', 'u', 'p'] => new NodeRuns(node, IsUp: true),
-        _ => WithRole(text) is var (name, role) ? new NodeBecomes(name, role) : null,
-    };
+        if (text.EndsWith(Down, StringComparison.Ordinal))
+        {
+            return new NodeRuns(text[..^Down.Length], IsUp: false);
+        }
 
-    private static (string Name, string Role)? WithRole(string text)
+        if (text.EndsWith(Up, StringComparison.Ordinal))
+        {
+            return new NodeRuns(text[..^Up.Length], IsUp: true);
+        }
+
+        var node = ReadNodeWithRole(text);
+        return node is null ? null : new NodeBecomes(node.Name, node.Role);
+    }
+
+    /// <summary>Reads <c>S1 (leader)</c>, or returns null if the text has no role.</summary>
+    private static StageNode? ReadNodeWithRole(string text)
     {
         var open = text.IndexOf(" (", StringComparison.Ordinal);
-        return open > 0 && text.EndsWith(')') ? (text[..open], text[(open + 2)..^1]) : null;
+        if (open <= 0 || !text.EndsWith(')'))
+        {
+            return null;
+        }
+
+        return new StageNode(Name: text[..open], Role: text[(open + 2)..^1]);
     }
 
     private static MessageTravels? ReadMessage(string ends, string text)

@@ -40,8 +40,13 @@ internal static class StoryChecks
     /// <summary>Runs each situation, and returns an error wherever the simulator contradicts the story.</summary>
     public static IEnumerable<Fault> Verify(ReadStory read)
     {
+        if (read.Story is null)
+        {
+            return [];
+        }
+
         var faults = new FaultList(read.File.Path);
-        foreach (var situation in read.Story is null ? [] : read.Situations)
+        foreach (var situation in read.Situations)
         {
             if (ScenarioLink.RunOf(situation.Link) is not { } run)
             {
@@ -62,26 +67,34 @@ internal static class StoryChecks
 
     public static bool IsSetting(IScenario scenario, string key)
     {
-        var (name, value) = key.Split('=', 2) is [var left, var right] ? (left, right) : (key, null);
-        return scenario.Parameters.FirstOrDefault(parameter => parameter.Name == name) is { } parameter
-            && (value is null
-                || parameter is not OneOf choice
-                || choice.Values.Contains(value, StringComparer.Ordinal));
+        var parts = key.Split('=', 2);
+        var parameter = scenario.Parameters.FirstOrDefault(parameter => parameter.Name == parts[0]);
+        if (parameter is OneOf choice && parts is [_, var value])
+        {
+            return choice.Values.Contains(value, StringComparer.Ordinal);
+        }
+
+        return parameter is not null;
     }
 
     private static void Check(ReadSituation read, string slug, FaultList faults)
     {
-        foreach (var (problem, advice) in CheckSettings(read, slug).Concat(CheckStage(read.Situation))
-                     .Concat(CheckMoments(read.Situation)))
+        var errors = CheckSettings(read, slug).Concat(CheckStage(read.Situation)).Concat(CheckMoments(read.Situation));
+        foreach (var (problem, advice) in errors)
         {
             faults.Add(read.Line, $"{read.Situation.Name}: {problem}", advice);
         }
     }
 
-    private static IEnumerable<(string Problem, string Advice)> CheckSettings(ReadSituation read, string slug) =>
-        read.Link.Split('?')[0] == slug
-            ? ScenarioLink.FindProblems(read.Link).Select(problem => (problem, "Correct the settings."))
-            : [($"`{read.Link}` is another scenario.", $"Write `{slug}` with its settings.")];
+    private static IEnumerable<(string Problem, string Advice)> CheckSettings(ReadSituation read, string slug)
+    {
+        if (read.Link.Split('?')[0] != slug)
+        {
+            return [($"`{read.Link}` is another scenario.", $"Write `{slug}` with its settings.")];
+        }
+
+        return ScenarioLink.FindProblems(read.Link).Select(problem => (problem, "Correct the settings."));
+    }
 
     private static IEnumerable<(string Problem, string Advice)> CheckStage(Situation situation)
     {
@@ -93,12 +106,13 @@ internal static class StoryChecks
 
         if (situation.Stage.Any(row => row.Nodes.Length > (row.IsCircle ? MaxCircleNodes : MaxRowNodes)))
         {
-            yield return ("a row is too long.",
+            yield return (
+                "a row is too long.",
                 $"A row has up to {MaxRowNodes} nodes, a circle up to {MaxCircleNodes}.");
         }
 
-        foreach (var name in situation.Moments.SelectMany(moment => moment.Actions).SelectMany(ListNames)
-                     .Except(nodes, StringComparer.Ordinal))
+        var usedNames = situation.Moments.SelectMany(moment => moment.Actions).SelectMany(ListNames);
+        foreach (var name in usedNames.Except(nodes, StringComparer.Ordinal))
         {
             yield return ($"\"{name}\" is not on the stage.", $"There are {string.Join(", ", nodes)}.");
         }
@@ -129,17 +143,22 @@ internal static class StoryChecks
     private static IEnumerable<string> FindProblems(ReadSituation read, ScenarioRun run, string? invariant)
     {
         var name = read.Situation.Name;
-        if (invariant is not null
-            && run.Verdicts.FirstOrDefault(verdict => verdict.Invariant.Name == invariant) is { } verdict
-            && verdict.Holds == !read.Situation.IsKept)
+        if (invariant is not null && read.Situation.IsKept is { } isKept)
         {
-            yield return $"{name}: the run says that \"{invariant}\" {(verdict.Holds ? "holds" : "is broken")}.";
+            var verdict = run.Verdicts.FirstOrDefault(verdict => verdict.Invariant.Name == invariant);
+            if (verdict is not null && verdict.Holds != isKept)
+            {
+                yield return $"{name}: the run says that \"{invariant}\" {(verdict.Holds ? "holds" : "is broken")}.";
+            }
         }
 
-        if (read.Fact?.Split('=', 2) is [var fact, var expected]
-            && run.Find(fact)?.Value is var value && value?.IsSaidBy(expected) != true)
+        if (read.Fact?.Split('=', 2) is [var fact, var expected])
         {
-            yield return $"{name}: {fact} is {value?.Text ?? "unknown"}, not {expected}.";
+            var value = run.Find(fact)?.Value;
+            if (value is null || !value.IsSaidBy(expected))
+            {
+                yield return $"{name}: {fact} is {value?.Text ?? "unknown"}, not {expected}.";
+            }
         }
 
         if (invariant is null && read.Fact is null)

@@ -43,11 +43,13 @@ internal sealed class StoryReader
     /// <param name="slug">The file name without its extension.</param>
     public static ReadStory ReadFile(string slug, BankFile file)
     {
-        if (MarkdownFile.Read(file, MarkdownBody.WithinPage) is not var (keys, body))
+        var markdown = MarkdownFile.Read(file, MarkdownBody.WithinPage);
+        if (markdown is null)
         {
             return new ReadStory(slug, file, Story: null, Invariant: null, Situations: [], Links: []);
         }
 
+        var (keys, body) = markdown;
         var fields = new Fields(keys, file.Faults, ["title", "summary", .. Keys]);
         var read = new StoryReader(slug, file, body, fields)
             .Read(fields.Text("title"), fields.Text("summary"), body.Blocks);
@@ -57,8 +59,10 @@ internal sealed class StoryReader
     /// <summary>Parses a story from Markdown blocks. The result has no story if the file has errors.</summary>
     public ReadStory Read(string title, string summary, IReadOnlyList<Block> blocks)
     {
-        var sections = SplitSections(blocks).ToLookup(section => section.Name is Say or Avoid);
-        var situations = sections[false].Select(Situation).ToImmutableArray();
+        var sections = SplitSections(blocks).ToList();
+        var situations = sections.Where(section => section.Name is not (Say or Avoid))
+            .Select(ParseSituation)
+            .ToImmutableArray();
         if (situations.IsEmpty)
         {
             _file.Faults.Add(1, "The story has no situation.", "Add a heading ##, its settings and its moments.");
@@ -74,23 +78,36 @@ internal sealed class StoryReader
             ReadGuess(),
             ReadTexts("words"),
             [.. situations.Select(read => read.Situation)],
-            ReadQuote(sections[true], Say),
-            ReadQuote(sections[true], Avoid))
+            ReadQuote(sections, Say),
+            ReadQuote(sections, Avoid))
         {
             Names = ReadTexts("names"),
             Terms = ReadTexts("terms"),
             Steering = _fields.OptionalText("steering"),
-            Assumptions = _fields.OptionalText("assumes") is { } clause
-                ? $"This assumes that {clause.TrimEnd('.')}."
-                : null,
+            Assumptions = ReadAssumptions(),
             Controls = [.. ReadPairs("controls")],
             Legend = ReadTexts("legend"),
-            Challenges = ScenarioCatalog.Find(_slug) is { } scenario
-                ? new ChallengeReader(scenario, _file.Faults).ReadAll(_fields)
-                : [],
+            Challenges = ReadChallenges(),
         };
         return new ReadStory(
             _slug, _file, _file.Faults.IsEmpty ? story : null, story.Invariant, situations, Links: []);
+    }
+
+    private string? ReadAssumptions()
+    {
+        var clause = _fields.OptionalText("assumes");
+        return clause is null ? null : $"This assumes that {clause.TrimEnd('.')}.";
+    }
+
+    private ImmutableArray<Challenge> ReadChallenges()
+    {
+        var scenario = ScenarioCatalog.Find(_slug);
+        if (scenario is null)
+        {
+            return [];
+        }
+
+        return new ChallengeReader(scenario, _file.Faults).ReadAll(_fields);
     }
 
     private StoryGuess ReadGuess()
@@ -126,9 +143,9 @@ internal sealed class StoryReader
         }
     }
 
-    private RichText ReadQuote(IEnumerable<Section> sections, string name)
+    private RichText ReadQuote(List<Section> sections, string name)
     {
-        if (sections.FirstOrDefault(section => section.Name == name) is { Blocks.Count: > 0 } section)
+        if (sections.Find(section => section.Name == name) is { Blocks.Count: > 0 } section)
         {
             return _body.Render(section.Blocks);
         }
@@ -137,12 +154,22 @@ internal sealed class StoryReader
         return RichText.Of("");
     }
 
-    private ReadSituation Situation(Section section)
+    /// <summary>Returns the inline code of a section's first paragraph.</summary>
+    private static ImmutableArray<string> ReadCodes(Section section)
     {
-        var codes = section.Blocks is [ParagraphBlock { Inline: { } line }, ..]
-            ? line.OfType<CodeInline>().Select(code => code.Content).ToImmutableArray()
-            : [];
-        if (codes.IsEmpty || section.Blocks is not ([_] or [_, ListBlock { IsOrdered: true }]))
+        if (section.Blocks is not [ParagraphBlock { Inline: { } line }, ..])
+        {
+            return [];
+        }
+
+        return [.. line.OfType<CodeInline>().Select(code => code.Content)];
+    }
+
+    private ReadSituation ParseSituation(Section section)
+    {
+        var codes = ReadCodes(section);
+        var hasValidLayout = section.Blocks is [ParagraphBlock] or [ParagraphBlock, ListBlock { IsOrdered: true }];
+        if (codes.IsEmpty || !hasValidLayout)
         {
             _file.Faults.Add(
                 section.Line,
@@ -153,15 +180,14 @@ internal sealed class StoryReader
         }
 
         var stage = codes.FirstOrDefault(code => code.StartsWith(StageKey, StringComparison.Ordinal));
-        var moments = new MomentReader(codes[0], _body, _file.Faults);
-        var situation = new Situation(
-            section.Name,
-            codes[0].Contains('?', StringComparison.Ordinal) ? codes[0][(codes[0].IndexOf('?') + 1)..] : "",
-            stage is null ? _stage : StageActionReader.ReadStage(stage[StageKey.Length..]),
-            [.. section.Blocks.OfType<ListBlock>().SelectMany(list => list).OfType<ListItemBlock>()
-                .Select(moments.Read)]);
+        var link = codes[0];
+        var settings = link.Split('?', 2) is [_, var query] ? query : "";
+        var rows = stage is null ? _stage : StageActionReader.ReadStage(stage[StageKey.Length..]);
+        var items = section.Blocks.OfType<ListBlock>().SelectMany(list => list).OfType<ListItemBlock>();
+        var moments = new MomentReader(link, _body, _file.Faults);
+        var situation = new Situation(section.Name, settings, rows, [.. items.Select(moments.Read)]);
         var fact = codes.FirstOrDefault(code => code.StartsWith(FactKey, StringComparison.Ordinal));
-        return new ReadSituation(situation, section.Line, codes[0], fact?[FactKey.Length..], [.. moments.Pointers]);
+        return new ReadSituation(situation, section.Line, link, fact?[FactKey.Length..], [.. moments.Pointers]);
     }
 
     private sealed record Section(string Name, int Line, IReadOnlyList<Block> Blocks);

@@ -16,7 +16,8 @@ internal static class WidgetChecks
             faults.Add(1, $"\"{key}\" under controls isn't a setting.", "Write a setting, or setting=value.");
         }
 
-        if (keys.Count(key => !key.Contains('=', StringComparison.Ordinal)) is 1 or > 4)
+        var mainControls = keys.Count(key => !key.Contains('=', StringComparison.Ordinal));
+        if (mainControls is 1 or > 4)
         {
             faults.Add(1, "A widget has two to four main controls.", "The others appear under More settings.");
         }

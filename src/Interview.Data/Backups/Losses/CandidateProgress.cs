@@ -14,12 +14,23 @@ internal sealed record CandidateProgress(Guid Id, Guid TeamId, Guid AssessmentId
     public required DateTimeOffset? LastAnswerAt { get; init; }
 
     /// <summary>Returns the loss caused by replacing this copy with another, or null if nothing is lost.</summary>
-    public TeamAction? FindLoss(CandidateProgress? replacement) => replacement switch
+    public TeamAction? FindLoss(CandidateProgress? replacement)
     {
-        null => TeamAction.LostInvitation,
-        { HasStarted: false } when HasStarted => TeamAction.LostAttempt,
-        _ when replacement.AnswerCount < AnswerCount || replacement.LastAnswerAt < LastAnswerAt =>
-            TeamAction.LostAnswers,
-        _ => null,
-    };
+        if (replacement is null)
+        {
+            return TeamAction.LostInvitation;
+        }
+
+        if (HasStarted && !replacement.HasStarted)
+        {
+            return TeamAction.LostAttempt;
+        }
+
+        if (replacement.AnswerCount < AnswerCount || replacement.LastAnswerAt < LastAnswerAt)
+        {
+            return TeamAction.LostAnswers;
+        }
+
+        return null;
+    }
 }

@@ -45,10 +45,11 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
     ];
 
     /// <summary>Determines whether a link would allow a second attempt that the team hasn't granted.</summary>
-    public bool NeedsWithdrawal(AuditEntryRow loss) =>
-        loss.Act == TeamAction.LostAttempt
-        && HasNoAttempt(loss.Subject)
-        && old.Candidates.GetValueOrDefault(loss.Subject) is not { HasStarted: false, HasLink: true };
+    public bool NeedsWithdrawal(AuditEntryRow loss)
+    {
+        var wasGrantedAttempt = old.Candidates.GetValueOrDefault(loss.Subject) is { HasStarted: false, HasLink: true };
+        return loss.Act == TeamAction.LostAttempt && HasNoAttempt(loss.Subject) && !wasGrantedAttempt;
+    }
 
     /// <summary>Keeps the ID, so a later restore finds the original. Drops the reason, which may hold a name.</summary>
     private static AuditEntryRow Copy(AuditEntryRow entry, TeamAction act, string detail) => new()
@@ -91,16 +92,30 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
             };
     }
 
-    private AuditEntryRow? ConvertMissingEntry(AuditEntryRow entry) => entry.Act switch
+    private AuditEntryRow? ConvertMissingEntry(AuditEntryRow entry)
     {
-        TeamAction.RestoredBackup or TeamAction.LostChange => entry,
-        TeamAction.LostInvitation when entry.Detail == Started && HasNoAttempt(entry.Subject) =>
-            Copy(entry, TeamAction.LostAttempt, detail: ""),
-        TeamAction.LostInvitation or TeamAction.LostAttempt or TeamAction.LostAnswers =>
-            IsRecovered(entry) ? null : entry,
-        _ when IgnoredActions.Contains(entry.Act) => null,
-        _ => Copy(entry, TeamAction.LostChange, $"{entry.Act}:{entry.Detail}"),
-    };
+        if (entry.Act is TeamAction.RestoredBackup or TeamAction.LostChange)
+        {
+            return entry;
+        }
+
+        if (entry.Act == TeamAction.LostInvitation && entry.Detail == Started && HasNoAttempt(entry.Subject))
+        {
+            return Copy(entry, TeamAction.LostAttempt, detail: "");
+        }
+
+        if (entry.Act is TeamAction.LostInvitation or TeamAction.LostAttempt or TeamAction.LostAnswers)
+        {
+            return IsRecovered(entry) ? null : entry;
+        }
+
+        if (IgnoredActions.Contains(entry.Act))
+        {
+            return null;
+        }
+
+        return Copy(entry, TeamAction.LostChange, $"{entry.Act}:{entry.Detail}");
+    }
 
     private bool HasNoAttempt(Guid candidateId) =>
         restored.Candidates.GetValueOrDefault(candidateId) is { HasStarted: false };

@@ -40,8 +40,9 @@ internal sealed class CredentialRevocations(
         await RemoveLoginsAndPasskeys(db, latest.Id);
 
         // Anyone with access to a former email address could reset the password.
-        if (!await db.Accounts.AnyAsync(account => account.NormalizedEmail == latest.NormalizedEmail
-            && account.NormalizedEmail != null && account.Id != latest.Id))
+        var isEmailTaken = await db.Accounts.AnyAsync(account => account.NormalizedEmail == latest.NormalizedEmail
+            && account.NormalizedEmail != null && account.Id != latest.Id);
+        if (!isEmailTaken)
         {
             await db.Accounts.Where(account => account.Id == latest.Id).ExecuteUpdateAsync(setters => setters
                 .SetProperty(account => account.Email, latest.Email)

@@ -36,7 +36,11 @@ internal sealed class DeletionReplay(List<DeletionRow> log, HashSet<Guid> surviv
     public async Task<List<Revocation>> ListMissing(InterviewDb restored)
     {
         var hasLog = await restored.HasDataFormat(DeletionLog.DataFormat);
-        var known = hasLog ? await restored.Deletions.Select(row => row.Id).ToHashSetAsync() : [];
+        HashSet<Guid> known = [];
+        if (hasLog)
+        {
+            known = await restored.Deletions.Select(row => row.Id).ToHashSetAsync();
+        }
 
         var revocations = new List<Revocation>();
         foreach (var deletion in log.Where(deletion => !known.Contains(deletion.Id)))

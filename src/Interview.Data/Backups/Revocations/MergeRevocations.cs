@@ -29,11 +29,18 @@ internal static class MergeRevocations
         {
             var formerId = merge.By!.Value;
             var kept = accounts.GetValueOrDefault(merge.Subject);
-            revocations.AddRange(teamLogs[merge.Subject].DistinctBy(entry => entry.OrganizationId).Select(entry =>
-                LimitMembership(formerId, entry, members.GetValueOrDefault((entry.OrganizationId, merge.Subject)))));
-            revocations.AddRange(logs[merge.Subject].Reverse().DistinctBy(entry => entry.Act)
-                .Where(entry => IsInEffect(entry.Act, kept))
-                .Select(entry => RepeatAction(formerId, entry)));
+            foreach (var entry in teamLogs[merge.Subject].DistinctBy(entry => entry.OrganizationId))
+            {
+                var membership = members.GetValueOrDefault((entry.OrganizationId, merge.Subject));
+                revocations.Add(LimitMembership(formerId, entry, membership));
+            }
+
+            var latestActions = logs[merge.Subject].Reverse().DistinctBy(entry => entry.Act);
+            foreach (var entry in latestActions.Where(entry => IsInEffect(entry.Act, kept)))
+            {
+                revocations.Add(RepeatAction(formerId, entry));
+            }
+
             if (kept is not null)
             {
                 revocations.Add(WarnIfSeparate(formerId, merge.Subject));
@@ -79,7 +86,8 @@ internal static class MergeRevocations
         {
             var team = entry.OrganizationId;
             var member = db.Members.Where(row => row.OrganizationId == team && row.UserId == formerId);
-            if (await member.SingleOrDefaultAsync() is not { } restored || restored.Role < latest?.Role)
+            var restored = await member.SingleOrDefaultAsync();
+            if (restored is null || HasLowerRole(restored, latest))
             {
                 return false;
             }
@@ -104,16 +112,28 @@ internal static class MergeRevocations
             return true;
         });
 
+    private static bool HasLowerRole(MemberRow member, MemberRow? other) => member.Role < other?.Role;
+
     private static Revocation WarnIfSeparate(Guid formerId, Guid keptId) =>
         new($"the merge of user {formerId} into {keptId}", async db =>
-            await db.Accounts.AnyAsync(account => account.Id == formerId)
-                ? throw new InvalidOperationException("The account is back, with its old ways to sign in.")
-                : false);
+        {
+            if (await db.Accounts.AnyAsync(account => account.Id == formerId))
+            {
+                throw new InvalidOperationException("The account is back, with its old ways to sign in.");
+            }
+
+            return false;
+        });
 
     private static Revocation WarnIfUndone(UserActRow merge) =>
         new($"a merge into user {merge.Subject}", async db =>
-            await db.UserActs.AnyAsync(entry => entry.Id == merge.Id)
-                ? false
-                : throw new InvalidOperationException(
-                    "The log doesn't name the other account. If it's back, repeat any deletion or block for it."));
+        {
+            if (!await db.UserActs.AnyAsync(entry => entry.Id == merge.Id))
+            {
+                throw new InvalidOperationException(
+                    "The log doesn't name the other account. If it's back, repeat any deletion or block for it.");
+            }
+
+            return false;
+        });
 }

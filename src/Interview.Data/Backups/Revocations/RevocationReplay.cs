@@ -65,7 +65,12 @@ internal sealed class RevocationReplay
             db, "withdraw the invitations of lost attempts, or tell teams", () => recorder.Record(db));
         await TryCommitOrWarn(db, "record the time of the restore", () => RestoreLog.Add(db, time.GetNow()));
 
-        var data = _reapplied.Count == 0 ? restored : await StoredData.Count(db, CancellationToken.None);
+        var data = restored;
+        if (_reapplied.Count > 0)
+        {
+            data = await StoredData.Count(db, CancellationToken.None);
+        }
+
         return new RestoreResult(data, _reapplied, [.. _warnings, .. recorder.Warnings]) { Losses = recorder.Losses };
     }
 
@@ -153,18 +158,20 @@ internal sealed class RevocationReplay
 
     private async Task<bool> TryCommitOrWarn(InterviewDb db, string action, Func<Task> write)
     {
+        var failure = await TryCommit(db, write);
+        if (failure is null)
+        {
+            return true;
+        }
+
         // Few writes need a newer table or column, and adding one is slow, so only the second try does.
-        if (await TryCommit(db, write) is not { } reason)
+        var retryFailure = await TryCommit(db, () => PendingSchema.AddTemporarily(db, write));
+        if (retryFailure is null)
         {
             return true;
         }
 
-        if (await TryCommit(db, () => PendingSchema.AddTemporarily(db, write)) is null)
-        {
-            return true;
-        }
-
-        _warnings.Add($"Couldn't {action}. {reason}");
+        _warnings.Add($"Couldn't {action}. {failure}");
         return false;
     }
 

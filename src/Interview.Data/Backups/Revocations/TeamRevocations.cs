@@ -50,8 +50,8 @@ internal sealed class TeamRevocations(
     private async Task<bool> Apply(InterviewDb db, AuditEntryRow entry)
     {
         var team = entry.OrganizationId;
-        if (await db.AuditEntries.AnyAsync(row => row.OrganizationId == team && row.Id == entry.Id)
-            || !await db.Organizations.AnyAsync(row => row.Id == team))
+        var isInBackup = await db.AuditEntries.AnyAsync(row => row.OrganizationId == team && row.Id == entry.Id);
+        if (isInBackup || !await db.Organizations.AnyAsync(row => row.Id == team))
         {
             return false;
         }
@@ -95,7 +95,8 @@ internal sealed class TeamRevocations(
             await db.MemberInvitations.Where(row => row.OrganizationId == team).ExecuteDeleteAsync();
         }
 
-        if (FindMember(entry) is not { } latest)
+        var latest = FindMember(entry);
+        if (latest is null)
         {
             await TeamOffboarding.TryLeave(db, team, entry.Subject);
         }

@@ -67,7 +67,8 @@ internal static class Algebra
 
         for (var row = b.Length - 1; row >= 0; row--)
         {
-            var x = b[row] /= factor[row][row];
+            b[row] /= factor[row][row];
+            var x = b[row];
             var line = factor[row];
             for (var column = 0; column < row; column++)
             {

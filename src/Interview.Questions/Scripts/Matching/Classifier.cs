@@ -36,13 +36,15 @@ internal sealed class Classifier
     {
         _count = examples.Count;
         _meanings = [.. examples.SelectMany(example => example.Question.Meaning)
-            .Select(value => (sbyte)MathF.Round(value * 127))];
-        var having = examples.SelectMany(example => Terms(example.Question).Keys).CountBy(term => term).ToDictionary();
-        _terms = [.. having.Keys.Order()];
+            .Select(value => (sbyte)MathF.Round(value * sbyte.MaxValue))];
+        var exampleCounts = examples.SelectMany(example => Terms(example.Question).Keys)
+            .CountBy(term => term)
+            .ToDictionary();
+        _terms = [.. exampleCounts.Keys.Order()];
         _starts = new int[_terms.Length + 1];
         for (var i = 0; i < _terms.Length; i++)
         {
-            _starts[i + 1] = _starts[i] + having[_terms[i]];
+            _starts[i + 1] = _starts[i] + exampleCounts[_terms[i]];
         }
 
         _uses =
@@ -58,9 +60,9 @@ internal sealed class Classifier
     /// <summary>Returns a score per label: about 1 for a match, and about 0 otherwise.</summary>
     public float[] Score(Features question)
     {
-        var likeness = GetSimilarities(question, _count);
+        var similarities = GetSimilarities(question, _count);
         return Array.ConvertAll(
-            _coefficients, label => Algebra.Dot(Array.ConvertAll(label, half => (float)half), likeness));
+            _coefficients, label => Algebra.Dot(Array.ConvertAll(label, half => (float)half), similarities));
     }
 
     private Half[][] Train(IReadOnlyList<(Features Question, int Label)> examples, int labels)
@@ -86,12 +88,12 @@ internal sealed class Classifier
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private float[] GetSimilarities(Features question, int first)
     {
-        var alike = new float[first];
+        var similarities = new float[first];
         foreach (var (place, weight) in WeighTerms(question))
         {
             for (var use = _starts[place]; use < _starts[place + 1] && _uses[use].Example < first; use++)
             {
-                alike[_uses[use].Example] += weight * (float)_uses[use].Weight;
+                similarities[_uses[use].Example] += weight * (float)_uses[use].Weight;
             }
         }
 
@@ -99,10 +101,11 @@ internal sealed class Classifier
         for (var i = 0; i < first; i++)
         {
             var meaning = Algebra.Dot(question.Meaning, _meanings.AsSpan(i * WordVectors.Size)) / sbyte.MaxValue;
-            alike[i] = (MathF.Exp(Steepness * ((share * meaning) + ((1 - share) * alike[i]))) - 1) / Top;
+            var blended = (share * meaning) + ((1 - share) * similarities[i]);
+            similarities[i] = (MathF.Exp(Steepness * blended) - 1) / Top;
         }
 
-        return alike;
+        return similarities;
     }
 
     /// <summary>Returns the known terms' TF-IDF weights, normalized together with the unknown terms.</summary>
@@ -111,22 +114,34 @@ internal sealed class Classifier
         var all = Terms(question).Select(term =>
         {
             var place = Array.BinarySearch(_terms, term.Key);
-            var having = place < 0 ? 0 : _starts[place + 1] - _starts[place];
-            return (Place: place, Weight: term.Value * MathF.Log(1 + (_count / (1f + having))));
+            var exampleCount = place < 0 ? 0 : _starts[place + 1] - _starts[place];
+            return (Place: place, Weight: term.Value * MathF.Log(1 + (_count / (1f + exampleCount))));
         }).ToList();
         var length = MathF.Sqrt(all.Sum(term => term.Weight * term.Weight));
         return [.. all.Where(term => term.Place >= 0).Select(term => (term.Place, term.Weight / length))];
     }
 
-    private static Dictionary<uint, float> Terms(Features question) => question.Stems
-        .Select(stem => (Term: Hash(stem), Weight: Stems.StopWords.Contains(stem) ? Slight : 1))
-        .Concat(
-            question.Stems.Zip(question.Stems.Skip(1), (stem, next) => (Term: Hash($"{stem} {next}"), Weight: Slight)))
-        .DistinctBy(term => term.Term)
-        .ToDictionary();
+    private static Dictionary<uint, float> Terms(Features question)
+    {
+        var stems = question.Stems;
+        var words = stems.Select(stem => (Term: Hash(stem), Weight: Stems.StopWords.Contains(stem) ? Slight : 1));
+        var bigrams = stems.Zip(stems.Skip(1), (stem, next) => (Term: Hash($"{stem} {next}"), Weight: Slight));
+        return words.Concat(bigrams).DistinctBy(term => term.Term).ToDictionary();
+    }
 
     /// <summary>FNV-1a, which is the same in every process.</summary>
-    private static uint Hash(string term) => term.Aggregate(2166136261, (hash, letter) => (hash ^ letter) * 16777619);
+    private static uint Hash(string term)
+    {
+        const uint OffsetBasis = 2166136261;
+        const uint Prime = 16777619;
+        var hash = OffsetBasis;
+        foreach (var letter in term)
+        {
+            hash = (hash ^ letter) * Prime;
+        }
+
+        return hash;
+    }
 }
 
 /// <summary>The features of a question for classification.</summary>

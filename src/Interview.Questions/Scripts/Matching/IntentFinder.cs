@@ -6,11 +6,11 @@ namespace Interview.Questions.Scripts.Matching;
 internal sealed class IntentFinder
 {
     // These weights were fitted by logistic regression on 1,000 questions that were held out at the time.
-    private const double ForExamples = 17;
-    private const double ForPhrases = 1.1;
-    private const double ForFact = 2.3;
-    private const double NoneAtAll = 3.9;
-    private const double ForNone = 20;
+    private const double ExampleWeight = 17;
+    private const double PhraseWeight = 1.1;
+    private const double FactBias = 2.3;
+    private const double NoMatchBias = 3.9;
+    private const double NoMatchWeight = 20;
 
     /// <summary>The maximum number of examples. Training is cubic, and takes about a second at this size.</summary>
     private const int MaxExamples = 2500;
@@ -58,16 +58,20 @@ internal sealed class IntentFinder
     public ImmutableArray<(Intent? Intent, double Chance)> GetProbabilities(string question)
     {
         var features = ExtractFeatures(_vocabulary.CorrectTypos(question));
-        var learned = _classifier.Score(features);
-        var listed = _phraseScorer.Score(features.Stems);
+        var exampleScores = _classifier.Score(features);
+        var phraseScores = _phraseScorer.Score(features.Stems);
         var odds = _intents
-            .Select((intent, i) => (
-                Intent: (Intent?)intent,
-                Odds: Math.Exp((ForExamples * learned[i]) + (ForPhrases * listed[i]) + (intent.IsFact ? ForFact : 0))))
-            .Append((Intent: null, Odds: Math.Exp(NoneAtAll + (ForNone * learned[^1]))))
+            .Select((intent, i) => (Intent: (Intent?)intent, Odds: GetOdds(intent, exampleScores[i], phraseScores[i])))
+            .Append((Intent: null, Odds: Math.Exp(NoMatchBias + (NoMatchWeight * exampleScores[^1]))))
             .ToList();
         var sum = odds.Sum(odd => odd.Odds);
         return [.. odds.OrderByDescending(odd => odd.Odds).Select(odd => (odd.Intent, odd.Odds / sum))];
+    }
+
+    private static double GetOdds(Intent intent, float exampleScore, double phraseScore)
+    {
+        var factBonus = intent.IsFact ? FactBias : 0;
+        return Math.Exp((ExampleWeight * exampleScore) + (PhraseWeight * phraseScore) + factBonus);
     }
 
     private Features ExtractFeatures(string text) => new(_vocabulary.Read(text), _vectors.Embed(text));

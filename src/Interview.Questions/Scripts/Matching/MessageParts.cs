@@ -11,7 +11,7 @@ internal static partial class MessageParts
     public static IEnumerable<string> SplitQuestions(Utterance message)
     {
         var questions = new List<string>();
-        var before = "";
+        var statements = "";
         foreach (var sentence in message.Sentences)
         {
             // "Is it A, and is it B?" is two questions. "If it's A, is it B?" and "Is it A, or is it B?" are one.
@@ -19,25 +19,36 @@ internal static partial class MessageParts
             foreach (var part in parts)
             {
                 var isQuestion = sentence.IsQuestion && (parts.Length == 1 || !new Utterance(part).IsEmpty);
-                questions.AddRange(isQuestion ? [before + part] : []);
-                before = isQuestion ? "" : $"{before}{part} ";
+                if (isQuestion)
+                {
+                    questions.Add(statements + part);
+                    statements = "";
+                }
+                else
+                {
+                    statements += $"{part} ";
+                }
             }
         }
 
-        return before.Length == 0 ? questions : [.. questions.SkipLast(1), $"{questions.LastOrDefault()} {before}"];
+        if (statements.Length == 0)
+        {
+            return questions;
+        }
+
+        return [.. questions.SkipLast(1), $"{questions.LastOrDefault()} {statements}"];
     }
 
     /// <summary>The items of a short list, such as "Latency and availability?"; none for any other question.</summary>
     public static string[] SplitItems(string question)
     {
-        if (new Utterance(question).Sentences.Length == 1
-            && !NoList.IsMatch(question)
-            && And.Split(question) is { Length: 2 or 3 } items)
+        if (new Utterance(question).Sentences.Length != 1 || NoList.IsMatch(question))
         {
-            return items;
+            return [];
         }
 
-        return [];
+        var items = And.Split(question);
+        return items.Length is 2 or 3 ? items : [];
     }
 
     /// <summary>Determines whether a question, such as "And how long?", may refer to the previous one.</summary>

@@ -7,6 +7,14 @@ namespace Interview.Questions.Scripts.Matching;
 internal sealed class PhraseScorer
 {
     private const int Reach = 5;
+    private const double NumberWeight = 0.3;
+    private const double MinWordStrength = 1.5;
+
+    /// <summary>The strength at which a phrase counts as fully specific.</summary>
+    private const double FullStrength = 7;
+
+    /// <summary>What a score is multiplied by if the question has a word that speaks against the intent.</summary>
+    private const double AgainstFactor = 0.3;
 
     private static readonly ConcurrentDictionary<string, Phrase> SharedPhrases = new(StringComparer.Ordinal);
 
@@ -37,20 +45,34 @@ internal sealed class PhraseScorer
     public double[] Score(string[] question)
     {
         var size = Size(question);
-        return [.. _intents.Select(intent =>
-        {
-            var hits = Array.FindAll(intent.For, phrase => phrase.FindIn(question, Reach).Any());
-            var covers = size > 0 ? Size(hits.SelectMany(hit => hit.Words)) / size : Math.Sign(hits.Length);
-            var strongest = hits.Select(hit => hit.Words.Sum(stem => Math.Max(1.5, Weight(stem)))).Append(0).Max();
-            return (covers + Math.Min(1, strongest / 7)) * (intent.Against.Any(question.Contains) ? 0.3 : 1);
-        })];
+        return [.. _intents.Select(intent => ScoreIntent(intent.For, intent.Against, question, size))];
     }
+
+    private double ScoreIntent(Phrase[] phrases, string[] against, string[] question, double questionSize)
+    {
+        var hits = Array.FindAll(phrases, phrase => phrase.FindIn(question, Reach).Any());
+        var coverage = questionSize > 0
+            ? Size(hits.SelectMany(hit => hit.Words)) / questionSize
+            : Math.Sign(hits.Length);
+        var strongest = hits.Select(GetStrength).Append(0).Max();
+        var specificity = Math.Min(1, strongest / FullStrength);
+        var score = coverage + specificity;
+        return against.Any(question.Contains) ? score * AgainstFactor : score;
+    }
+
+    private double GetStrength(Phrase phrase) => phrase.Words.Sum(stem => Math.Max(MinWordStrength, Weight(stem)));
 
     private double Size(IEnumerable<string> stems) =>
         Math.Sqrt(stems.Except(Stems.StopWords, StringComparer.Ordinal).Sum(stem => Weight(stem) * Weight(stem)));
 
     /// <summary>Returns a stem's IDF weight: 0 if every intent uses it, and about 4 if only one does.</summary>
-    private double Weight(string stem) => char.IsAsciiDigit(stem[0])
-        ? 0.3
-        : Math.Log((_intents.Length + 1.0) / Math.Max(1, _used.GetValueOrDefault(stem)));
+    private double Weight(string stem)
+    {
+        if (char.IsAsciiDigit(stem[0]))
+        {
+            return NumberWeight;
+        }
+
+        return Math.Log((_intents.Length + 1.0) / Math.Max(1, _used.GetValueOrDefault(stem)));
+    }
 }

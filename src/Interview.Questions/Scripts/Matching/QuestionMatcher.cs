@@ -33,27 +33,40 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
         }
 
         var questions = MessageParts.SplitQuestions(whole).Take(MaxQuestions).ToList();
-        var found = new List<Found>();
+        var results = new List<Found>();
         foreach (var question in questions)
         {
             var single = MatchInContext(question, FindFollowUp(question, before));
-            found.AddRange(SplitList(question, single));
+            results.AddRange(SplitList(question, single));
             if (single.Answer is not null)
             {
                 before = question;
             }
         }
 
-        ImmutableArray<Intent> answers = [.. found.Select(found => found.Answer).OfType<Intent>().Distinct()];
-        var unclear = found.Find(found => found.IsUnclear && !found.Likeliest.Take(MaxOffers).Any(answers.Contains));
-        return new Understanding(
-            [.. answers.Take(MaxAnswers)], [.. unclear?.Likeliest.Take(MaxOffers) ?? []], questions.Count);
+        var answers = results.Select(result => result.Answer).OfType<Intent>().Distinct().ToImmutableArray();
+        var unclear = results.Find(result => result.IsUnclear && !result.Offers.Any(answers.Contains));
+        var offers = unclear?.Offers ?? [];
+        return new Understanding([.. answers.Take(MaxAnswers)], [.. offers], questions.Count);
     }
 
     /// <summary>Detects an announced recap, or a list followed by "Did I miss anything?".</summary>
-    private bool IsSummary(Utterance message) => MessageParts.Recaps(message)
-        || (message.Sentences.Any(sentence => !sentence.BeginsLikeQuestion && sentence.Text.Count(',') >= 2)
-            && Find(message.Sentences[^1].Text.Split(',', ':')[^1]).Answer?.Id is "hint" or "confirm" or "summary");
+    private bool IsSummary(Utterance message)
+    {
+        if (MessageParts.Recaps(message))
+        {
+            return true;
+        }
+
+        var hasList = message.Sentences.Any(sentence => !sentence.BeginsLikeQuestion && sentence.Text.Count(',') >= 2);
+        if (!hasList)
+        {
+            return false;
+        }
+
+        var lastClause = message.Sentences[^1].Text.Split(',', ':')[^1];
+        return Find(lastClause).Answer?.Id is "hint" or "confirm" or "summary";
+    }
 
     /// <summary>"And for writes?" is read together with the question before it.</summary>
     private Found FindFollowUp(string question, string before)
@@ -65,18 +78,37 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
         }
 
         var isBare = MessageParts.FollowsUp(question) || stems.All(Bare.Contains);
-        return !isBare && Find(question) is { Answer: not null } alone ? alone : Find($"{before} {question}");
+        if (!isBare)
+        {
+            var alone = Find(question);
+            if (alone.Answer is not null)
+            {
+                return alone;
+            }
+        }
+
+        return Find($"{before} {question}");
     }
 
     /// <summary>Marks a question as ambiguous if it matches another fact without its preceding statements.</summary>
     private Found MatchInContext(string question, Found whole)
     {
-        if (whole.Answer is { } meant
-            && new Utterance(question).Sentences is [_, .., { IsQuestion: true } last]
-            && Find(last.Text).Answer is { IsFact: true } alone
-            && alone != meant)
+        var inContext = whole.Answer;
+        if (inContext is null)
         {
-            return new Found([alone, meant], IsUnclear: true);
+            return whole;
+        }
+
+        var sentences = new Utterance(question).Sentences;
+        if (sentences.Length < 2 || !sentences[^1].IsQuestion)
+        {
+            return whole;
+        }
+
+        var alone = Find(sentences[^1].Text).Answer;
+        if (alone is { IsFact: true } && alone != inContext)
+        {
+            return new Found([alone, inContext], IsUnclear: true);
         }
 
         return whole;
@@ -89,16 +121,22 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     {
         var items = Array.ConvertAll(MessageParts.SplitItems(question), Find);
         var meant = items.Select(item => item.Answer).Intersect(whole.Likeliest.Take(items.Length));
-        return items.Length > 0 && meant.Count() == items.Length ? items : [whole];
+        var isList = items.Length > 0 && meant.Count() == items.Length;
+        return isList ? items : [whole];
     }
 
     private Found Find(string question)
     {
-        var chances = finder.GetProbabilities(question[^Math.Min(question.Length, MaxChars)..]);
+        var tail = question.Length > MaxChars ? question[^MaxChars..] : question;
+        var chances = finder.GetProbabilities(tail);
+        var best = chances[0];
+        if (best.Intent is null && best.Chance >= NoMatchThreshold)
+        {
+            return new Found([], IsUnclear: false);
+        }
+
         Intent[] likeliest = [.. chances.Select(chance => chance.Intent).OfType<Intent>().Take(MaxAnswers)];
-        return chances[0] is (null, >= NoMatchThreshold)
-            ? new Found([], IsUnclear: false)
-            : new Found(likeliest, IsUnclear: chances[0].Chance < AnswerThreshold);
+        return new Found(likeliest, IsUnclear: best.Chance < AnswerThreshold);
     }
 
     /// <summary>The match result for one question.</summary>
@@ -107,5 +145,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     private sealed record Found(Intent[] Likeliest, bool IsUnclear)
     {
         public Intent? Answer => IsUnclear ? null : Likeliest.FirstOrDefault();
+
+        public IEnumerable<Intent> Offers => Likeliest.Take(MaxOffers);
     }
 }

@@ -53,28 +53,38 @@ internal sealed class Vocabulary
         var words = Stems.SplitWords(text);
         var stems = Array.ConvertAll(words, Stems.Stem);
         var read = new List<string>();
-        for (var at = 0; at < words.Length;)
+        var at = 0;
+        while (at < words.Length)
         {
             var length = Math.Min(MaxSynonymWords, words.Length - at);
-            while (length > 1 && Same(at, length) is null)
+            while (length > 1 && FindSynonym(at, length) is null)
             {
                 length--;
             }
 
-            read.Add(Same(at, length) ?? stems[at]);
+            read.Add(FindSynonym(at, length) ?? stems[at]);
             at += length;
         }
 
         return [.. read];
 
-        string? Same(int at, int length) => _synonyms.GetValueOrDefault(string.Join(' ', words, at, length))
-            ?? _synonyms.GetValueOrDefault(string.Join(' ', stems, at, length));
+        string? FindSynonym(int start, int length) =>
+            _synonyms.GetValueOrDefault(string.Join(' ', words, start, length))
+            ?? _synonyms.GetValueOrDefault(string.Join(' ', stems, start, length));
     }
 
-    private string CorrectWord(string word) =>
-        word.Length < MinTypoLength || !word.All(char.IsAsciiLetter) || _vectors.Has(word) || _spelled.Contains(word)
-            ? word
-            : Array.Find(_spelled, known => known[0] == word[0] && IsOneTypo(word, known)) ?? word;
+    private string CorrectWord(string word)
+    {
+        var canCorrect = word.Length >= MinTypoLength && word.All(char.IsAsciiLetter);
+        if (!canCorrect || IsKnown(word))
+        {
+            return word;
+        }
+
+        return Array.Find(_spelled, known => known[0] == word[0] && IsOneTypo(word, known)) ?? word;
+    }
+
+    private bool IsKnown(string word) => _vectors.Has(word) || _spelled.Contains(word);
 
     /// <summary>Determines whether words differ by one insertion, deletion, substitution, or adjacent swap.</summary>
     public static bool IsOneTypo(ReadOnlySpan<char> typed, ReadOnlySpan<char> meant)
@@ -87,9 +97,12 @@ internal sealed class Vocabulary
             return typed.Length + meant.Length == 1;
         }
 
-        return typed[1..].SequenceEqual(meant)
-            || typed.SequenceEqual(meant[1..])
-            || typed[1..].SequenceEqual(meant[1..])
-            || (typed is [var a, var b, .. var rest] && meant.StartsWith([b, a]) && rest.SequenceEqual(meant[2..]));
+        var isInsertion = typed[1..].SequenceEqual(meant);
+        var isDeletion = typed.SequenceEqual(meant[1..]);
+        var isSubstitution = typed[1..].SequenceEqual(meant[1..]);
+        return isInsertion || isDeletion || isSubstitution || IsFirstPairSwapped(typed, meant);
     }
+
+    private static bool IsFirstPairSwapped(ReadOnlySpan<char> typed, ReadOnlySpan<char> meant) =>
+        typed.Length >= 2 && meant.StartsWith([typed[1], typed[0]]) && typed[2..].SequenceEqual(meant[2..]);
 }

@@ -12,7 +12,7 @@ internal sealed partial class WordVectors
 {
     public const int Size = 128;
 
-    private const int Entry = sizeof(float) + Size;
+    private const int EntrySize = sizeof(float) + Size;
     private const int MaxPieceLength = 20;
 
     private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);
@@ -31,7 +31,8 @@ internal sealed partial class WordVectors
     {
         var end = file.AsSpan().IndexOf("\n\n"u8);
         var words = Encoding.UTF8.GetString(file, 0, Math.Max(0, end)).Split('\n');
-        if (file.Length != end + 2 + ((long)words.Length * Entry))
+        var vectorsStart = end + 2;
+        if (file.Length != vectorsStart + ((long)words.Length * EntrySize))
         {
             return null;
         }
@@ -39,7 +40,7 @@ internal sealed partial class WordVectors
         var vectors = new WordVectors(file);
         foreach (var (place, word) in words.Index())
         {
-            vectors._starts[word] = end + 2 + (place * Entry);
+            vectors._starts[word] = vectorsStart + (place * EntrySize);
         }
 
         return vectors;
@@ -68,11 +69,13 @@ internal sealed partial class WordVectors
     /// <summary>Splits a word into the longest known subwords, as WordPiece does.</summary>
     private IEnumerable<int> Tokenize(string word)
     {
-        for (var at = 0; at < word.Length;)
+        var at = 0;
+        while (at < word.Length)
         {
+            var continuationMark = at > 0 ? "##" : "";
             var length = Math.Min(MaxPieceLength, word.Length - at);
             var start = 0;
-            while (length > 0 && !_starts.TryGetValue($"{(at > 0 ? "##" : "")}{word.AsSpan(at, length)}", out start))
+            while (length > 0 && !_starts.TryGetValue($"{continuationMark}{word.AsSpan(at, length)}", out start))
             {
                 length--;
             }
