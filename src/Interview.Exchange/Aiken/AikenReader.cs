@@ -12,7 +12,7 @@ internal sealed partial class AikenReader(ImportCollector collector)
     private readonly List<string> _prompt = [];
     private readonly List<(char Letter, string Text)> _options = [];
     private readonly List<SourceText> _source = [];
-    private int _first;
+    private int _firstLine;
 
     public void Read(string text)
     {
@@ -27,7 +27,7 @@ internal sealed partial class AikenReader(ImportCollector collector)
                 var key = answer.Groups["letter"].Value;
                 _source.Add(new SourceText(number, line) { Content = key });
                 _source.AddRange(AikenRemarks.ListSource(remarks, number + 1));
-                End(key, number, remarks);
+                FinishQuestion(key, number, remarks);
                 place += remarks.Length;
             }
             else if (_prompt.Count > 0 && OptionRegex().Match(line) is { Success: true } option && IsNext(option))
@@ -37,13 +37,14 @@ internal sealed partial class AikenReader(ImportCollector collector)
             }
             else if (line.Length > 0)
             {
-                Ask(line, number);
+                AddPromptLine(line, number);
             }
         }
 
         if (_prompt.Count > 0)
         {
-            collector.Skip(_first, _prompt[0], $"This question is missing the line \"{AikenFormat.Answer}\".", _source);
+            collector.Skip(
+                _firstLine, _prompt[0], $"This question is missing the line \"{AikenFormat.Answer}\".", _source);
         }
     }
 
@@ -56,7 +57,7 @@ internal sealed partial class AikenReader(ImportCollector collector)
         (option.Groups["blank"].Length > 0 && char.IsUpper(option.Value[0]))
         || char.ToUpperInvariant(option.Value[0]) == AikenFormat.Letter(_options.Count);
 
-    private void Ask(string line, int number)
+    private void AddPromptLine(string line, int number)
     {
         if (_options.Count > 0)
         {
@@ -71,16 +72,16 @@ internal sealed partial class AikenReader(ImportCollector collector)
 
         if (_prompt.Count == 0)
         {
-            _first = number;
+            _firstLine = number;
         }
 
         _prompt.Add(line);
         _source.Add(new SourceText(number, line));
     }
 
-    private void End(string answer, int number, string[] remarks)
+    private void FinishQuestion(string answer, int number, string[] remarks)
     {
-        collector.Take(_first, _prompt.FirstOrDefault(""), () => ReadItem(answer, number, remarks), _source);
+        collector.Take(_firstLine, _prompt.FirstOrDefault(""), () => ReadItem(answer, number, remarks), _source);
         Clear();
     }
 
@@ -98,7 +99,7 @@ internal sealed partial class AikenReader(ImportCollector collector)
         return new Item
         {
             Kind = right.Count == 1 ? ItemKind.SingleChoice : ItemKind.MultipleChoice,
-            Line = _first,
+            Line = _firstLine,
             Prompt = Markdown.FromPlain(string.Join(' ', _prompt)),
             Explanation = AikenRemarks.Explanation(remarks, number + 1, collector),
             Parts = [.. parts],
@@ -106,10 +107,18 @@ internal sealed partial class AikenReader(ImportCollector collector)
     }
 
     // "A, C" and "AC" are two letters. In "B. 2" the first letter counts.
-    private static IEnumerable<char> ParseLetters(string answer) =>
-        ListedRegex().IsMatch(answer) || (answer.All(char.IsAsciiLetterUpper) && answer.Order().SequenceEqual(answer))
-            ? answer.ToUpperInvariant().Replace("AND", "", StringComparison.Ordinal).Where(char.IsAsciiLetter)
-            : [char.ToUpperInvariant(answer[0])];
+    private static IEnumerable<char> ParseLetters(string answer)
+    {
+        if (ListedRegex().IsMatch(answer) || IsAscendingCapitals(answer))
+        {
+            return answer.ToUpperInvariant().Replace("AND", "", StringComparison.Ordinal).Where(char.IsAsciiLetter);
+        }
+
+        return [char.ToUpperInvariant(answer[0])];
+    }
+
+    private static bool IsAscendingCapitals(string answer) =>
+        answer.All(char.IsAsciiLetterUpper) && answer.Order().SequenceEqual(answer);
 
     private void Clear()
     {

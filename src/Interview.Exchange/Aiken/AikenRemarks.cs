@@ -14,15 +14,15 @@ internal static partial class AikenRemarks
     public static string[] ReadAfter(TextLines lines, int answer)
     {
         var end = answer + 1;
-        while (Next(lines, end) is var start && start < lines.Length)
+        for (var start = SkipBlankLines(lines, end); start < lines.Length; start = SkipBlankLines(lines, end))
         {
             if (RemarkRegex().IsMatch(lines[start]))
             {
                 end = start + 1;
             }
-            else if (start == end && EndOfText(lines, start) is { } text)
+            else if (start == end && EndOfText(lines, start) is { } textEnd)
             {
-                end = text;
+                end = textEnd;
             }
             else
             {
@@ -66,20 +66,28 @@ internal static partial class AikenRemarks
     public static IEnumerable<SourceText> ListSource(string[] remarks, int first) => remarks.Select(
         (line, place) => new SourceText(first + place, line) { Content = line[RemarkRegex().Match(line).Length..] });
 
-    private static int Next(TextLines lines, int start) =>
-        lines.FindIndex(start, line => line.Length > 0) is >= 0 and var found ? found : lines.Length;
+    private static int SkipBlankLines(TextLines lines, int start)
+    {
+        var found = lines.FindIndex(start, line => line.Length > 0);
+        return found < 0 ? lines.Length : found;
+    }
 
     // Null if options follow the text, which makes it a question.
     private static int? EndOfText(TextLines lines, int start)
     {
         var end = lines.FindIndex(start, line => line.Length == 0 || PartRegex().IsMatch(line));
-        var next = end < 0 ? lines.Length : Next(lines, end);
+        if (end < 0)
+        {
+            return lines.Length;
+        }
+
+        var next = SkipBlankLines(lines, end);
         if (next < lines.Length && PartRegex().IsMatch(lines[next]))
         {
             return null;
         }
 
-        return end < 0 ? lines.Length : end;
+        return end;
     }
 
     [GeneratedRegex(

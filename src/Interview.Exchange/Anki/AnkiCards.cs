@@ -14,7 +14,9 @@ internal sealed partial class AnkiCards
         var all = templates.SelectMany(card => FieldRegex().Matches($"{card.Front}\n{card.Back}")).ToList();
         _named = Names(all);
         _shown = Names(all.Where(field => !field.Groups["switch"].Success));
-        _asked = Names(FieldRegex().Matches(ScriptRegex().Replace(templates[0].Front, "")).Where(field =>
+
+        var firstFront = ScriptRegex().Replace(templates[0].Front, "");
+        _asked = Names(FieldRegex().Matches(firstFront).Where(field =>
             !field.Groups["switch"].Success && !HiddenRegex().IsMatch(field.Groups["filters"].Value)));
     }
 

@@ -10,12 +10,12 @@ internal static partial class AnkiChoice
 {
     private const string Question = "Question";
     private const string Title = "Title";
-    private const string Sort = "QType";
+    private const string QuestionType = "QType";
     private const int MaxOptions = 26;
 
     /// <summary>Returns a note type's field names, which text exports omit, or none if unknown.</summary>
     public static ImmutableArray<string> GetNames(string type) => type.StartsWith("AllInOne", StringComparison.Ordinal)
-        ? [Question, Title, Sort, "Q_1", "Q_2", "Q_3", "Q_4", "Q_5", "Answers", "Sources", "Extra 1"]
+        ? [Question, Title, QuestionType, "Q_1", "Q_2", "Q_3", "Q_4", "Q_5", "Answers", "Sources", "Extra 1"]
         : [];
 
     /// <summary>Returns the question with its options, or null if the note isn't a choice question.</summary>
@@ -26,24 +26,29 @@ internal static partial class AnkiChoice
     {
         var all = fields.ToList();
         var options = all.FindAll(field => OptionRegex().IsMatch(field.Name));
-        var question = all.Find(field => Is(field, Question));
+        var question = all.Find(field => HasName(field, Question));
         var key = all.Find(field => KeyRegex().IsMatch(field.Name));
-        if (options.Count is < 2 or > MaxOptions || question.Html is null || key.Html is null
-            || ParseCorrect(Markdown.WithoutTags(key.Html), options) is not { Count: > 0 } right)
+        if (options.Count is < 2 or > MaxOptions || question.Html is null || key.Html is null)
         {
             return null;
         }
 
-        // The add-on "Multiple Choice for Anki" has 2 for a single choice.
-        var title = all.Find(field => Is(field, Title));
-        var sort = all.Find(field => Is(field, Sort));
-        var others = all.Except([question, key, title, sort, .. options]).Select(field => read(field.Html));
+        var right = ParseCorrect(Markdown.WithoutTags(key.Html), options);
+        if (right.Count == 0)
+        {
+            return null;
+        }
+
+        var title = all.Find(field => HasName(field, Title));
+        var questionType = all.Find(field => HasName(field, QuestionType));
+        var others = all.Except([question, key, title, questionType, .. options]).Select(field => read(field.Html));
         var parts = options.Select((option, place) => new ItemPart(read(option.Html), right.Contains(place)));
+
+        // The add-on "Multiple Choice for Anki" has 2 for a single choice.
+        var isSingleChoice = right.Count == 1 && Markdown.WithoutTags(questionType.Html ?? "2") == "2";
         return item with
         {
-            Kind = right.Count == 1 && Markdown.WithoutTags(sort.Html ?? "2") == "2"
-                ? ItemKind.SingleChoice
-                : ItemKind.MultipleChoice,
+            Kind = isSingleChoice ? ItemKind.SingleChoice : ItemKind.MultipleChoice,
             Title = Markdown.WithoutTags(title.Html ?? ""),
             Prompt = read(question.Html),
             Parts = [.. parts.Where(part => part.Text.Length > 0)],
@@ -51,7 +56,7 @@ internal static partial class AnkiChoice
         };
     }
 
-    private static bool Is((string Name, string Html) field, string name) =>
+    private static bool HasName((string Name, string Html) field, string name) =>
         field.Name.Split(' ')[0].Equals(name, StringComparison.OrdinalIgnoreCase);
 
     // Accepts "1 0 1", "A, C", "1, 3", or an option's text. Empty if unrecognized or ambiguous.
@@ -63,18 +68,28 @@ internal static partial class AnkiChoice
             return [.. signs.Index().Where(sign => sign.Item == '1').Select(sign => sign.Index)];
         }
 
-        var named = signs.Select(sign => options.FindIndex(option => option.Name[^1] == sign)).ToHashSet();
-        var lettered = signs.Select(sign => sign - 'A').ToHashSet();
-        var same = key.Length == 0 ? -1 : options.FindIndex(option => Markdown.WithoutTags(option.Html) == key);
-        var places = !named.Contains(-1) ? named
-            : lettered.All(place => place >= 0 && place < options.Count) ? lettered
-            : [];
-        if (same < 0)
+        var places = FindOptions(signs, options);
+        var placeByText = key.Length == 0 ? -1 : options.FindIndex(option => Markdown.WithoutTags(option.Html) == key);
+        if (placeByText < 0)
         {
             return places;
         }
 
-        return places.Count == 0 || places.SetEquals([same]) ? [same] : [];
+        var isUnambiguous = places.Count == 0 || places.SetEquals([placeByText]);
+        return isUnambiguous ? [placeByText] : [];
+    }
+
+    // A sign is either the last character of a field's name or the letter of an option's position.
+    private static HashSet<int> FindOptions(List<char> signs, List<(string Name, string Html)> options)
+    {
+        var named = signs.Select(sign => options.FindIndex(option => option.Name[^1] == sign)).ToHashSet();
+        if (!named.Contains(-1))
+        {
+            return named;
+        }
+
+        var lettered = signs.Select(sign => sign - 'A').ToHashSet();
+        return lettered.All(place => place >= 0 && place < options.Count) ? lettered : [];
     }
 
     [GeneratedRegex(

@@ -18,9 +18,15 @@ internal static partial class AnkiCloze
     private const int MaxCards = 500;
 
     /// <summary>Lists the numbers of a field's cards. Each card hides its own gaps, and shows the others.</summary>
-    public static IEnumerable<string> ListCards(string field) => field.Contains(Occlusion, StringComparison.Ordinal)
-        ? []
-        : HiddenRegex().Matches(field).SelectMany(GetCards).Distinct(StringComparer.Ordinal).Take(MaxCards);
+    public static IEnumerable<string> ListCards(string field)
+    {
+        if (field.Contains(Occlusion, StringComparison.Ordinal))
+        {
+            return [];
+        }
+
+        return HiddenRegex().Matches(field).SelectMany(GetCards).Distinct(StringComparer.Ordinal).Take(MaxCards);
+    }
 
     /// <summary>Reads one card as HTML. If its gaps can't be typed, it has blanks and a model answer instead.</summary>
     /// <exception cref="UnreadableException">
@@ -51,9 +57,12 @@ internal static partial class AnkiCloze
 
         var canBeTyped = gaps.Count <= MaxGaps && gaps.Select(GetWords)
             .All(words => words.Length <= MaxGapLength && Gaps.Format(words) != Gaps.Impossible);
-        return canBeTyped
-            ? (Hide(gap => WebUtility.HtmlEncode(Gaps.Format(GetWords(gap)))), null)
-            : (Hide(_ => "…"), string.Join("<br>", gaps.Select(GetAnswer)));
+        if (canBeTyped)
+        {
+            return (Hide(gap => WebUtility.HtmlEncode(Gaps.Format(GetWords(gap)))), null);
+        }
+
+        return (Hide(_ => "…"), string.Join("<br>", gaps.Select(GetAnswer)));
 
         bool IsOnCard(Match gap) => GetCards(gap).Contains(card, StringComparer.Ordinal);
 

@@ -107,17 +107,23 @@ internal static partial class AnkiCollection
     /// <summary>Parses the note types, keyed by ID.</summary>
     private static Dictionary<string, NoteType> ReadTypes(string models)
     {
-        const int Cloze = 1;
         using var json = JsonDocument.Parse(models);
-        return json.RootElement.EnumerateObject().ToDictionary(
-            model => model.Name,
-            model => new NoteType(
-                [.. model.Value.GetProperty("flds").EnumerateArray().Select(field => Text(field, "name"))],
-                model.Value.TryGetProperty("type", out var type) && type.GetInt32() == Cloze,
-                model.Value.TryGetProperty("tmpls", out var cards)
-                    ? AnkiCards.Of([.. cards.EnumerateArray().Select(card => (Text(card, "qfmt"), Text(card, "afmt")))])
-                    : null),
-            StringComparer.Ordinal);
+        return json.RootElement.EnumerateObject()
+            .ToDictionary(model => model.Name, model => ReadType(model.Value), StringComparer.Ordinal);
+    }
+
+    private static NoteType ReadType(JsonElement model)
+    {
+        const int Cloze = 1;
+        var names = model.GetProperty("flds").EnumerateArray().Select(field => Text(field, "name")).ToImmutableArray();
+        var isCloze = model.TryGetProperty("type", out var type) && type.GetInt32() == Cloze;
+        if (!model.TryGetProperty("tmpls", out var templates))
+        {
+            return new NoteType(names, isCloze, Cards: null);
+        }
+
+        var sides = templates.EnumerateArray().Select(template => (Text(template, "qfmt"), Text(template, "afmt")));
+        return new NoteType(names, isCloze, AnkiCards.Of([.. sides]));
 
         static string Text(JsonElement parent, string name) => parent.GetProperty(name).GetString() ?? "";
     }
@@ -132,8 +138,8 @@ internal static partial class AnkiCollection
         const string Templates = "SELECT ntid, hex(config) FROM templates ORDER BY ntid, ord";
         const int Kind = 1;
         const int Cloze = 1;
-        var cards = (tables.Contains("templates") ? ReadRows(database, Templates) : [])
-            .ToLookup(row => row[0], row => Sides(row[1]), StringComparer.Ordinal);
+        var templates = tables.Contains("templates") ? ReadRows(database, Templates) : [];
+        var cards = templates.ToLookup(row => row[0], row => Sides(row[1]), StringComparer.Ordinal);
         return ReadRows(database, Fields).GroupBy(row => row[0], StringComparer.Ordinal).ToDictionary(
             type => type.Key,
             type => new NoteType(
@@ -146,8 +152,10 @@ internal static partial class AnkiCollection
 
     private static (string Front, string Back) Sides(string template)
     {
+        const int Front = 1;
+        const int Back = 2;
         var fields = Protobuf.ReadFields(Convert.FromHexString(template));
-        return (Text(1), Text(2));
+        return (Text(Front), Text(Back));
 
         string Text(int name) =>
             Encoding.UTF8.GetString(fields.FirstOrDefault(field => field.Name == name)?.Bytes ?? []);

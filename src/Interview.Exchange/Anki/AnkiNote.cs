@@ -111,7 +111,7 @@ internal sealed partial record AnkiNote(
         var item = new Item { Kind = ItemKind.Open, Line = place, Tags = Tags };
         if (!IsOwn)
         {
-            return Foreign(item, card, lose, keep);
+            return ReadForeignNote(item, card, lose, keep);
         }
 
         return item with
@@ -131,12 +131,17 @@ internal sealed partial record AnkiNote(
         };
     }
 
-    private (string Front, IEnumerable<string> Back) GetSides(Action<string> lose) =>
-        Cards is not null && Names.Length == Fields.Length
-            ? Cards.Sides(Names.Zip(Fields), lose)
-            : (Fields[0], Fields.Skip(1));
+    private (string Front, IEnumerable<string> Back) GetSides(Action<string> lose)
+    {
+        if (Cards is null || Names.Length != Fields.Length)
+        {
+            return (Fields[0], Fields.Skip(1));
+        }
 
-    private Item Foreign(Item item, string card, Action<string> lose, Func<string, string?>? keep)
+        return Cards.Sides(Names.Zip(Fields), lose);
+    }
+
+    private Item ReadForeignNote(Item item, string card, Action<string> lose, Func<string, string?>? keep)
     {
         if (!IsCloze && AnkiChoice.Read(item, Names.Zip(Fields), Text) is { } choice)
         {

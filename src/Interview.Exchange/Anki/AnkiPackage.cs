@@ -23,7 +23,7 @@ internal sealed class AnkiPackage
     private readonly Dictionary<string, byte[]> _entries;
     private readonly Dictionary<string, string> _numbers;
     private readonly bool _isPacked;
-    private long _left = LimitedReader.MaxBytes;
+    private long _remainingBytes = LimitedReader.MaxBytes;
 
     private AnkiPackage(Dictionary<string, byte[]> entries)
     {
@@ -63,10 +63,11 @@ internal sealed class AnkiPackage
     }
 
     /// <summary>Returns the image that notes refer to by this name, or null if it's missing.</summary>
-    public byte[]? ReadPicture(string name) =>
-        (_numbers.GetValueOrDefault(name) ?? _numbers.GetValueOrDefault(Uri.UnescapeDataString(name))) is { } number
-            ? ReadEntry(number)
-            : null;
+    public byte[]? ReadPicture(string name)
+    {
+        var number = _numbers.GetValueOrDefault(name) ?? _numbers.GetValueOrDefault(Uri.UnescapeDataString(name));
+        return number is null ? null : ReadEntry(number);
+    }
 
     private byte[]? ReadEntry(string name)
     {
@@ -75,8 +76,8 @@ internal sealed class AnkiPackage
             return bytes;
         }
 
-        var unpacked = LimitedReader.DecompressZstandard(bytes, _left);
-        _left -= unpacked.Length;
+        var unpacked = LimitedReader.DecompressZstandard(bytes, _remainingBytes);
+        _remainingBytes -= unpacked.Length;
         return unpacked;
     }
 
@@ -92,10 +93,10 @@ internal sealed class AnkiPackage
 
     private static Dictionary<string, string> ParseProtobuf(byte[] list)
     {
-        const int Each = 1;
+        const int Entry = 1;
         const int Name = 1;
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (place, entry) in Protobuf.ReadFields(list).Where(field => field.Name == Each).Index())
+        foreach (var (place, entry) in Protobuf.ReadFields(list).Where(field => field.Name == Entry).Index())
         {
             var name = Protobuf.ReadFields(entry.Bytes).FirstOrDefault(field => field.Name == Name);
             names[Encoding.UTF8.GetString(name?.Bytes ?? [])] = $"{place}";

@@ -11,7 +11,7 @@ internal sealed partial class AnkiSettings
     private const int MaxLineLength = 2000;
 
     // In the order in which they are guessed: answers often have commas, and hardly ever tabs.
-    private const string Usual = "\t;|,";
+    private const string UsualSeparators = "\t;|,";
 
     private static readonly FrozenDictionary<string, char> Separators = FrozenDictionary.ToFrozenDictionary(
         [
@@ -38,7 +38,8 @@ internal sealed partial class AnkiSettings
     public bool IsHtml => !this["html"].Equals("false", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>A setting without the empty cells that a spreadsheet added to it; empty if there is none.</summary>
-    public string this[string name] => _values.GetValueOrDefault(name, "").TrimEnd([.. Usual, ' ']).Trim();
+    public string this[string name] =>
+        _values.GetValueOrDefault(name, "").TrimEnd([.. UsualSeparators, ' ']).Trim();
 
     /// <summary>Reads the beginning of a file.</summary>
     public static AnkiSettings Parse(string text)
@@ -46,7 +47,8 @@ internal sealed partial class AnkiSettings
         var settings = new AnkiSettings();
         while (settings.Start < text.Length)
         {
-            var end = text.IndexOf('\n', settings.Start) is >= 0 and var found ? found : text.Length;
+            var lineBreak = text.IndexOf('\n', settings.Start);
+            var end = lineBreak < 0 ? text.Length : lineBreak;
             var line = text[settings.Start..end];
             if (line.Length <= MaxLineLength && SettingRegex().Match(line) is { Success: true } setting)
             {
@@ -59,7 +61,8 @@ internal sealed partial class AnkiSettings
                 break;
             }
 
-            (settings.Start, settings.Lines) = (Math.Min(end + 1, text.Length), settings.Lines + 1);
+            settings.Start = Math.Min(end + 1, text.Length);
+            settings.Lines++;
         }
 
         settings.Separator = settings.GetDeclaredSeparator() ?? GuessSeparator(text.AsSpan(settings.Start));
@@ -86,14 +89,15 @@ internal sealed partial class AnkiSettings
             return named;
         }
 
-        if (_values.GetValueOrDefault("separator", "") is [var first, ..] value
-            && value.TrimStart(' ').FirstOrDefault(first) is var sign and not '"'
-            && char.IsAscii(sign) && !char.IsLetterOrDigit(sign))
+        var value = _values.GetValueOrDefault("separator", "");
+        if (value.Length == 0)
         {
-            return sign;
+            return null;
         }
 
-        return null;
+        var sign = value.TrimStart(' ').FirstOrDefault(value[0]);
+        var canSeparate = sign != '"' && char.IsAscii(sign) && !char.IsLetterOrDigit(sign);
+        return canSeparate ? sign : null;
     }
 
     // Every row has the separator outside of quotation marks. The first may be a title.
@@ -105,15 +109,20 @@ internal sealed partial class AnkiSettings
         // A spreadsheet with more is a table of something else, such as options.
         const int MaxCells = 3;
         var start = notes[..Math.Min(notes.Length, MaxChars)].ToString();
+        if (start.Split('\n', 2)[0].Contains('\t', StringComparison.Ordinal))
+        {
+            return '\t';
+        }
+
+        var isLastRowCutOff = notes.Length > MaxChars;
         var rows = QuotedRegex().Replace(start, "x").Split('\n')
-            .SkipLast(notes.Length > MaxChars ? 1 : 0)
+            .SkipLast(isLastRowCutOff ? 1 : 0)
             .Where(row => row.Any(char.IsLetterOrDigit))
             .Take(MaxRows)
             .ToList();
-        var body = rows.Skip(rows.Count > 2 ? 1 : 0).Select(row => row.Trim()).ToList();
-        return start.Split('\n', 2)[0].Contains('\t', StringComparison.Ordinal)
-            ? '\t'
-            : Usual.Where(Fits).Cast<char?>().FirstOrDefault();
+        var titleRows = rows.Count > 2 ? 1 : 0;
+        var body = rows.Skip(titleRows).Select(row => row.Trim()).ToList();
+        return UsualSeparators.Where(Fits).Cast<char?>().FirstOrDefault();
 
         bool Fits(char sign) => body.TrueForAll(row => row.IndexOf(sign, StringComparison.Ordinal) > 0)
             && body.Exists(row => sign == '\t' || row.Split(sign).Length <= MaxCells);

@@ -66,19 +66,20 @@ internal sealed class AnkiText(ImportCollector collector)
     private static AnkiNote ReadNote(CsvReader table, AnkiSettings settings)
     {
         var typeColumn = settings.Column("notetype");
-        var tags = settings.Column("tags");
+        var tagsColumn = settings.Column("tags");
         var type = typeColumn >= 0 ? Cell(typeColumn) : settings["notetype"];
 
         // The third field of this type only switches a second card on.
+        var maxFields = type == "Basic (optional reversed card)" ? 2 : table.FieldCount;
         var fields = Enumerable.Range(0, table.FieldCount)
-            .Except([typeColumn, tags, settings.Column("deck"), settings.Column("guid")])
-            .Take(type == "Basic (optional reversed card)" ? 2 : table.FieldCount)
+            .Except([typeColumn, tagsColumn, settings.Column("deck"), settings.Column("guid")])
+            .Take(maxFields)
             .Select(column => settings.IsHtml ? Cell(column) : Markdown.Encode(Cell(column)))
             .ToList();
         return new AnkiNote(
             [.. fields],
             settings.IsHtml && type == AnkiSchema.ModelName ? AnkiNote.OwnNames : AnkiChoice.GetNames(type),
-            [.. AnkiNote.ParseTags($"{settings["tags"]} {Cell(tags)}").Distinct(StringComparer.Ordinal)],
+            [.. AnkiNote.ParseTags($"{settings["tags"]} {Cell(tagsColumn)}").Distinct(StringComparer.Ordinal)],
             IsCloze: fields.Count > 0 && AnkiCloze.HasDeletions(fields[0]));
 
         string Cell(int column) => column >= 0 && column < table.FieldCount ? table.GetString(column) : "";

@@ -16,7 +16,7 @@ internal static class CsvCells
     /// <param name="separator">The cell separator.</param>
     /// <param name="comment">Begins the lines to skip, or null.</param>
     public static CsvReader Open(string text, char separator, char? comment = null) => CsvReader.FromText(
-        text.Contains(Quote, StringComparison.Ordinal) ? Quoted(text, separator, comment) : text,
+        text.Contains(Quote, StringComparison.Ordinal) ? EscapeQuotes(text, separator, comment) : text,
         new CsvReaderOptions
         {
             Separator = separator,
@@ -26,13 +26,22 @@ internal static class CsvCells
             TrackLineNumbers = true,
         });
 
-    private static string Quoted(ReadOnlySpan<char> rest, char separator, char? comment)
+    private static string EscapeQuotes(ReadOnlySpan<char> rest, char separator, char? comment)
     {
         var table = new StringBuilder();
         while (!rest.IsEmpty)
         {
             var isComment = rest[0] == comment && (table.Length == 0 || table[^1] == '\n');
-            rest = isComment ? Copy(rest, End(rest, '\n'), table) : Cell(rest, separator, table);
+            if (isComment)
+            {
+                rest = Copy(rest, FindCellEnd(rest, '\n'), table);
+            }
+            else
+            {
+                rest = WriteCell(rest, separator, table);
+            }
+
+            // Copy the separator or line break, unless the text ends here.
             rest = Copy(rest, Math.Min(1, rest.Length), table);
         }
 
@@ -40,10 +49,10 @@ internal static class CsvCells
     }
 
     // Writes the first cell of a text, and gives what follows it.
-    private static ReadOnlySpan<char> Cell(ReadOnlySpan<char> text, char separator, StringBuilder table)
+    private static ReadOnlySpan<char> WriteCell(ReadOnlySpan<char> text, char separator, StringBuilder table)
     {
-        var end = End(text, separator);
-        var start = separator == ' ' ? text : text.TrimStart(' ');
+        var end = FindCellEnd(text, separator);
+        var start = SkipPadding(text, separator);
         if (!text[..end].Contains(Quote))
         {
             return Copy(text, end, table);
@@ -52,15 +61,20 @@ internal static class CsvCells
         if (start[0] == Quote)
         {
             var length = QuotedLength(start);
-            var after = length < 0 ? [] : separator == ' ' ? start[length..] : start[length..].TrimStart(' ');
-            if (length > 0 && End(after, separator) == 0)
+            if (length < 0)
+            {
+                return Copy(start, start.Length, table);
+            }
+
+            var after = SkipPadding(start[length..], separator);
+            if (FindCellEnd(after, separator) == 0)
             {
                 table.Append(start[..length]);
                 return after;
             }
 
             // A tab is never part of a cell, but a comma after the opening quote may be.
-            if (length < 0 || (separator != '\t' && End(start, separator) < length))
+            if (separator != '\t' && FindCellEnd(start, separator) < length)
             {
                 return Copy(start, start.Length, table);
             }
@@ -71,11 +85,14 @@ internal static class CsvCells
         return text[end..];
     }
 
+    private static ReadOnlySpan<char> SkipPadding(ReadOnlySpan<char> text, char separator) =>
+        separator == ' ' ? text : text.TrimStart(' ');
+
     // Returns the length through the closing quote, or -1 if there is none.
     private static int QuotedLength(ReadOnlySpan<char> text)
     {
         var place = 1;
-        while (text[place..].IndexOf(Quote) is >= 0 and var next)
+        for (var next = text[place..].IndexOf(Quote); next >= 0; next = text[place..].IndexOf(Quote))
         {
             place += next + 1;
             if (text[place..] is not [Quote, ..])
@@ -89,8 +106,11 @@ internal static class CsvCells
         return -1;
     }
 
-    private static int End(ReadOnlySpan<char> text, char separator) =>
-        text.IndexOfAny(separator, '\n') is >= 0 and var end ? end : text.Length;
+    private static int FindCellEnd(ReadOnlySpan<char> text, char separator)
+    {
+        var end = text.IndexOfAny(separator, '\n');
+        return end < 0 ? text.Length : end;
+    }
 
     private static ReadOnlySpan<char> Copy(ReadOnlySpan<char> text, int length, StringBuilder table)
     {

@@ -26,11 +26,11 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
         var hasTitle = false;
         foreach (var (number, line) in Beginning(text).Index())
         {
-            if (Separators.FirstOrDefault(separator => IsHeader(line.Split(separator, TableLimits.MaxColumns)))
-                is var found and not '\0')
+            var found = Separators.FirstOrDefault(separator => IsHeader(line.Split(separator, TableLimits.MaxColumns)));
+            if (found != '\0')
             {
-                return new CsvDialect(
-                    found, start, number, hasTitle, found == ';' || (found != ',' && CsvNumber.HasComma(text)));
+                var hasDecimalComma = found == ';' || (found != ',' && CsvNumber.HasComma(text));
+                return new CsvDialect(found, start, number, hasTitle, hasDecimalComma);
             }
 
             start += line.Length + 1;
@@ -49,7 +49,8 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
         var start = 0;
         for (var line = 0; line < MaxLines && start < text.Length; line++)
         {
-            var end = text.IndexOf('\n', start) is >= 0 and var found ? found : text.Length;
+            var lineBreak = text.IndexOf('\n', start);
+            var end = lineBreak < 0 ? text.Length : lineBreak;
             yield return text[start..end];
             start = end + 1;
         }

@@ -58,7 +58,12 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
         {
             var name = CsvDialect.NameOf(cell);
             _names.Add(name);
-            var isNew = name.Length > 0 && _columns.TryAdd(name, column);
+            if (name.Length == 0)
+            {
+                continue;
+            }
+
+            var isNew = _columns.TryAdd(name, column);
             if (isNew && !CsvRow.Header.Contains(name, StringComparer.Ordinal))
             {
                 collector.Note(header.Number, $"The column \"{name}\" was skipped.");
@@ -78,7 +83,8 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
         _row = group[0];
         if (ReadCell(CsvRow.Kind).Length > 0)
         {
-            var name = ReadCell(CsvRow.Title) is { Length: > 0 } title ? title : ReadCell(CsvRow.Text);
+            var title = ReadCell(CsvRow.Title);
+            var name = title.Length > 0 ? title : ReadCell(CsvRow.Text);
             collector.Take(Line, name, () => ReadItem(group), group.SelectMany(ListCells));
             return;
         }
@@ -137,6 +143,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
                 $"The kind \"{kind}\" is unknown. Kinds are {string.Join(", ", Kinds)}.", Line);
         }
 
+        var tolerance = ReadCell(CsvRow.Tolerance);
         return new Item
         {
             Kind = kind,
@@ -147,7 +154,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
             Explanation = ForeignMarkdown.FromCell(ReadCell(CsvRow.Explanation)),
             Tags = ReadLines(CsvRow.Tags),
             Unit = ReadCell(CsvRow.Unit),
-            Tolerance = ReadCell(CsvRow.Tolerance) is { Length: > 0 } tolerance ? ReadNumber(tolerance) : 0,
+            Tolerance = tolerance.Length > 0 ? ReadNumber(tolerance) : 0,
             Words = ReadLines(CsvRow.Words),
             Before = ReadLines(CsvRow.Before),
         };

@@ -21,7 +21,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
     /// <param name="after">The text after them; often empty.</param>
     public Item Read(Item item, string answers, string before, string after)
     {
-        var judged = JudgementRegex().Match(answers);
+        var trueFalse = TrueFalseRegex().Match(answers);
         var text = after.Trim().Length > 0 ? $"{before}{Blank}{after}" : before;
         var asked = item with { Prompt = texts.Read(text) };
         if (answers.Length == 0)
@@ -34,9 +34,9 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
             return ReadNumber(asked, answers[1..]);
         }
 
-        if (judged.Success)
+        if (trueFalse.Success)
         {
-            return ReadTrueFalse(asked, judged);
+            return ReadTrueFalse(asked, trueFalse);
         }
 
         if (answers.Contains('~', StringComparison.Ordinal))
@@ -62,28 +62,28 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
         }
 
         var parts = options.Select(option => new ItemPart(
-            texts.Read(option.Text),
-            isSingle ? option.Mark == '=' || option.Weight == 100 : option.Weight > 0,
-            texts.Read(option.Feedback)));
+            texts.Read(option.Text), IsRight(option), texts.Read(option.Feedback)));
         return item with
         {
             Kind = isSingle ? ItemKind.SingleChoice : ItemKind.MultipleChoice,
             Parts = [.. parts],
         };
+
+        bool IsRight(GiftPart option) => isSingle ? option.Mark == '=' || option.Weight == 100 : option.Weight > 0;
     }
 
-    private Item ReadTrueFalse(Item item, Match judged)
+    private Item ReadTrueFalse(Item item, Match trueFalse)
     {
-        var isTrue = judged.Groups["answer"].Value[0] is 'T' or 't';
-        var toWrong = texts.Read(judged.Groups["wrong"].Value);
-        var toRight = texts.Read(judged.Groups["right"].Value);
+        var isTrue = trueFalse.Groups["answer"].Value[0] is 'T' or 't';
+        var wrongFeedback = texts.Read(trueFalse.Groups["wrong"].Value);
+        var rightFeedback = texts.Read(trueFalse.Groups["right"].Value);
         return item with
         {
             Kind = ItemKind.TrueFalse,
             Parts =
             [
-                new ItemPart("True", isTrue, isTrue ? toRight : toWrong),
-                new ItemPart("False", !isTrue, isTrue ? toWrong : toRight),
+                new ItemPart("True", isTrue, isTrue ? rightFeedback : wrongFeedback),
+                new ItemPart("False", !isTrue, isTrue ? wrongFeedback : rightFeedback),
             ],
         };
     }
@@ -91,7 +91,8 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
     private Item ReadNumber(Item item, string answers)
     {
         var parts = ParseParts(answers, '=').ToList();
-        if (parts.RemoveAll(IsAnyOther) > 0)
+        var catchAllCount = parts.RemoveAll(IsCatchAll);
+        if (catchAllCount > 0)
         {
             collector.Note(line, "Feedback for all other numbers was skipped.");
         }
@@ -148,17 +149,18 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
         var right = WrittenAnswers.ListCorrect(words, what => collector.Note(line, what)).ToList();
 
         // Moodle writes the answer right behind the question.
-        var room = after.Trim().Length == 0 && before is [.., '?' or '.' or '!' or ':'] ? " " : "";
+        var followsSentence = after.Trim().Length == 0 && before is [.., '?' or '.' or '!' or ':'];
+        var space = followsSentence ? " " : "";
         return item with
         {
             Kind = ItemKind.Cloze,
-            Prompt = texts.Read(before + room + Gap + after)
+            Prompt = texts.Read(before + space + Gap + after)
                 .Replace(Gap.ToString(), Gaps.Format(right.Select(Escaping.EscapeWords)), StringComparison.Ordinal),
         };
     }
 
     // Moodle writes catch-all feedback as "~#…". Handwritten files also use "=*#…".
-    private static bool IsAnyOther(GiftPart part) =>
+    private static bool IsCatchAll(GiftPart part) =>
         part.Text.Trim() is "" or "*" && (part.Mark == '~' || part.Weight == 0);
 
     // The first answer needs no mark.
@@ -204,7 +206,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
     [GeneratedRegex(
         @"^(?<answer>T|F|(?i:true|false))\s*(#(?<wrong>[^#]*)(#(?<right>[^#]*))?)?$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex JudgementRegex();
+    private static partial Regex TrueFalseRegex();
 
     [GeneratedRegex(
         @"(?<mark>[=~])\s*(%(?<weight>-?[0-9.]+)%)?(?<text>[^=~#]*)(#(?<feedback>[^=~]*))?",

@@ -11,7 +11,7 @@ internal sealed partial class GiftReader(ImportCollector collector)
     private readonly List<string> _lines = [];
     private readonly List<string> _comments = [];
     private readonly List<SourceText> _source = [];
-    private int _first;
+    private int _firstLine;
     private bool _isAnswered;
 
     // The number of comments above the question's last line.
@@ -35,7 +35,7 @@ internal sealed partial class GiftReader(ImportCollector collector)
             }
             else if (_lines.Count > 0)
             {
-                End(_comments.Count);
+                FinishQuestion(_comments.Count);
             }
         }
     }
@@ -55,12 +55,12 @@ internal sealed partial class GiftReader(ImportCollector collector)
         var text = GiftText.Protect(line).TrimStart();
         if (_isAnswered && TitleRegex().IsMatch(text))
         {
-            End(_ownComments);
+            FinishQuestion(_ownComments);
         }
 
         if (_lines.Count == 0)
         {
-            _first = number;
+            _firstLine = number;
         }
 
         _lines.Add(line);
@@ -70,9 +70,9 @@ internal sealed partial class GiftReader(ImportCollector collector)
         _isAnswered |= text.Contains('}', StringComparison.Ordinal);
     }
 
-    private void End(int comments)
+    private void FinishQuestion(int comments)
     {
-        ReadQuestion(string.Join('\n', _lines), string.Join(' ', _comments.Take(comments)), _first);
+        ReadQuestion(string.Join('\n', _lines), string.Join(' ', _comments.Take(comments)), _firstLine);
         _lines.Clear();
         _source.Clear();
         _comments.RemoveRange(0, comments);
@@ -90,14 +90,14 @@ internal sealed partial class GiftReader(ImportCollector collector)
         var title = TitleRegex().Match(text);
         var name = GiftText.Restore(title.Groups["name"].Value).Trim();
         var (form, asked) = GiftTexts.Split(text[title.Length..]);
-        var known = name.Length > 0 ? name : GiftText.Restore(asked.Split('{')[0]);
+        var displayName = name.Length > 0 ? name : GiftText.Restore(asked.Split('{')[0]);
         if (!asked.AsSpan().ContainsAny('{', '}'))
         {
-            collector.Skip(line, known, "It has no answers in braces.", _source);
+            collector.Skip(line, displayName, "It has no answers in braces.", _source);
             return;
         }
 
-        collector.Take(line, known, ReadItem, _source);
+        collector.Take(line, displayName, ReadItem, _source);
 
         Item ReadItem()
         {
@@ -127,11 +127,10 @@ internal sealed partial class GiftReader(ImportCollector collector)
             return (text[..open], text[(open + 1)..close], text[(close + 1)..]);
         }
 
-        throw new UnreadableException(
-            (SeveralRegex().IsMatch(text)
-                ? "It has several sets of answers. Put an empty line between two questions."
-                : "Its braces are unbalanced.")
-            + " Write \\{ and \\} for literal braces.");
+        var problem = SeveralRegex().IsMatch(text)
+            ? "It has several sets of answers. Put an empty line between two questions."
+            : "Its braces are unbalanced.";
+        throw new UnreadableException(problem + " Write \\{ and \\} for literal braces.");
     }
 
     [GeneratedRegex(@"\[(markdown|html|plain|moodle)\]", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

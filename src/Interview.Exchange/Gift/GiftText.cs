@@ -8,6 +8,7 @@ internal static partial class GiftText
 {
     // During parsing, escaped characters are shifted into this private use range.
     private const char Protected = '\uE000';
+    private const char ProtectedEnd = '\uE080';
 
     /// <summary>Escapes reserved characters and line breaks.</summary>
     public static string Escape(string text) =>
@@ -24,12 +25,17 @@ internal static partial class GiftText
         .Replace(">", "&gt;", StringComparison.Ordinal));
 
     /// <summary>Masks escaped characters so that they aren't parsed as syntax.</summary>
-    public static string Protect(string text) => EscapedRegex().Replace(text, escape =>
-        ((char)(Protected + (escape.Value[1] == 'n' ? '\n' : escape.Value[1]))).ToString());
+    public static string Protect(string text) => EscapedRegex().Replace(text, Mask);
 
     /// <summary>Restores the characters masked by <see cref="Protect"/>.</summary>
     public static string Restore(string text) => string.Concat(
-        text.Select(letter => letter is >= Protected and < '\uE080' ? (char)(letter - Protected) : letter));
+        text.Select(letter => letter is >= Protected and < ProtectedEnd ? (char)(letter - Protected) : letter));
+
+    private static string Mask(Match escape)
+    {
+        var letter = escape.Value[1] == 'n' ? '\n' : escape.Value[1];
+        return ((char)(Protected + letter)).ToString();
+    }
 
     [GeneratedRegex(@"[\\~=#{}:]", RegexOptions.NonBacktracking)]
     private static partial Regex ReservedRegex();

@@ -42,8 +42,7 @@ internal sealed class GiftWriter
         var text = new StringBuilder();
         if (_item.Id.Length > 0 || _item.Tags.Length > 0)
         {
-            text.Append("//").Append(_item.Id.Length > 0 ? $" [id:{FormatLabel(_item.Id)}]" : "")
-                .AppendJoin("", _item.Tags.Select(tag => $" [tag:{FormatLabel(tag)}]")).Append('\n');
+            AppendLabels(text);
         }
 
         if (_item.Title.Length > 0)
@@ -52,45 +51,83 @@ internal sealed class GiftWriter
         }
 
         var explanation = _item.Explanation.Length > 0 ? $"####{FormatText(_item.Explanation)}\n" : "";
-        var (before, answers, after) = Answers();
-        return text.Append(_isHtml ? "[html]" : "[markdown]").Append(before)
-            .Append(_item.Kind == ItemKind.Cloze ? "" : " ")
-            .Append(CultureInfo.InvariantCulture, $"{{{answers}{explanation}}}{after}\n")
-            .ToString();
-    }
-
-    private (string Before, string Answers, string After) Answers()
-    {
-        switch (_item.Kind)
+        var (before, answers, after) = FormatBody();
+        text.Append(_isHtml ? "[html]" : "[markdown]").Append(before);
+        if (_item.Kind != ItemKind.Cloze)
         {
-            case ItemKind.TrueFalse:
-                var right = _item.Parts.First(part => part.IsRight);
-                var wrong = _item.Parts.First(part => !part.IsRight);
-                var toWrong = right.Feedback.Length > 0 ? $"#{FormatText(wrong.Feedback)}" : FormatFeedback(wrong);
-                return (FormatText(_item.Prompt), $"{right.Text[0]}{toWrong}{FormatFeedback(right)}\n", "");
-            case ItemKind.Numeric:
-                var tolerance = BankItem.FormatNumber(_item.Tolerance);
-                return (FormatText(_item.Prompt), "#\n" + FormatLines(part =>
-                    $"={(part.IsRight ? "" : "%0%")}{part.Text}:{tolerance}{FormatFeedback(part)}"), "");
-            case ItemKind.Match:
-                return (FormatText(_item.Prompt), "\n" + FormatLines(part =>
-                    $"={GiftText.EscapeLeft(Form(part.Text))} -> {GiftText.EscapeWords(part.Partner)}"), "");
-            case ItemKind.Cloze:
-                var answers = Gaps.Cut(_item.Prompt).Answers;
-                var (before, _, after) = Gaps.Cut(Form(_item.Prompt));
-                return (GiftText.Escape(before), "\n" + string.Concat(answers.Select(answer =>
-                    $"={GiftText.Escape(WrittenAnswers.Write(answer))}\n")), GiftText.Escape(after));
-            case ItemKind.Open:
-                return (FormatText(_item.Prompt), "", "");
-            default:
-                return (FormatText(_item.Prompt), "\n"
-                    + FormatLines(part => $"{Mark(part)}{FormatText(part.Text)}{FormatFeedback(part)}"), "");
+            text.Append(' ');
         }
+
+        text.Append(CultureInfo.InvariantCulture, $"{{{answers}{explanation}}}{after}\n");
+        return text.ToString();
     }
 
-    private string Form(string text) => _isHtml ? Markdown.ToHtml(text) : text;
+    private void AppendLabels(StringBuilder text)
+    {
+        text.Append("//");
+        if (_item.Id.Length > 0)
+        {
+            text.Append(CultureInfo.InvariantCulture, $" [id:{FormatLabel(_item.Id)}]");
+        }
 
-    private string FormatText(string text) => GiftText.Escape(Form(text));
+        foreach (var tag in _item.Tags)
+        {
+            text.Append(CultureInfo.InvariantCulture, $" [tag:{FormatLabel(tag)}]");
+        }
+
+        text.Append('\n');
+    }
+
+    private (string Before, string Answers, string After) FormatBody()
+    {
+        if (_item.Kind == ItemKind.Cloze)
+        {
+            return FormatCloze();
+        }
+
+        var answers = _item.Kind switch
+        {
+            ItemKind.TrueFalse => FormatTrueFalse(),
+            ItemKind.Numeric => "#\n" + FormatLines(FormatNumber),
+            ItemKind.Match => "\n" + FormatLines(FormatPair),
+            ItemKind.Open => "",
+            _ => "\n" + FormatLines(FormatOption),
+        };
+        return (FormatText(_item.Prompt), answers, "");
+    }
+
+    private (string Before, string Answers, string After) FormatCloze()
+    {
+        var answers = Gaps.Cut(_item.Prompt).Answers;
+        var (before, _, after) = Gaps.Cut(ToMarkup(_item.Prompt));
+        var lines = answers.Select(answer => $"={GiftText.Escape(WrittenAnswers.Write(answer))}\n");
+        return (GiftText.Escape(before), "\n" + string.Concat(lines), GiftText.Escape(after));
+    }
+
+    private string FormatTrueFalse()
+    {
+        var right = _item.Parts.First(part => part.IsRight);
+        var wrong = _item.Parts.First(part => !part.IsRight);
+
+        // The wrong answer's feedback comes first, so it needs its # even when it's empty if other feedback follows.
+        var wrongFeedback = right.Feedback.Length > 0 ? $"#{FormatText(wrong.Feedback)}" : FormatFeedback(wrong);
+        return $"{right.Text[0]}{wrongFeedback}{FormatFeedback(right)}\n";
+    }
+
+    private string FormatNumber(ItemPart part)
+    {
+        var weight = part.IsRight ? "" : "%0%";
+        return $"={weight}{part.Text}:{BankItem.FormatNumber(_item.Tolerance)}{FormatFeedback(part)}";
+    }
+
+    private string FormatPair(ItemPart part) =>
+        $"={GiftText.EscapeLeft(ToMarkup(part.Text))} -> {GiftText.EscapeWords(part.Partner)}";
+
+    private string FormatOption(ItemPart part) => $"{Mark(part)}{FormatText(part.Text)}{FormatFeedback(part)}";
+
+    private string ToMarkup(string text) => _isHtml ? Markdown.ToHtml(text) : text;
+
+    private string FormatText(string text) => GiftText.Escape(ToMarkup(text));
 
     private string FormatLines(Func<ItemPart, string> write) =>
         string.Concat(_item.Parts.Select(part => write(part) + '\n'));

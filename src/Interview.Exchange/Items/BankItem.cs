@@ -50,15 +50,15 @@ internal static class BankItem
                     new ItemPart(
                         Text(option.Text), option.IsRight, FormatFeedback(option.Misconception, option.Feedback)))],
             },
-            TrueFalseQuestion claim => item with { Parts = [Judgement(claim, true), Judgement(claim, false)] },
-            NumericQuestion numeric => Numbers(item, numeric),
+            TrueFalseQuestion claim => item with { Parts = [ToPart(claim, true), ToPart(claim, false)] },
+            NumericQuestion numeric => AddNumbers(item, numeric),
             OrderQuestion order => item with
             {
                 Parts = [.. order.Steps.Select(step =>
                     new ItemPart(Text(step.Text), Feedback: FormatFeedback(step.Misconception, step.Reason)))],
                 Before = FormatConstraints(order),
             },
-            MatchQuestion match => Rows(item, match),
+            MatchQuestion match => AddRows(item, match),
             ClozeQuestion cloze => item with { Prompt = Gaps.GetPrompt(cloze), Words = cloze.Words },
 
             // The model answer is part of the explanation.
@@ -70,23 +70,29 @@ internal static class BankItem
         };
     }
 
-    private static ImmutableArray<string> ListTags(Question question) =>
-    [
-        $"{Label.Topic}{question.Topic}",
-        $"{Label.Level}{question.Level}",
-        .. question.Tags,
-        .. Label.For(Label.TeamTopic, question.TeamTopic),
-        .. Label.For(Label.Minutes, question.SuggestedMinutes),
-        .. Label.For(Label.Points, question.Points),
-        .. question.KeepsOrder ? [Label.KeepOrder] : Array.Empty<string>(),
-    ];
+    private static ImmutableArray<string> ListTags(Question question)
+    {
+        ImmutableArray<string> tags =
+        [
+            $"{Label.Topic}{question.Topic}",
+            $"{Label.Level}{question.Level}",
+            .. question.Tags,
+            .. Label.For(Label.TeamTopic, question.TeamTopic),
+            .. Label.For(Label.Minutes, question.SuggestedMinutes),
+            .. Label.For(Label.Points, question.Points),
+        ];
+        return question.KeepsOrder ? tags.Add(Label.KeepOrder) : tags;
+    }
 
     private static string Text(RichText? text) => text is null ? "" : Markdown.FromHtml(text.Html);
 
-    private static string FormatFeedback(string? misconception, RichText? feedback) => Markdown.FromHtml(
-        (misconception is null ? "" : $"Misconception: {WebUtility.HtmlEncode(misconception)}. ") + feedback?.Html);
+    private static string FormatFeedback(string? misconception, RichText? feedback)
+    {
+        var prefix = misconception is null ? "" : $"Misconception: {WebUtility.HtmlEncode(misconception)}. ";
+        return Markdown.FromHtml(prefix + feedback?.Html);
+    }
 
-    private static Item Numbers(Item item, NumericQuestion question) => item with
+    private static Item AddNumbers(Item item, NumericQuestion question) => item with
     {
         Unit = question.Unit,
         Tolerance = question.Tolerance.Value,
@@ -100,21 +106,22 @@ internal static class BankItem
         ],
     };
 
-    private static ItemPart Judgement(TrueFalseQuestion claim, bool isTrue)
+    private static ItemPart ToPart(TrueFalseQuestion claim, bool isTrue)
     {
+        var text = isTrue ? "True" : "False";
         if (claim.Answer == isTrue)
         {
-            return new ItemPart(isTrue ? "True" : "False");
+            return new ItemPart(text);
         }
 
-        return new ItemPart(
-            isTrue ? "True" : "False", IsRight: false, FormatFeedback(claim.Misconception, claim.Feedback));
+        return new ItemPart(text, IsRight: false, FormatFeedback(claim.Misconception, claim.Feedback));
     }
 
     private static ImmutableArray<string> FormatConstraints(OrderQuestion order)
     {
         var count = order.Steps.Length;
-        if (order.Pairs.All.Length == count * (count - 1) / 2)
+        var isEveryPairOrdered = order.Pairs.All.Length == count * (count - 1) / 2;
+        if (isEveryPairOrdered)
         {
             return [];
         }
@@ -123,7 +130,7 @@ internal static class BankItem
             CultureInfo.InvariantCulture, $"{pair.Earlier + 1} < {pair.Later + 1}"))];
     }
 
-    private static Item Rows(Item item, MatchQuestion match)
+    private static Item AddRows(Item item, MatchQuestion match)
     {
         var extras = Enumerable.Range(0, match.Partners.Length).Except(match.Rows.Select(row => row.Partner));
         return item with

@@ -16,39 +16,9 @@ internal static class BankText
     /// <param name="defaults">The values for fields that a question omits.</param>
     public static string Write(Item item, string id, ImportDefaults defaults)
     {
-        var isJudged = item.Kind is ItemKind.TrueFalse or ItemKind.Numeric;
-        var parts = Sections.Split(isJudged
-            ? Sections.Explain(item.Explanation, item.Parts.Where(part => part.IsRight).Select(part => part.Feedback))
-            : item.Explanation);
-        var level = Label.Find(item.Tags, Label.Level) ?? defaults.Level?.ToString(CultureInfo.InvariantCulture);
-        var text = new StringBuilder("---\n")
-            .Append(CultureInfo.InvariantCulture, $"id: {id}\n")
-            .Append(CultureInfo.InvariantCulture, $"title: {Yaml.Text(GetTitle(item))}\n")
-            .Append(CultureInfo.InvariantCulture, $"kind: {item.Kind}\n")
-            .Append(FormatKey("topic", Label.Find(item.Tags, Label.Topic) ?? defaults.Topic))
-            .Append(FormatKey("level", level))
-            .AppendJoin("", FormatOptionalKeys(item))
-            .Append(Yaml.List("tags", Label.Free(item.Tags)));
-        var sources = Sections.Cited(item.Explanation).DefaultIfEmpty(defaults.Source ?? "").ToList();
-        text.Append(sources is [""] ? "sources: []\n" : Yaml.List("sources", sources))
-            .Append(FormatAnswer(item))
-            .Append(CultureInfo.InvariantCulture, $"---\n\n{item.Prompt}\n\n{FormatBody(item)}");
-        if (item.Kind == ItemKind.Open)
-        {
-            text.Append(FormatSection(Sections.ModelAnswer, parts, true))
-                .Append(FormatSection(Sections.Rubric, parts, true));
-        }
-        else if (parts.TryGetValue(Sections.Rubric, out var rubric))
-        {
-            // Only written answers are graded by a rubric, but it still tells an interviewer what to look for.
-            parts = parts.SetItem(Sections.Why, $"{parts.GetValueOrDefault(Sections.Why)}\n\n{rubric}".TrimStart());
-        }
-
-        return text.Append(FormatSection(Sections.Why, parts, true))
-            .Append(FormatSection(Sections.CommonAnswer, parts, false))
-            .Append(FormatSection(Sections.FollowUps, parts, false))
-            .Append(FormatSection(Sections.RedFlags, parts, false))
-            .ToString().TrimEnd('\n') + "\n";
+        var text = $"---\n{FormatFrontMatter(item, id, defaults)}---\n\n"
+            + $"{item.Prompt}\n\n{FormatBody(item)}{FormatSections(item)}";
+        return text.TrimEnd('\n') + "\n";
     }
 
     /// <summary>Returns the title or, if it's empty, the start of the prompt without cloze answers.</summary>
@@ -67,7 +37,54 @@ internal static class BankText
         }
 
         var lastSpace = words.LastIndexOf(' ', MaxLength);
-        return $"{words[..(lastSpace > 0 ? lastSpace : MaxLength)]}…";
+        var end = lastSpace > 0 ? lastSpace : MaxLength;
+        return $"{words[..end]}…";
+    }
+
+    private static string FormatFrontMatter(Item item, string id, ImportDefaults defaults)
+    {
+        var level = Label.Find(item.Tags, Label.Level) ?? defaults.Level?.ToString(CultureInfo.InvariantCulture);
+        var sources = Sections.Cited(item.Explanation).DefaultIfEmpty(defaults.Source ?? "").ToList();
+        return new StringBuilder()
+            .Append(CultureInfo.InvariantCulture, $"id: {id}\n")
+            .Append(CultureInfo.InvariantCulture, $"title: {Yaml.Text(GetTitle(item))}\n")
+            .Append(CultureInfo.InvariantCulture, $"kind: {item.Kind}\n")
+            .Append(FormatKey("topic", Label.Find(item.Tags, Label.Topic) ?? defaults.Topic))
+            .Append(FormatKey("level", level))
+            .AppendJoin("", FormatOptionalKeys(item))
+            .Append(Yaml.List("tags", Label.Free(item.Tags)))
+            .Append(sources is [""] ? "sources: []\n" : Yaml.List("sources", sources))
+            .Append(FormatAnswer(item))
+            .ToString();
+    }
+
+    private static string FormatSections(Item item)
+    {
+        var explanation = item.Explanation;
+        if (item.Kind is ItemKind.TrueFalse or ItemKind.Numeric)
+        {
+            var feedback = item.Parts.Where(part => part.IsRight).Select(part => part.Feedback);
+            explanation = Sections.Explain(explanation, feedback);
+        }
+
+        var parts = Sections.Split(explanation);
+        var text = new StringBuilder();
+        if (item.Kind == ItemKind.Open)
+        {
+            text.Append(FormatSection(Sections.ModelAnswer, parts, isNeeded: true))
+                .Append(FormatSection(Sections.Rubric, parts, isNeeded: true));
+        }
+        else if (parts.TryGetValue(Sections.Rubric, out var rubric))
+        {
+            // Only written answers are graded by a rubric, but it still tells an interviewer what to look for.
+            parts = parts.SetItem(Sections.Why, $"{parts.GetValueOrDefault(Sections.Why)}\n\n{rubric}".TrimStart());
+        }
+
+        return text.Append(FormatSection(Sections.Why, parts, isNeeded: true))
+            .Append(FormatSection(Sections.CommonAnswer, parts, isNeeded: false))
+            .Append(FormatSection(Sections.FollowUps, parts, isNeeded: false))
+            .Append(FormatSection(Sections.RedFlags, parts, isNeeded: false))
+            .ToString();
     }
 
     private static IEnumerable<string> FormatOptionalKeys(Item item)
@@ -118,13 +135,21 @@ internal static class BankText
             text.Append(FormatKey("tolerance", BankItem.FormatNumber(item.Tolerance) + unit));
         }
 
-        foreach (var (place, mistake) in item.Parts.Where(part => !part.IsRight).Index())
+        var mistakes = item.Parts.Where(part => !part.IsRight).ToList();
+        if (mistakes.Count > 0)
+        {
+            text.Append("mistakes:\n");
+        }
+
+        foreach (var mistake in mistakes)
         {
             var (name, feedback) = SplitMisconception(mistake.Feedback);
-            text.Append(place == 0 ? "mistakes:\n" : "")
-                .Append(CultureInfo.InvariantCulture, $"  - value: {Yaml.Text(mistake.Text + unit)}\n")
-                .Append(CultureInfo.InvariantCulture, $"    {FormatKey("misconception", name)}")
-                .Append(feedback.Length > 0 ? $"    feedback: {Yaml.Text(feedback)}\n" : "");
+            text.Append(CultureInfo.InvariantCulture, $"  - value: {Yaml.Text(mistake.Text + unit)}\n");
+            text.Append(CultureInfo.InvariantCulture, $"    {FormatKey("misconception", name)}");
+            if (feedback.Length > 0)
+            {
+                text.Append(CultureInfo.InvariantCulture, $"    feedback: {Yaml.Text(feedback)}\n");
+            }
         }
 
         return text.ToString();
@@ -138,9 +163,9 @@ internal static class BankText
             return ("", feedback);
         }
 
-        var end = feedback.IndexOf(". ", StringComparison.Ordinal);
-        var name = feedback[Misconception.Length..(end < 0 ? feedback.Length : end)];
-        return (Markdown.ToPlain(name).TrimEnd('.'), end < 0 ? "" : feedback[(end + 2)..]);
+        var parts = feedback[Misconception.Length..].Split(". ", 2);
+        var name = Markdown.ToPlain(parts[0]).TrimEnd('.');
+        return (name, parts.Length > 1 ? parts[1] : "");
     }
 
     private static string FormatBody(Item item) => item.Kind switch
@@ -149,11 +174,15 @@ internal static class BankText
             FormatList(item, (part, _) => part.IsRight ? "- [x] " : "- [ ] "),
         ItemKind.Order => FormatList(item, (_, place) => $"{place + 1}. "),
         ItemKind.Match => FormatTable(item),
-        ItemKind.TrueFalse => item.Parts.FirstOrDefault(part => !part.IsRight)?.Feedback is { Length: > 0 } feedback
-            ? $"{MarkdownWriter.Quoted(feedback)}\n\n"
-            : "",
+        ItemKind.TrueFalse => FormatWrongAnswerFeedback(item),
         _ => "",
     };
+
+    private static string FormatWrongAnswerFeedback(Item item)
+    {
+        var feedback = item.Parts.FirstOrDefault(part => !part.IsRight)?.Feedback;
+        return string.IsNullOrEmpty(feedback) ? "" : $"{MarkdownWriter.Quoted(feedback)}\n\n";
+    }
 
     private static string FormatList(Item item, Func<ItemPart, int, string> mark)
     {

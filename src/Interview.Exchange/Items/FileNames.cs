@@ -10,13 +10,19 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
     private const int MaxLength = 50;
 
     private readonly HashSet<string> _taken = new(taken, StringComparer.Ordinal);
-    private readonly Dictionary<string, int> _last = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _lastNumbers = new(StringComparer.Ordinal);
 
     /// <summary>A name in lower-case words with hyphens that no other file has.</summary>
-    public string Next(Item item) => Reserve(
-        FromId(item) is { Length: > 0 } id ? id
-        : Slugify(BankText.GetTitle(item)) is { Length: > 0 } title ? title
-        : "question");
+    public string Next(Item item)
+    {
+        var name = FromId(item);
+        if (name.Length == 0)
+        {
+            name = Slugify(BankText.GetTitle(item));
+        }
+
+        return Reserve(name.Length > 0 ? name : "question");
+    }
 
     /// <summary>Determines whether a question's ID alone says that it's the module's file of that name.</summary>
     /// <remarks>Different IDs can give the same name: it drops the module, most symbols, and a long ID's end.</remarks>
@@ -38,16 +44,17 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
     public string Reserve(string name)
     {
         // Thousands of questions may share a title, so resume from the last number used.
-        var number = _last.GetValueOrDefault(name, 1);
+        var number = _lastNumbers.GetValueOrDefault(name, 1);
         var free = number == 1 ? name : $"{name}-{number}";
         while (!_taken.Add(free))
         {
-            free = $"{name}-{++number}";
+            number++;
+            free = $"{name}-{number}";
         }
 
         if (number > 1)
         {
-            _last[name] = number;
+            _lastNumbers[name] = number;
         }
 
         return free;
@@ -64,7 +71,9 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
             return words;
         }
 
-        return words[..(words.LastIndexOf('-', MaxLength) is > 0 and var end ? end : MaxLength)];
+        var lastHyphen = words.LastIndexOf('-', MaxLength);
+        var end = lastHyphen > 0 ? lastHyphen : MaxLength;
+        return words[..end];
     }
 
     private static string FromId(Item item) => Slugify(item.Id[(item.Id.LastIndexOf('/') + 1)..]);

@@ -31,7 +31,14 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
             return null;
         }
 
-        return FitPartners(FitMarkup(FitFeedback(FitNumbers(FitWords(FitNames(FitFile(FitPictures(item))))))));
+        item = FitPictures(item);
+        item = FitFile(item);
+        item = FitNames(item);
+        item = FitWords(item);
+        item = FitNumbers(item);
+        item = FitFeedback(item);
+        item = FitMarkup(item);
+        return FitPartners(item);
     }
 
     private static string DescribeKind(string kind)
@@ -41,7 +48,7 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
             return "a coding exercise";
         }
 
-        return $"{(ItemKind.IsDrill(kind) ? "a drill of" : "of")} the kind {kind}";
+        return ItemKind.IsDrill(kind) ? $"a drill of the kind {kind}" : $"of the kind {kind}";
     }
 
     private string? GetSkipReason(Item item)
@@ -66,15 +73,39 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
 
     private Item FitFile(Item item)
     {
-        RecordLoss("families (one variant is written)", item.IsVariant);
-        RecordLoss("links to simulations", item.IsSimulated);
-        RecordLoss("a fixed order of options", item.KeepsOrder && !capabilities.FixedOrder);
-        RecordLoss("points and minutes", !capabilities.Tags
-            && (Label.Find(item.Tags, Label.Points) ?? Label.Find(item.Tags, Label.Minutes)) is not null);
-        RecordLoss("follow-ups and red flags", !capabilities.Explanation
-            && Sections.Split(item.Explanation).Keys.Any(name => name is Sections.FollowUps or Sections.RedFlags));
+        if (item.IsVariant)
+        {
+            RecordLoss("families (one variant is written)");
+        }
+
+        if (item.IsSimulated)
+        {
+            RecordLoss("links to simulations");
+        }
+
+        if (item.KeepsOrder && !capabilities.FixedOrder)
+        {
+            RecordLoss("a fixed order of options");
+        }
+
+        if (!capabilities.Tags && HasPointsOrMinutes(item))
+        {
+            RecordLoss("points and minutes");
+        }
+
+        if (!capabilities.Explanation && HasFollowUpsOrRedFlags(item))
+        {
+            RecordLoss("follow-ups and red flags");
+        }
+
         return item with { File = null, IsVariant = false, IsSimulated = false };
     }
+
+    private static bool HasPointsOrMinutes(Item item) =>
+        Label.Find(item.Tags, Label.Points) is not null || Label.Find(item.Tags, Label.Minutes) is not null;
+
+    private static bool HasFollowUpsOrRedFlags(Item item) =>
+        Sections.Split(item.Explanation).Keys.Any(name => name is Sections.FollowUps or Sections.RedFlags);
 
     private Item FitPictures(Item item)
     {
@@ -90,7 +121,13 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
         };
         var isSame = replaced.Prompt == item.Prompt && replaced.Explanation == item.Explanation
             && replaced.Parts.SequenceEqual(item.Parts);
-        return RecordLoss("pictures (replaced by their alt text)", !isSame) ? replaced : item;
+        if (isSame)
+        {
+            return item;
+        }
+
+        RecordLoss("pictures (replaced by their alt text)");
+        return replaced;
 
         string ReplacePictures(string text) => PictureLinks.ReplaceWithAltText(text, address =>
             capabilities.IsForThisBank || (capabilities.Pictures && item.Pictures.ContainsKey(address)));
@@ -98,51 +135,78 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
 
     private Item FitNames(Item item)
     {
-        var hasLost = RecordLoss("names", !capabilities.Names && (item.Id + item.Title).Length > 0);
-        if (hasLost)
+        if (!capabilities.Names && (item.Id.Length > 0 || item.Title.Length > 0))
         {
+            RecordLoss("names");
             item = item with { Id = "", Title = "" };
         }
 
-        if (RecordLoss("tags, topics and levels", !capabilities.Tags && item.Tags.Length > 0))
+        if (!capabilities.Tags && item.Tags.Length > 0)
         {
+            RecordLoss("tags, topics and levels");
             item = item with { Tags = [] };
         }
 
-        return RecordLoss("column names", item.Asked.Length > 0) ? item with { Asked = "" } : item;
+        if (item.Asked.Length > 0)
+        {
+            RecordLoss("column names");
+            item = item with { Asked = "" };
+        }
+
+        return item;
     }
 
     private Item FitWords(Item item)
     {
-        if (RecordLoss("words to choose from", !capabilities.Words && item.Words.Length > 0))
+        if (!capabilities.Words && item.Words.Length > 0)
         {
+            RecordLoss("words to choose from");
             item = item with { Words = [] };
         }
 
-        return RecordLoss("explanations and sources", !capabilities.Explanation && item.Explanation.Length > 0)
-            ? item with { Explanation = "" }
-            : item;
+        if (!capabilities.Explanation && item.Explanation.Length > 0)
+        {
+            RecordLoss("explanations and sources");
+            item = item with { Explanation = "" };
+        }
+
+        return item;
     }
 
     // The answer is ambiguous without its unit, so move the unit into the prompt.
-    private Item FitNumbers(
-        Item item) => RecordLoss("units (moved into the text)", !capabilities.Units && item.Unit.Length > 0)
-        ? item with { Unit = "", Prompt = $"{item.Prompt}\n\n{Markdown.FromPlain($"Answer in {item.Unit}.")}" }
-        : item;
+    private Item FitNumbers(Item item)
+    {
+        if (capabilities.Units || item.Unit.Length == 0)
+        {
+            return item;
+        }
+
+        RecordLoss("units (moved into the text)");
+        var instruction = Markdown.FromPlain($"Answer in {item.Unit}.");
+        return item with { Unit = "", Prompt = $"{item.Prompt}\n\n{instruction}" };
+    }
 
     private Item FitFeedback(Item item)
     {
-        // A wrong number is there for its feedback only.
-        if (item.Kind == ItemKind.Numeric && !capabilities.HasFeedback(ItemKind.Numeric)
-            && RecordLoss("common wrong answers to numeric questions", item.Parts.Any(part => !part.IsRight)))
+        if (capabilities.HasFeedback(item.Kind))
         {
+            return item;
+        }
+
+        // A wrong number is there for its feedback only.
+        if (item.Kind == ItemKind.Numeric && item.Parts.Any(part => !part.IsRight))
+        {
+            RecordLoss("common wrong answers to numeric questions");
             return item with { Parts = [.. item.Parts.Where(part => part.IsRight)] };
         }
 
-        var hasFeedback = item.Parts.Any(part => part.Feedback.Length > 0);
-        return RecordLoss($"feedback for {item.Kind} questions", hasFeedback && !capabilities.HasFeedback(item.Kind))
-            ? item with { Parts = [.. item.Parts.Select(part => part with { Feedback = "" })] }
-            : item;
+        if (item.Parts.Any(part => part.Feedback.Length > 0))
+        {
+            RecordLoss($"feedback for {item.Kind} questions");
+            return item with { Parts = [.. item.Parts.Select(part => part with { Feedback = "" })] };
+        }
+
+        return item;
     }
 
     private Item FitMarkup(Item item)
@@ -158,7 +222,11 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
             Parts = [.. item.Parts.Select(part => part with { Text = Plain(part.Text) })],
         };
         var isSame = plain.Prompt == item.Prompt && plain.Parts.SequenceEqual(item.Parts);
-        RecordLoss("paragraphs, code and emphasis", !isSame);
+        if (!isSame)
+        {
+            RecordLoss("paragraphs, code and emphasis");
+        }
+
         return plain;
     }
 
@@ -174,20 +242,16 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
         {
             Parts = [.. item.Parts.Select(part => part with { Partner = Plain(part.Partner) })],
         };
-        return RecordLoss("code and emphasis in the second column of pairs", !plain.Parts.SequenceEqual(item.Parts))
-            ? plain
-            : item;
+        if (plain.Parts.SequenceEqual(item.Parts))
+        {
+            return item;
+        }
+
+        RecordLoss("code and emphasis in the second column of pairs");
+        return plain;
     }
 
     private static string Plain(string text) => Markdown.FromPlain(Markdown.ToPlain(text));
 
-    private bool RecordLoss(string what, bool isLost)
-    {
-        if (isLost)
-        {
-            _losses.Add(new Loss(_name, what, IsLeftOut: false));
-        }
-
-        return isLost;
-    }
+    private void RecordLoss(string what) => _losses.Add(new Loss(_name, what, IsLeftOut: false));
 }

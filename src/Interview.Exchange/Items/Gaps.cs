@@ -27,9 +27,12 @@ internal static partial class Gaps
     public static string Format(params IEnumerable<string> answers)
     {
         var written = answers.ToList();
-        return written.Count == 0 || written.Exists(answer => answer.AsSpan().ContainsAny('{', '}', '|'))
-            ? Impossible
-            : $"{{{{{string.Join('|', written)}}}}}";
+        if (written.Count == 0 || written.Exists(answer => answer.AsSpan().ContainsAny('{', '}', '|')))
+        {
+            return Impossible;
+        }
+
+        return "{{" + string.Join('|', written) + "}}";
     }
 
     /// <summary>Replaces gaps with ellipses, and drops a trailing gap.</summary>

@@ -30,13 +30,13 @@ internal sealed class ImportedPictures(string module)
         var known = new Dictionary<string, string?>(StringComparer.Ordinal);
         return address =>
         {
-            if (!known.TryGetValue(address, out var kept))
+            if (!known.TryGetValue(address, out var newAddress))
             {
-                kept = ImportPicture(address, find);
-                known[address] = kept;
+                newAddress = ImportPicture(address, find);
+                known[address] = newAddress;
             }
 
-            return kept;
+            return newAddress;
         };
     }
 
@@ -56,22 +56,30 @@ internal sealed class ImportedPictures(string module)
     {
         var isEmbedded = address.StartsWith(Embedded, StringComparison.OrdinalIgnoreCase);
         var bytes = isEmbedded ? DecodeDataUrl(address[Embedded.Length..]) : find(address);
-        if (bytes is null || DetectExtension(bytes) is not { } ending)
+        if (bytes is null || DetectExtension(bytes) is not { } extension)
         {
             return null;
         }
 
-        // The hash separates different images with the same name, and merges identical ones.
         var name = isEmbedded
             ? ""
             : FileNames.Slugify(Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(address)));
-        var sum = Convert.ToHexStringLower(SHA256.HashData(bytes))[..8];
-        var file = name.EndsWith(sum, StringComparison.Ordinal)
-            ? name + ending
-            : $"{(name.Length > 0 ? name : EmbeddedName)}-{sum}{ending}";
-        var kept = PictureFile.AddressOf(module, file);
-        _pictures[kept] = (file, bytes);
-        return kept;
+        var file = AppendHash(name, bytes) + extension;
+        var newAddress = PictureFile.AddressOf(module, file);
+        _pictures[newAddress] = (file, bytes);
+        return newAddress;
+    }
+
+    // The hash separates different images with the same name, and merges identical ones.
+    private static string AppendHash(string name, byte[] bytes)
+    {
+        var hash = Convert.ToHexStringLower(SHA256.HashData(bytes))[..8];
+        if (name.EndsWith(hash, StringComparison.Ordinal))
+        {
+            return name;
+        }
+
+        return name.Length > 0 ? $"{name}-{hash}" : $"{EmbeddedName}-{hash}";
     }
 
     // What follows "data:" is the type, perhaps ";base64", a comma, and the picture.

@@ -13,17 +13,28 @@ internal static partial class KindConverter
         [ItemKind.SingleChoice, ItemKind.MultipleChoice, ItemKind.TrueFalse, ItemKind.Numeric, ItemKind.Open];
 
     /// <summary>Returns null if the answer doesn't fit the kind.</summary>
-    public static Item? Convert(Item item, string kind) => (item.Kind, kind) switch
+    public static Item? Convert(Item item, string kind)
     {
-        _ when item.Kind == kind => item,
-        _ when ItemKind.IsDrill(item.Kind) => null,
-        (_, ItemKind.Open) => ToWritten(item),
-        (ItemKind.Open, _) => FromWritten(item, kind),
-        (ItemKind.SingleChoice, ItemKind.MultipleChoice) => item with { Kind = kind },
-        (ItemKind.MultipleChoice, ItemKind.SingleChoice) when item.Parts.Count(part => part.IsRight) == 1 =>
-            item with { Kind = kind },
-        _ => null,
-    };
+        if (item.Kind == kind)
+        {
+            return item;
+        }
+
+        if (ItemKind.IsDrill(item.Kind))
+        {
+            return null;
+        }
+
+        return (item.Kind, kind) switch
+        {
+            (_, ItemKind.Open) => ToWritten(item),
+            (ItemKind.Open, _) => FromWritten(item, kind),
+            (ItemKind.SingleChoice, ItemKind.MultipleChoice) => item with { Kind = kind },
+            (ItemKind.MultipleChoice, ItemKind.SingleChoice) when item.Parts.Count(part => part.IsRight) == 1 =>
+                item with { Kind = kind },
+            _ => null,
+        };
+    }
 
     private static Item ToWritten(Item item)
     {
@@ -56,13 +67,24 @@ internal static partial class KindConverter
         {
             (ItemKind.TrueFalse, "true" or "t" or "yes" or "y") => item with { Parts = [new ItemPart("True")] },
             (ItemKind.TrueFalse, "false" or "f" or "no" or "n") => item with { Parts = [new ItemPart("False")] },
-            (ItemKind.Numeric, _) when NumberRegex().Match(plain) is { Success: true, Groups: var groups } => item with
-            {
-                Parts = [new ItemPart(groups["number"].Value.Replace(",", "", StringComparison.Ordinal))],
-                Unit = groups["unit"].Value,
-            },
+            (ItemKind.Numeric, _) => ToNumeric(item, plain),
             (ItemKind.SingleChoice or ItemKind.MultipleChoice, _) => ToChoice(item, answer),
             _ => null,
+        };
+    }
+
+    private static Item? ToNumeric(Item item, string answer)
+    {
+        var match = NumberRegex().Match(answer);
+        if (!match.Success)
+        {
+            return null;
+        }
+
+        return item with
+        {
+            Parts = [new ItemPart(match.Groups["number"].Value.Replace(",", "", StringComparison.Ordinal))],
+            Unit = match.Groups["unit"].Value,
         };
     }
 

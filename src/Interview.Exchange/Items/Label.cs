@@ -25,8 +25,18 @@ internal static class Label
     {
         var hasPoints = double.TryParse(points, CultureInfo.InvariantCulture, out var number)
             && number is >= QuestionReader.MinPoints and <= QuestionReader.MaxPoints and not 1;
-        var tags = hasPoints ? For(Points, number) : [];
-        return shuffle?.Trim().ToLowerInvariant() is "false" or "0" or "no" ? [.. tags, KeepOrder] : tags;
+        var tags = new List<string>();
+        if (hasPoints)
+        {
+            tags.AddRange(For(Points, number));
+        }
+
+        if (shuffle?.Trim().ToLowerInvariant() is "false" or "0" or "no")
+        {
+            tags.Add(KeepOrder);
+        }
+
+        return tags;
     }
 
     /// <summary>Returns the value of the first tag with a prefix, or null if there is none.</summary>

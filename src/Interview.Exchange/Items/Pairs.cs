@@ -22,7 +22,6 @@ internal static class Pairs
         var pairs = right.Where(pair => rows.ContainsKey(pair.Row) && partners.ContainsKey(pair.Partner))
             .Distinct()
             .ToList();
-        var swapped = pairs.ConvertAll(pair => (Row: pair.Partner, Partner: pair.Row));
         if (pairs.Count == 0)
         {
             throw new UnreadableException("It doesn't specify a correct answer.");
@@ -30,21 +29,22 @@ internal static class Pairs
 
         if (HasOnePartnerEach(pairs))
         {
-            return Rows(rows, partners, pairs, lose);
+            return BuildRows(rows, partners, pairs, lose);
         }
 
+        var swapped = pairs.ConvertAll(pair => (Row: pair.Partner, Partner: pair.Row));
         if (!HasOnePartnerEach(swapped))
         {
             throw new UnreadableException("One of its rows has several matches, and all but one would be lost.");
         }
 
-        return Rows(partners, rows, swapped, lose);
+        return BuildRows(partners, rows, swapped, lose);
     }
 
     private static bool HasOnePartnerEach(List<(string Row, string Partner)> pairs) =>
         pairs.DistinctBy(pair => pair.Row, StringComparer.Ordinal).Count() == pairs.Count;
 
-    private static ImmutableArray<ItemPart> Rows(
+    private static ImmutableArray<ItemPart> BuildRows(
         IReadOnlyDictionary<string, ItemPart> rows,
         IReadOnlyDictionary<string, ItemPart> partners,
         List<(string Row, string Partner)> pairs,

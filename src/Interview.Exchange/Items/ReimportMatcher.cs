@@ -37,7 +37,7 @@ internal sealed partial class ReimportMatcher
 
         var (prompt, answers) = AskedText.Parse(file.Text);
         var similar = _unclaimed.GetValueOrDefault((Stem(file.Name), prompt), []);
-        var same = similar.FindIndex(other => answers.Count(other.Answers.Contains) * 2 >= answers.Count);
+        var same = similar.FindIndex(other => HasAtLeastHalfOf(other.Answers, answers));
         if (same < 0)
         {
             return _existing.ContainsKey(file.Name) ? _names.Reserve(file.Name) : file.Name;
@@ -47,6 +47,9 @@ internal sealed partial class ReimportMatcher
         similar.RemoveAt(same);
         return name;
     }
+
+    private static bool HasAtLeastHalfOf(HashSet<string> candidate, HashSet<string> answers) =>
+        answers.Count(candidate.Contains) * 2 >= answers.Count;
 
     private static string Stem(string name) => NumbersRegex().Replace(name, "");
 

@@ -25,24 +25,32 @@ internal static class WrittenAnswers
 
         foreach (var (text, _, _) in answers.Where(answer => answer.Worth == 100))
         {
-            var words = Trimmed(text.Trim());
-            var plain = words.Replace(Star, "", StringComparison.Ordinal);
-            if (words.Length < text.Trim().Length || plain.Contains(Wildcard, StringComparison.Ordinal))
+            var written = text.Trim();
+            var words = TrimWildcards(written);
+            var hasOuterWildcard = words.Length < written.Length;
+            var hasInnerWildcard = words.Replace(Star, "", StringComparison.Ordinal)
+                .Contains(Wildcard, StringComparison.Ordinal);
+            if (hasOuterWildcard || hasInnerWildcard)
             {
-                lose($"In \"{text.Trim()}\" the * is a wildcard. It was skipped: words must match exactly.");
+                lose($"In \"{written}\" the * is a wildcard. It was skipped: words must match exactly.");
             }
 
-            if (words.Length > 0 && !plain.Contains(Wildcard, StringComparison.Ordinal))
+            if (words.Length > 0 && !hasInnerWildcard)
             {
                 yield return words.Replace(Star, "*", StringComparison.Ordinal);
             }
         }
     }
 
-    private static string Trimmed(string words)
+    private static string TrimWildcards(string words)
     {
-        var end = words.TrimEnd(Wildcard);
-        var inner = end.EndsWith('\\') && end.Length < words.Length ? $"{end}{Wildcard}" : end;
-        return inner.TrimStart(Wildcard).Trim();
+        var trimmed = words.TrimEnd(Wildcard);
+        var removedEscapedStar = trimmed.EndsWith('\\') && trimmed.Length < words.Length;
+        if (removedEscapedStar)
+        {
+            trimmed += Wildcard;
+        }
+
+        return trimmed.TrimStart(Wildcard).Trim();
     }
 }

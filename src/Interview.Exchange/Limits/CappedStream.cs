@@ -6,7 +6,7 @@ namespace Interview.Exchange.Limits;
 /// <param name="reason">The error message for exceeding the limit.</param>
 internal sealed class CappedStream(Stream inner, long limit, string reason) : Stream
 {
-    private long _left = limit;
+    private long _remainingBytes = limit;
 
     public override bool CanRead => true;
 
@@ -27,13 +27,13 @@ internal sealed class CappedStream(Stream inner, long limit, string reason) : St
     public override int Read(Span<byte> buffer)
     {
         var count = inner.Read(buffer);
-        _left -= count;
-        if (_left >= 0)
+        _remainingBytes -= count;
+        if (_remainingBytes < 0)
         {
-            return count;
+            throw new UnreadableException(reason);
         }
 
-        throw new UnreadableException(reason);
+        return count;
     }
 
     public override void Flush() => throw new NotSupportedException();

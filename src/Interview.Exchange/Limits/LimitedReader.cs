@@ -10,24 +10,25 @@ internal static class LimitedReader
 
     private const int MaxEntries = 10_000;
     private const int MaxRatio = 200;
+    private const int Megabyte = 1024 * 1024;
 
     /// <summary>The size of the heap, in bytes.</summary>
     public static long AvailableMemory { get; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
     /// <summary>The maximum size of a file, packed or not: 64 MB, or a twelfth of a small heap.</summary>
-    public static int MaxBytes { get; } = (int)Math.Min(64, (AvailableMemory / 12) >> 20) << 20;
+    public static int MaxBytes { get; } = (int)Math.Min(64, AvailableMemory / 12 / Megabyte) * Megabyte;
 
     /// <summary>The bytes of a file.</summary>
     public static byte[] Bytes(Stream input)
     {
-        if (input is MemoryStream { Position: 0, Length: > 0 } memory && memory.TryGetBuffer(out var buffer)
-            && buffer.Count == buffer.Array!.Length && buffer.Count <= MaxBytes)
+        if (GetWholeBuffer(input) is { } buffer && buffer.Length <= MaxBytes)
         {
-            return buffer.Array;
+            return buffer;
         }
 
         var capacity = input.CanSeek ? (int)Math.Min(input.Length, MaxBytes) : 0;
-        return ReadAll(new CappedStream(input, MaxBytes, $"The file is larger than {MaxBytes >> 20} MB."), capacity);
+        var tooLarge = $"The file is larger than {MaxBytes / Megabyte} MB.";
+        return ReadAll(new CappedStream(input, MaxBytes, tooLarge), capacity);
     }
 
     /// <summary>Wraps a file in a stream that <see cref="Bytes"/> doesn't have to copy.</summary>
@@ -81,12 +82,23 @@ internal static class LimitedReader
         }
     }
 
+    // Returns null unless the stream is unread and its content is exactly one array.
+    private static byte[]? GetWholeBuffer(Stream input)
+    {
+        if (input is not MemoryStream { Position: 0, Length: > 0 } memory || !memory.TryGetBuffer(out var buffer))
+        {
+            return null;
+        }
+
+        return buffer.Count == buffer.Array!.Length ? buffer.Array : null;
+    }
+
     private static List<(string Name, byte[] Bytes)> Unpack(ZipArchive archive, long packed)
     {
         // A header can lie about the length, so what comes out is counted, over all entries.
         var left = Math.Min(MaxBytes, packed * MaxRatio);
         var tooLarge = left == MaxBytes
-            ? $"The zip file unpacks to more than {MaxBytes >> 20} MB."
+            ? $"The zip file unpacks to more than {MaxBytes / Megabyte} MB."
             : "The zip file's compression ratio is too high.";
         var entries = new List<(string, byte[])>();
         foreach (var entry in archive.Entries.Where(entry => !entry.FullName.EndsWith('/')))

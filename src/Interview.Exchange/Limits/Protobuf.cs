@@ -17,9 +17,11 @@ internal static class Protobuf
         var fields = ImmutableArray.CreateBuilder<ProtobufField>();
         while (!message.IsEmpty)
         {
+            // A tag's lowest three bits are the wire type, and the rest is the field's number.
             var tag = ReadVarint(ref message);
             var name = (int)(tag >> 3);
-            switch ((int)(tag & 7))
+            var wireType = (int)(tag & 0b111);
+            switch (wireType)
             {
                 case Varint:
                     fields.Add(new ProtobufField(name, ReadVarint(ref message), []));

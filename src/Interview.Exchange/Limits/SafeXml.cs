@@ -49,10 +49,19 @@ internal static partial class SafeXml
     private static string DeclarationFirst(string text)
     {
         var start = text.Length - text.AsSpan().TrimStart().Length;
-        var end = start > 0 && text.AsSpan(start).StartsWith("<?xml", StringComparison.Ordinal)
-            ? text.IndexOf('>', start) + 1
-            : 0;
-        return end == 0 ? text : string.Concat(text.AsSpan(start..end), text.AsSpan(..start), text.AsSpan(end));
+        if (start == 0 || !text.AsSpan(start).StartsWith("<?xml", StringComparison.Ordinal))
+        {
+            return text;
+        }
+
+        var close = text.IndexOf('>', start);
+        if (close < 0)
+        {
+            return text;
+        }
+
+        var end = close + 1;
+        return string.Concat(text.AsSpan(start..end), text.AsSpan(..start), text.AsSpan(end));
     }
 
     // Returns null for any Unicode encoding, because programs mislabel UTF-8 files as "utf-16".
@@ -61,13 +70,12 @@ internal static partial class SafeXml
         const int MaxLength = 200;
         var start = Encoding.Latin1.GetString(bytes, 0, Math.Min(bytes.Length, MaxLength));
         var name = DeclaredRegex().Match(start).Groups["name"].Value;
-
-        // ISO-8859-1 is treated as windows-1252 (WHATWG, "Encoding").
         if (name.Length == 0)
         {
             return null;
         }
 
+        // ISO-8859-1 is treated as windows-1252 (WHATWG, "Encoding").
         return CodePagesEncodingProvider.Instance.GetEncoding(
             name.Equals("iso-8859-1", StringComparison.OrdinalIgnoreCase) ? "windows-1252" : name);
     }
@@ -79,7 +87,15 @@ internal static partial class SafeXml
         var nodes = 0;
         while (reader.Read())
         {
-            nodes = reader.Depth <= keptDepth ? 0 : nodes + 1 + reader.AttributeCount;
+            if (reader.Depth <= keptDepth)
+            {
+                nodes = 0;
+            }
+            else
+            {
+                nodes += 1 + reader.AttributeCount;
+            }
+
             if (nodes > LimitedReader.AvailableMemory / BytesPerNode)
             {
                 throw new UnreadableException(LimitedReader.NotEnoughMemory);

@@ -22,11 +22,14 @@ internal static class SavedText
     /// <remarks>The text is normalized to NFC, so that accented words compare equal.</remarks>
     public static string Read(byte[] bytes, Action<int, string> guess, Encoding? declared = null)
     {
-        var certain = DetectBom(bytes) ?? DetectUtf16(bytes) ?? (declared is { IsSingleByte: false } ? declared : null);
-        return (certain?.GetString(bytes) ?? DecodeWithFallback(bytes, guess, declared))
-            .TrimStart('\uFEFF')
-            .Replace('\uFFFE', '\uFFFD')
-            .Normalize();
+        var certain = DetectBom(bytes) ?? DetectUtf16(bytes);
+        if (certain is null && declared is { IsSingleByte: false })
+        {
+            certain = declared;
+        }
+
+        var text = certain?.GetString(bytes) ?? DecodeWithFallback(bytes, guess, declared);
+        return text.TrimStart('\uFEFF').Replace('\uFFFE', '\uFFFD').Normalize();
     }
 
     // Editors save a file as UTF-8 and leave its old declaration. Text of a code page is hardly ever UTF-8 by chance.
@@ -67,29 +70,29 @@ internal static class SavedText
     private static Encoding? DetectUtf16(ReadOnlySpan<byte> bytes)
     {
         const int SampleBytes = 1024;
-        const int Rarest = 20;
-        var first = 0;
-        var second = 0;
+        const int MaxBytesPerZero = 20;
+        var evenZeros = 0;
+        var oddZeros = 0;
         var length = Math.Min(bytes.Length, SampleBytes);
         for (var place = 0; place < length; place++)
         {
             if (bytes[place] == 0 && place % 2 == 0)
             {
-                first++;
+                evenZeros++;
             }
 
             if (bytes[place] == 0 && place % 2 == 1)
             {
-                second++;
+                oddZeros++;
             }
         }
 
-        if (first == 0 && second > 1 && second * Rarest > length)
+        if (evenZeros == 0 && oddZeros > 1 && oddZeros * MaxBytesPerZero > length)
         {
             return Encoding.Unicode;
         }
 
-        if (second == 0 && first > 1 && first * Rarest > length)
+        if (oddZeros == 0 && evenZeros > 1 && evenZeros * MaxBytesPerZero > length)
         {
             return Encoding.BigEndianUnicode;
         }
@@ -102,14 +105,21 @@ internal static class SavedText
     private static bool IsWestern(byte[] bytes, string text)
     {
         const int MaxRunLength = 2;
-        var row = 0;
+        var runLength = 0;
         var before = ' ';
         foreach (var letter in text)
         {
-            row = char.IsLetter(letter) && !char.IsAscii(letter) ? row + 1 : 0;
-            if (row > MaxRunLength
-                || !(char.IsAscii(letter) || char.IsLetter(letter) || Signs.Contains(letter))
-                || IsJapanese(before, letter))
+            if (char.IsLetter(letter) && !char.IsAscii(letter))
+            {
+                runLength++;
+            }
+            else
+            {
+                runLength = 0;
+            }
+
+            var isCommon = char.IsAscii(letter) || char.IsLetter(letter) || Signs.Contains(letter);
+            if (runLength > MaxRunLength || !isCommon || IsJapanese(before, letter))
             {
                 return false;
             }

@@ -13,7 +13,8 @@ internal sealed class TextLines
         var count = 0;
         foreach (var line in text.AsSpan().Split('\n'))
         {
-            _starts[++count] = line.End.Value + 1;
+            count++;
+            _starts[count] = line.End.Value + 1;
         }
     }
 

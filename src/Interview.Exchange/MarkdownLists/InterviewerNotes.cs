@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Interview.Exchange.Items;
 
 namespace Interview.Exchange.MarkdownLists;
@@ -12,17 +13,13 @@ internal static class InterviewerNotes
         var section = StartsWithQuestions(lines.Select(line => line.Text)) ? Sections.FollowUps : null;
         foreach (var (index, (text, isCode)) in lines.Index().Where(line => HasText(line.Item.Text)).ToList())
         {
-            if (!isCode && ListSyntax.NotesLabelRegex().Match(text) is { Success: true, Groups: var groups })
+            var followsEmptyNote = !isCode && notes.Count > 0 && notes[^1].Text.Length == 0;
+            if (!isCode && ListSyntax.NotesLabelRegex().Match(text) is { Success: true } label)
             {
-                section = groups["followUps"].Success ? Sections.FollowUps : Sections.Rubric;
-                if (groups["redFlags"].Success)
-                {
-                    section = Sections.RedFlags;
-                }
-
-                notes.Add((section, groups["text"].Value));
+                section = GetSection(label);
+                notes.Add((section, label.Groups["text"].Value));
             }
-            else if (section is not null && (IsItem(text) || (!isCode && notes is [.., (_, "")])))
+            else if (section is not null && (IsItem(text) || followsEmptyNote))
             {
                 notes.Add((section, ListSyntax.BulletRegex().Replace(text, "")));
             }
@@ -38,13 +35,24 @@ internal static class InterviewerNotes
         return notes.ToLookup(note => note.Section, note => note.Text, StringComparer.Ordinal);
     }
 
+    private static string GetSection(Match label)
+    {
+        if (label.Groups["redFlags"].Success)
+        {
+            return Sections.RedFlags;
+        }
+
+        return label.Groups["followUps"].Success ? Sections.FollowUps : Sections.Rubric;
+    }
+
     // A list of questions isn't an answer.
     private static bool StartsWithQuestions(IEnumerable<string> lines)
     {
         var items = lines.Where(HasText)
             .TakeWhile(line => IsItem(line) && !ListSyntax.NotesLabelRegex().IsMatch(line))
             .ToList();
-        return items.Count(item => item.TrimEnd(' ', '*', '_', ')').EndsWith('?')) * 2 >= items.Count;
+        var questionCount = items.Count(item => item.TrimEnd(' ', '*', '_', ')').EndsWith('?'));
+        return questionCount * 2 >= items.Count;
     }
 
     private static bool HasText(string line) => !string.IsNullOrWhiteSpace(line);

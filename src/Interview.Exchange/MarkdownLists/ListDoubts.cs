@@ -36,12 +36,13 @@ internal sealed class ListDoubts(ImportCollector collector)
     public void Report()
     {
         // Options or topics may have become questions.
-        if (_firstUnlikely is var (number, first) && _unlikelyCount * 2 > collector.Count)
+        var areMostUnlikely = _unlikelyCount * 2 > collector.Count;
+        if (areMostUnlikely && _firstUnlikely is { } first)
         {
             collector.Note(
-                number,
-                $"Each {first.StyleName} was read as a question, but most don't look like one, such as "
-                + $"{ImportCollector.QuoteName(first.Text)}. Check them.");
+                first.Line,
+                $"Each {first.Marker.StyleName} was read as a question, but most don't look like one, such as "
+                + $"{ImportCollector.QuoteName(first.Marker.Text)}. Check them.");
         }
 
         // The next topic, or the rest of the question, may have become an answer.

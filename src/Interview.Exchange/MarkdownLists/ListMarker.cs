@@ -35,8 +35,7 @@ internal sealed record ListMarker(string Style, string Text, string Number)
 
     public static ListMarker? Parse(string line)
     {
-        if (line.Length == 0 || ListSyntax.NavigationRegex().IsMatch(line) || ListQuestion.IsOption(line)
-            || ListQuestion.IsLabel(line) || ListSyntax.NotesLabelRegex().IsMatch(line))
+        if (line.Length == 0 || ListSyntax.NavigationRegex().IsMatch(line) || IsPartOfQuestion(line))
         {
             return null;
         }
@@ -56,9 +55,21 @@ internal sealed record ListMarker(string Style, string Text, string Number)
             ['*', '*', ..] => Create("**", line),
             ['*' or '_', 'Q', ':', ..] => Create("Q:", line.Trim(line[0], ' ')),
             ['-' or '*' or '+', var space, .. var text] when char.IsWhiteSpace(space) => Create("-", text),
-            _ when ListSyntax.NumberRegex().IsMatch(line) => Create(char.IsDigit(line[0]) ? "1." : "Q:", line),
-            _ => null,
+            _ => ParseNumbered(line),
         };
+    }
+
+    private static bool IsPartOfQuestion(string line) =>
+        ListQuestion.IsOption(line) || ListQuestion.IsLabel(line) || ListSyntax.NotesLabelRegex().IsMatch(line);
+
+    private static ListMarker? ParseNumbered(string line)
+    {
+        if (!ListSyntax.NumberRegex().IsMatch(line))
+        {
+            return null;
+        }
+
+        return Create(char.IsDigit(line[0]) ? "1." : "Q:", line);
     }
 
     private static ListMarker Create(string style, string text)

@@ -38,10 +38,14 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
             .Where(line => line.IsCode || !ListSyntax.NavigationRegex().IsMatch(line.Text))
             .Select(line => line.IsCode ? line : (Unfold(line.Text), false))];
         var notes = InterviewerNotes.Take(_lines);
-        return notes.Aggregate(ReadQuestion(prompt), (item, section) => item with
+        var item = ReadQuestion(prompt);
+        foreach (var section in notes)
         {
-            Explanation = Sections.Set(item.Explanation, section.Key, Sections.List(section.Select(Convert))),
-        });
+            var list = Sections.List(section.Select(Convert));
+            item = item with { Explanation = Sections.Set(item.Explanation, section.Key, list) };
+        }
+
+        return item;
     }
 
     private static string GetInlineAnswer(string line, Match label)
@@ -55,13 +59,16 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
     {
         var labels = Find(ListSyntax.AnswerLabelRegex());
         var answerStart = labels.Count > 0 ? labels[0].Index : _lines.Count;
-        labels.ForEach(label => _lines[label.Index] = (label.Match.Groups["text"].Value, false));
+        foreach (var label in labels)
+        {
+            _lines[label.Index] = (label.Match.Groups["text"].Value, false);
+        }
+
         var options = FindOptions(answerStart);
+        var isLetteredWithoutKey = labels.Count == 0 && options.Count > 0 && options[0].Match.Groups["letter"].Success;
 
         // Without a key, lettered points after several lines of prose are part of a written answer.
-        var isProse = labels.Count == 0 && options is [var first, ..] && first.Match.Groups["letter"].Success
-            && _lines.Take(first.Index).Count(line => !line.IsCode && line.Text.Length > 0) > MaxPromptLines;
-        if (isProse)
+        if (isLetteredWithoutKey && CountProseLinesBefore(options[0].Index) > MaxPromptLines)
         {
             var name = ImportCollector.QuoteName(prompt);
             collector.Note(lineNumber, $"The lettered list in {name} was read as part of its answer.");
@@ -74,8 +81,9 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         }
 
         // A lone "A:" is the answer to a "Q:".
-        if (labels.Count == 0 && options is [var (index, only)] && only.Groups["letter"].Success)
+        if (isLetteredWithoutKey)
         {
+            var (index, only) = options[0];
             _lines[index] = (only.Groups["text"].Value, false);
             return ReadOpen(prompt, index);
         }
@@ -83,17 +91,27 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         return ReadOpen(prompt, labels.Count > 0 ? answerStart : 0);
     }
 
-    private static string Unfold(
-        string line) => ListSyntax.FoldTagsRegex().Replace(line, " ") is var text && text != line
-        ? text.Trim()
-        : line;
+    private int CountProseLinesBefore(int end) => _lines.Take(end).Count(line => !line.IsCode && line.Text.Length > 0);
+
+    private static string Unfold(string line)
+    {
+        var text = ListSyntax.FoldTagsRegex().Replace(line, " ");
+        return text == line ? line : text.Trim();
+    }
 
     private List<(int Index, Match Match)> FindOptions(int end)
     {
         var tasks = Find(ListSyntax.TaskOptionRegex()).FindAll(option => option.Index < end);
-        return tasks.Count > 1 ? tasks : [.. Find(ListSyntax.LetterOptionRegex()).TakeWhile((option, position) =>
-            option.Index < end && char.ToUpperInvariant(option.Match.Groups["letter"].Value[0]) == 'A' + position)];
+        if (tasks.Count > 1)
+        {
+            return tasks;
+        }
+
+        return [.. Find(ListSyntax.LetterOptionRegex())
+            .TakeWhile((option, position) => option.Index < end && GetLetter(option.Match) == 'A' + position)];
     }
+
+    private static char GetLetter(Match option) => char.ToUpperInvariant(option.Groups["letter"].Value[0]);
 
     private Item ReadOpen(string prompt, int answerStart) => new()
     {
@@ -106,7 +124,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
     private Item ReadChoice(string prompt, List<(int Index, Match Match)> options, int answerStart)
     {
         var end = FindEndOfOptions(options[^2].Index, options[^1].Index, answerStart);
-        var texts = options.Zip(options.Skip(1).Select(option => option.Index).Append(end), GetOptionText).ToList();
+        var optionEnds = options.Skip(1).Select(option => option.Index).Append(end);
+        var texts = options.Zip(optionEnds, GetOptionText).ToList();
         var correct = Enumerable.Range(0, options.Count)
             .Where(index => options[index].Match.Groups["mark"].Value is "x" or "X" || texts[index].Contains('✅'))
             .ToArray();
@@ -129,9 +148,12 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
     private string GetOptionText((int Index, Match Match) option, int end)
     {
         var groups = option.Match.Groups;
-        var text = groups["bold"].Success && !groups["end"].Success
-            ? groups["text"].Value.Replace("**", "", StringComparison.Ordinal)
-            : groups["text"].Value;
+        var text = groups["text"].Value;
+        if (groups["bold"].Success && !groups["end"].Success)
+        {
+            text = text.Replace("**", "", StringComparison.Ordinal);
+        }
+
         return $"{text}\n{Join((option.Index + 1)..end)}".Trim();
     }
 

@@ -34,17 +34,15 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
                 heading = last;
             }
 
-            if (last is not null && !isCode
-                && (last.LooksLikeQuestion || ListQuestion.IsOption(line) || ListQuestion.IsLabel(line)))
+            if (last is not null && !isCode && (last.LooksLikeQuestion || IsOptionOrLabel(line)))
             {
                 questions.Add((last, heading));
                 last = null;
             }
         }
 
-        // Answers have lists with questions of their own, so headings count for more.
         var best = ListWithoutFollowUps(questions).GroupBy(marker => marker.Style, StringComparer.Ordinal)
-            .MaxBy(group => group.Sum(marker => marker.IsHeading || marker.Style == ListMarker.Summary ? 3 : 2));
+            .MaxBy(group => group.Sum(GetWeight));
         if (best is null)
         {
             return null;
@@ -77,6 +75,11 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         _between.EndSection();
         _doubts.Report();
     }
+
+    // Answers have lists with questions of their own, so headings count for more.
+    private static int GetWeight(ListMarker marker) => marker.IsHeading || marker.Style == ListMarker.Summary ? 3 : 2;
+
+    private static bool IsOptionOrLabel(string line) => ListQuestion.IsOption(line) || ListQuestion.IsLabel(line);
 
     /// <summary>Leaves out the lists below headings that ask something. One such heading may be a title.</summary>
     private static IEnumerable<ListMarker> ListWithoutFollowUps(List<(ListMarker Marker, ListMarker? Heading)> found)
@@ -141,16 +144,18 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
 
     private void EndQuestion(int end)
     {
-        if (_question is not var (start, marker))
+        if (_question is null)
         {
             return;
         }
 
+        var (start, marker) = _question.Value;
         _question = null;
         var text = lines[start..end];
         var name = ListSyntax.FoldTagsRegex().Replace(marker.Text, " ");
         var source = ListSource.ListLines(start + 1, text).Select(line => line with { Topic = _between.Topic });
-        if (collector.Take(start + 1, name, () => ReadQuestion(start + 1, marker, text), source))
+        var isImported = collector.Take(start + 1, name, () => ReadQuestion(start + 1, marker, text), source);
+        if (isImported)
         {
             _between.UseTopic();
             ReportLinks(start + 1, text);
@@ -182,26 +187,54 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
     }
 
     /// <summary>In a list of questions, each item is one, however it's worded. Only links are left out.</summary>
-    private bool IsNextItem(ListMarker marker, int index, int? previous) =>
-        style is "-" or "1." && marker.Style == style && !marker.Text.StartsWith('[')
-        && (previous is not { } start || Enumerable.Range(1, index - start - 1)
-            .All(distance => lines[index - distance] is "" or [' ' or '\t', ..]));
+    private bool IsNextItem(ListMarker marker, int index, int? previous)
+    {
+        if (!marker.IsListItem || marker.Style != style || marker.Text.StartsWith('['))
+        {
+            return false;
+        }
 
-    // Numbers may also start again at 1, below the next topic.
-    private static bool CouldBeQuestion(ListMarker marker, string line, ListMarker previous) =>
-        previous.Position is { } position
-            ? marker.Position == position + 1 || marker.Position == 1
-            : marker.Style != "**" || line.TrimEnd().EndsWith("**", StringComparison.Ordinal);
+        if (previous is not { } start)
+        {
+            return true;
+        }
+
+        return Enumerable.Range(1, index - start - 1).All(distance => IsEmptyOrIndented(lines[index - distance]));
+    }
+
+    private static bool IsEmptyOrIndented(string line) => line is "" or [' ' or '\t', ..];
+
+    private static bool CouldBeQuestion(ListMarker marker, string line, ListMarker previous)
+    {
+        if (previous.Position is { } position)
+        {
+            // Numbers may also start again at 1, below the next topic.
+            return marker.Position == position + 1 || marker.Position == 1;
+        }
+
+        return marker.Style != "**" || line.TrimEnd().EndsWith("**", StringComparison.Ordinal);
+    }
 
     private bool StartsQuestion(ListMarker marker, int index)
     {
         var hasNumber = marker.Number.Length > 0;
         if (marker.Style != style)
         {
-            return style[0] == '#' && marker.IsHeading
-                && (marker.IsLabeled || (marker.Text.EndsWith('?') && (hasNumber || IsAnswered(index))));
+            var isOtherHeadingLevel = style[0] == '#' && marker.IsHeading;
+            if (!isOtherHeadingLevel)
+            {
+                return false;
+            }
+
+            if (marker.IsLabeled)
+            {
+                return true;
+            }
+
+            return marker.Text.EndsWith('?') && (hasNumber || IsAnswered(index));
         }
 
+        var fitsNumbering = hasNumber || !isNumbered;
         if (marker.IsHeading || style == ListMarker.Summary)
         {
             var isTitle = index == 0 && marker.Style == "#" && !hasNumber && !marker.LooksLikeQuestion;
@@ -210,11 +243,11 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
                 return false;
             }
 
-            return hasNumber || !isNumbered || marker.LooksLikeQuestion || IsAnswered(index);
+            return fitsNumbering || marker.LooksLikeQuestion || IsAnswered(index);
         }
 
         // Answers have bold lines and lists, too.
-        return (hasNumber || !isNumbered) && (marker.LooksLikeQuestion || IsAnswered(index));
+        return fitsNumbering && (marker.LooksLikeQuestion || IsAnswered(index));
     }
 
     private bool EndsQuestion(ListMarker marker, int index)
@@ -265,5 +298,5 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         ListSyntax.MarkCode(ListLinesBelow(index))
             .Where(line => !line.IsCode)
             .TakeWhile(line => ListMarker.Parse(line.Text) is null)
-            .Any(line => ListQuestion.IsOption(line.Text) || ListQuestion.IsLabel(line.Text));
+            .Any(line => IsOptionOrLabel(line.Text));
 }

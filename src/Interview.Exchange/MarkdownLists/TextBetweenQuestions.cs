@@ -102,7 +102,8 @@ internal sealed class TextBetweenQuestions(string questionStyle, ImportCollector
     {
         EndSection();
         var isTitle = heading.Style == "#" && !_hasHeading;
-        if (heading.IsLabeled || heading.Text.EndsWith('?') || (heading.Style == questionStyle && !isTitle))
+        var isFormattedAsQuestion = heading.Style == questionStyle && !isTitle;
+        if (heading.IsLabeled || heading.Text.EndsWith('?') || isFormattedAsQuestion)
         {
             _blockReason = UnusedReason.OtherStyle;
             Append(number, line);

@@ -29,22 +29,26 @@ internal static partial class Emphasis
     {
         // In "**Note:**call" nothing is bold, in "**Note**:call" it is.
         var text = EndBeforeLetterRegex().Replace(SeamRegex().Replace(line, ""), "${end}${sign}${next}");
-        var holds = Holding(text);
+        var isValid = FindValidMarks(text);
         var written = new StringBuilder(text.Length);
         foreach (var (place, letter) in text.Index())
         {
-            written.Append(!IsMark(letter) ? letter.ToString()
-                : !holds[place] ? ""
-                : letter is BoldStart or BoldEnd ? "**"
-                : "*");
+            if (!IsMark(letter))
+            {
+                written.Append(letter);
+            }
+            else if (isValid[place])
+            {
+                written.Append(letter is BoldStart or BoldEnd ? "**" : "*");
+            }
         }
 
         return written.ToString();
     }
 
-    private static bool[] Holding(string text)
+    private static bool[] FindValidMarks(string text)
     {
-        var holds = new bool[text.Length];
+        var isValid = new bool[text.Length];
         var open = new Stack<int>();
         foreach (var (place, letter) in text.Index())
         {
@@ -54,16 +58,18 @@ internal static partial class Emphasis
             }
             else if (letter is BoldEnd or ItalicsEnd && open.TryPop(out var start))
             {
-                holds[start] = holds[place] = place > start + 1
-                    && Flanks(Beside(text, start, -1), Beside(text, start, 1))
-                    && Flanks(Beside(text, place, 1), Beside(text, place, -1));
+                var isValidPair = place > start + 1
+                    && Flanks(GetNeighbor(text, start, -1), GetNeighbor(text, start, 1))
+                    && Flanks(GetNeighbor(text, place, 1), GetNeighbor(text, place, -1));
+                isValid[start] = isValidPair;
+                isValid[place] = isValidPair;
             }
         }
 
-        return holds;
+        return isValid;
     }
 
-    private static char Beside(string text, int place, int step)
+    private static char GetNeighbor(string text, int place, int step)
     {
         do
         {

@@ -31,16 +31,7 @@ internal static partial class Escaping
         var escaped = new StringBuilder();
         for (var i = 0; i < text.Length; i++)
         {
-            var next = i + 1 < text.Length ? text[i + 1] : ' ';
-            if (text[i] switch
-            {
-                '\\' or '*' or '`' or '[' => true,
-                '_' => i == 0 || !char.IsLetterOrDigit(text[i - 1]) || !char.IsLetterOrDigit(next),
-                '<' => char.IsLetter(next) || next is '/' or '!' or '?',
-                '&' => char.IsLetter(next) || next == '#',
-                '^' or '~' => IsScript(text, i),
-                _ => false,
-            })
+            if (NeedsEscaping(text, i))
             {
                 escaped.Append('\\');
             }
@@ -51,34 +42,63 @@ internal static partial class Escaping
         return escaped.ToString();
     }
 
+    private static bool NeedsEscaping(string text, int place)
+    {
+        var next = place + 1 < text.Length ? text[place + 1] : ' ';
+        return text[place] switch
+        {
+            '\\' or '*' or '`' or '[' => true,
+            '_' => place == 0 || !char.IsLetterOrDigit(text[place - 1]) || !char.IsLetterOrDigit(next),
+            '<' => char.IsLetter(next) || next is '/' or '!' or '?',
+            '&' => char.IsLetter(next) || next == '#',
+            '^' or '~' => IsScript(text, place),
+            _ => false,
+        };
+    }
+
     // A pair of these delimiters would make a superscript or subscript.
     private static bool IsScript(string text, int place)
     {
         var end = text.IndexOf(text[place], place + 1);
-        return end > 0 && ScriptText.Fits(
-            text[place] == '^',
-            place == 0 ? ')' : text[place - 1],
-            text[(place + 1)..end],
-            end + 1 < text.Length ? text[end + 1] : ' ');
+        if (end < 0)
+        {
+            return false;
+        }
+
+        var isRaised = text[place] == '^';
+        var before = place == 0 ? ')' : text[place - 1];
+        var after = end + 1 < text.Length ? text[end + 1] : ' ';
+        return ScriptText.Fits(isRaised, before, text[(place + 1)..end], after);
     }
 
     /// <summary>Percent-encodes the characters that would end a link's URL.</summary>
-    public static string EscapeAddress(string address) => string.Concat(address.Trim().Select(letter =>
-        letter is '<' or '>' or '\\' ? Uri.HexEscape(letter)
-        : char.IsWhiteSpace(letter) ? "%20"
-        : letter.ToString()));
+    public static string EscapeAddress(string address) => string.Concat(address.Trim().Select(EscapeAddressLetter));
+
+    private static string EscapeAddressLetter(char letter)
+    {
+        if (letter is '<' or '>' or '\\')
+        {
+            return Uri.HexEscape(letter);
+        }
+
+        return char.IsWhiteSpace(letter) ? "%20" : letter.ToString();
+    }
 
     /// <summary>Reverses the escaping of <see cref="EscapeWords"/>.</summary>
     public static string Unescape(string escaped) => EscapesRegex().Replace(escaped, "${letter}");
 
     /// <summary>Escapes a line that would start a list, heading, quote, table, or horizontal rule.</summary>
-    public static string EscapeLineStart(string line) =>
-        NumberedRegex().Replace(LooksLikeBlockRegex().IsMatch(line) ? $"\\{line}" : line, @"${number}\${end}");
+    public static string EscapeLineStart(string line)
+    {
+        var escaped = LooksLikeBlockRegex().IsMatch(line) ? $"\\{line}" : line;
+        return NumberedRegex().Replace(escaped, @"${number}\${end}");
+    }
 
     /// <summary>Returns a backtick fence longer than any run of backticks in the text.</summary>
     public static string Fence(string text, int minLength)
     {
-        var longest = text.Split([.. text.Where(letter => letter != '`').Distinct()]).Max(run => run.Length);
+        var otherLetters = text.Where(letter => letter != '`').Distinct().ToArray();
+        var longest = text.Split(otherLetters).Max(run => run.Length);
         return new string('`', Math.Max(minLength, longest + 1));
     }
 

@@ -32,11 +32,11 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
                 lose("A video, audio clip, or iframe was skipped.");
                 element.TextContent = "";
                 break;
-            case "img" when IsFormula(element) || IsOwn(element) || IsKept(element):
+            case "img":
+                AdaptImage(element);
                 break;
-            case "img" or "svg" or "object":
-                lose("A picture was skipped.");
-                element.TextContent = ImageWords(element);
+            case "svg" or "object":
+                SkipPicture(element);
                 break;
             case "a" when element.GetAttribute("href")?.StartsWith(AttachedFile, StringComparison.Ordinal) ?? false:
                 lose("A link to an attached file was skipped.");
@@ -55,12 +55,42 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
                 TableCells.Adapt(element);
                 break;
             default:
-                Write(element);
+                AdaptMath(element);
                 break;
         }
     }
 
-    private static void Write(IElement element)
+    private void AdaptImage(IElement image)
+    {
+        var formula = ConvertFormula(image);
+        if (formula.Length > 0)
+        {
+            image.TextContent = formula;
+            return;
+        }
+
+        if (IsOwn(image))
+        {
+            return;
+        }
+
+        var address = keep?.Invoke(image.GetAttribute("src") ?? "");
+        if (address is null)
+        {
+            SkipPicture(image);
+            return;
+        }
+
+        image.SetAttribute("src", address);
+    }
+
+    private void SkipPicture(IElement picture)
+    {
+        lose("A picture was skipped.");
+        picture.TextContent = ImageWords(picture);
+    }
+
+    private static void AdaptMath(IElement element)
     {
         switch (element.LocalName)
         {
@@ -84,27 +114,10 @@ internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? ke
             || address.StartsWith("/pictures/", StringComparison.Ordinal));
 
     // Canvas shows a formula as a picture from its own server.
-    private bool IsFormula(IElement image)
+    private string ConvertFormula(IElement image)
     {
-        if (image.GetAttribute("data-equation-content") is not { } tex
-            || TexText.Convert(tex, tex, lose) is not { Length: > 0 } words)
-        {
-            return false;
-        }
-
-        image.TextContent = words;
-        return true;
-    }
-
-    private bool IsKept(IElement image)
-    {
-        var address = keep?.Invoke(image.GetAttribute("src") ?? "");
-        if (address is not null)
-        {
-            image.SetAttribute("src", address);
-        }
-
-        return address is not null;
+        var tex = image.GetAttribute("data-equation-content");
+        return tex is null ? "" : TexText.Convert(tex, tex, lose);
     }
 
     // A data URL is useless as alt text.

@@ -40,11 +40,19 @@ internal sealed class HtmlDepth
             return;
         }
 
-        // An end tag closes only an element with the same name.
         var count = _open.GetValueOrDefault(tag.Name);
-        var change = tag.Type == HtmlTokenType.StartTag ? 1 : count > 0 ? -1 : 0;
-        _open[tag.Name] = count + change;
-        _depth += change;
+        if (tag.Type == HtmlTokenType.StartTag)
+        {
+            _open[tag.Name] = count + 1;
+            _depth++;
+        }
+        else if (count > 0)
+        {
+            // An end tag closes only an element with the same name.
+            _open[tag.Name] = count - 1;
+            _depth--;
+        }
+
         if (_depth > MaxDepth)
         {
             throw new UnreadableException(Markdown.TooLargeMessage);

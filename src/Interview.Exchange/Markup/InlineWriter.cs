@@ -14,7 +14,7 @@ internal sealed class InlineWriter(Marks marks)
     /// <summary>Writes nodes as a paragraph, which is empty if they have no content.</summary>
     public string WriteParagraph(IEnumerable<INode> nodes)
     {
-        var lines = Tidy(string.Concat(nodes.Select(Write))).Split(Break)
+        var lines = CollapseSpaces(string.Concat(nodes.Select(Write))).Split(Break)
             .Where(line => !string.IsNullOrWhiteSpace(line))
             .Select(line => Indent(line) + Escaping.EscapeLineStart(Emphasis.Write(Words(line))));
         return string.Join(Break, lines);
@@ -39,9 +39,9 @@ internal sealed class InlineWriter(Marks marks)
         return width > 1 ? new string(NonBreakingSpace, width) : "";
     }
 
-    private static string Words(string line) => Tidy(line.Replace(NonBreakingSpace, ' ')).Trim();
+    private static string Words(string line) => CollapseSpaces(line.Replace(NonBreakingSpace, ' ')).Trim();
 
-    private static char Blank(char letter)
+    private static char NormalizeSpace(char letter)
     {
         if (letter is NonBreakingSpace or '\u2002' or '\u2003')
         {
@@ -51,23 +51,23 @@ internal sealed class InlineWriter(Marks marks)
         return char.IsWhiteSpace(letter) ? ' ' : letter;
     }
 
-    private static string Tidy(string text)
+    private static string CollapseSpaces(string text)
     {
-        var tidy = new StringBuilder();
+        var collapsed = new StringBuilder();
         foreach (var letter in text)
         {
-            if (letter != ' ' || tidy.Length == 0 || tidy[^1] != ' ')
+            if (letter != ' ' || collapsed.Length == 0 || collapsed[^1] != ' ')
             {
-                tidy.Append(letter);
+                collapsed.Append(letter);
             }
         }
 
-        return tidy.ToString();
+        return collapsed.ToString();
     }
 
     private string Write(INode node) => node switch
     {
-        IText text => Escaping.EscapeWords(string.Concat(Escaping.ReadableCode(text.Data).Select(Blank))),
+        IText text => Escaping.EscapeWords(string.Concat(Escaping.ReadableCode(text.Data).Select(NormalizeSpace))),
         IElement element => Write(element),
         _ => "",
     };
@@ -76,8 +76,8 @@ internal sealed class InlineWriter(Marks marks)
     {
         "br" => Break,
         "img" when !element.HasChildNodes => WriteImage(element),
-        "b" or "strong" when marks == Marks.All => Marked(element, Emphasis.Bold),
-        "i" or "em" when marks == Marks.All => Marked(element, Emphasis.Italics),
+        "b" or "strong" when marks == Marks.All => WriteEmphasis(element, Emphasis.Bold),
+        "i" or "em" when marks == Marks.All => WriteEmphasis(element, Emphasis.Italics),
         "sup" or "sub" when ScriptElement.Marked(element) is { } letters => letters,
         "code" or "kbd" or "samp" or "tt" when marks != Marks.None => WriteCode(CodeText.Extract(element)),
         "a" when marks != Marks.None && element.GetAttribute("href") is { Length: > 0 } address =>
@@ -88,21 +88,28 @@ internal sealed class InlineWriter(Marks marks)
     private string WriteInner(IElement element) => string.Concat(element.ChildNodes.Select(Write));
 
     // Emphasis can't start or end with a space, or span a line break.
-    private string Marked(IElement element, Func<string, string> mark) =>
-        string.Join(Break, WriteInner(element).Split(Break).Select(line =>
+    private string WriteEmphasis(IElement element, Func<string, string> mark) =>
+        string.Join(Break, WriteInner(element).Split(Break).Select(line => EmphasizeLine(line, mark)));
+
+    private static string EmphasizeLine(string line, Func<string, string> mark)
+    {
+        var words = line.Trim();
+        if (words.Length == 0)
         {
-            var words = line.Trim();
-            return words.Length == 0
-                ? line
-                : $"{line[..^line.TrimStart().Length]}{mark(words)}{line[line.TrimEnd().Length..]}";
-        }));
+            return line;
+        }
+
+        var leadingSpace = line[..^line.TrimStart().Length];
+        var trailingSpace = line[line.TrimEnd().Length..];
+        return leadingSpace + mark(words) + trailingSpace;
+    }
 
     private static string WriteCode(string text)
     {
-        var words = Tidy(string.Concat(Escaping.Readable(text))).Trim();
+        var words = CollapseSpaces(string.Concat(Escaping.Readable(text))).Trim();
         var fence = Escaping.Fence(words, minLength: 1);
-        var room = words.StartsWith('`') || words.EndsWith('`') ? " " : "";
-        return words.Length == 0 ? "" : $"{fence}{room}{words}{room}{fence}";
+        var padding = words.StartsWith('`') || words.EndsWith('`') ? " " : "";
+        return words.Length == 0 ? "" : $"{fence}{padding}{words}{padding}{fence}";
     }
 
     private string WriteLink(IElement element, string address)
@@ -112,8 +119,9 @@ internal sealed class InlineWriter(Marks marks)
         var target = path.AsSpan().ContainsAny('(', ')') ? $"<{path}>" : path;
 
         // A bracket would end the words; code and images have brackets of their own.
-        var hasOwn = words.Contains('`', StringComparison.Ordinal) || words.Contains("](", StringComparison.Ordinal);
-        var shown = hasOwn ? words : words.Replace("]", "\\]", StringComparison.Ordinal);
+        var hasOwnBrackets = words.Contains('`', StringComparison.Ordinal)
+            || words.Contains("](", StringComparison.Ordinal);
+        var shown = hasOwnBrackets ? words : words.Replace("]", "\\]", StringComparison.Ordinal);
         return words.Length == 0 ? words : $"[{shown}]({target})";
     }
 

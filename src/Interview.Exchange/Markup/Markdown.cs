@@ -56,16 +56,10 @@ internal static partial class Markdown
         }
 
         new ForeignHtml(lose ?? (_ => { }), keep).Adapt(body);
-        var text = Stabilize(body, Marks.All) ?? (ScriptElement.Release(body) ? Stabilize(body, Marks.All) : null);
-        if (text is null)
-        {
-            lose?.Invoke("Bold and italics were removed from some text.");
-            text = Stabilize(body, Marks.CodeAndLinks) ?? Stabilize(body, Marks.None)
-                ?? throw new UnreadableException(TooLargeMessage);
-        }
+        var text = WriteStableText(body, lose);
 
         // The bank renders no link into a folder or a script of another program.
-        if (lose is not null && CountLinks(body) is > 0 and var links && CountLinks(Parse(ToHtml(text))) < links)
+        if (lose is not null && HasLostLinks(body, text))
         {
             lose("A link was skipped.");
         }
@@ -78,9 +72,16 @@ internal static partial class Markdown
     public static string Of(string markdown) => IsSimple(markdown) ? markdown : FromHtml(ToHtml(markdown));
 
     /// <summary>Converts plain text to Markdown, preserving line breaks and paragraphs.</summary>
-    public static string FromPlain(string words) => IsSimple(words) ? words : FromHtml(string.Concat(
-        words.ReplaceLineEndings("\n").Split("\n\n").Select(part =>
-            $"<p>{Encode(part.Trim('\n'))}</p>")));
+    public static string FromPlain(string words)
+    {
+        if (IsSimple(words))
+        {
+            return words;
+        }
+
+        var paragraphs = words.ReplaceLineEndings("\n").Split("\n\n");
+        return FromHtml(string.Concat(paragraphs.Select(paragraph => $"<p>{Encode(paragraph.Trim('\n'))}</p>")));
+    }
 
     /// <summary>Encodes plain text as HTML, preserving line breaks and indentation.</summary>
     public static string Encode(string words) => string.Join("<br>", words.Split('\n').Select(line =>
@@ -98,18 +99,63 @@ internal static partial class Markdown
     public static string ToHtml(string markdown) => Render(markdown).Html;
 
     /// <summary>Converts Markdown to one line of plain text.</summary>
-    public static string ToPlain(string markdown) =>
-        IsSimple(markdown) ? markdown
-        : string.Join(' ', Render(markdown).Plain.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    public static string ToPlain(string markdown)
+    {
+        if (IsSimple(markdown))
+        {
+            return markdown;
+        }
+
+        return string.Join(' ', Render(markdown).Plain.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    }
 
     private static RichText Render(string markdown) => RichText.OfMarkdown(markdown)
         ?? throw new UnreadableException(TooLargeMessage);
 
     // Fast path for large tables: most text is a few words that need no conversion.
-    public static bool IsSimple(string text) => (text.Length <= MaxSimpleLength && text.All(char.IsAsciiDigit))
-        || (text.Length <= MaxSimpleLength && char.IsLetter(text[0]) && text[^1] != ' '
-            && !text.Contains("  ", StringComparison.Ordinal)
-            && text.All(letter => char.IsLetterOrDigit(letter) || Signs.Contains(letter)));
+    public static bool IsSimple(string text)
+    {
+        if (text.Length > MaxSimpleLength)
+        {
+            return false;
+        }
+
+        if (text.All(char.IsAsciiDigit))
+        {
+            return true;
+        }
+
+        var hasExtraSpaces = text[^1] == ' ' || text.Contains("  ", StringComparison.Ordinal);
+        return char.IsLetter(text[0])
+            && !hasExtraSpaces
+            && text.All(letter => char.IsLetterOrDigit(letter) || Signs.Contains(letter));
+    }
+
+    // Gives up more and more formatting until the text survives a round trip.
+    private static string WriteStableText(IElement body, Action<string>? lose)
+    {
+        if (Stabilize(body, Marks.All) is { } text)
+        {
+            return text;
+        }
+
+        var hadScripts = ScriptElement.Release(body);
+        if (hadScripts && Stabilize(body, Marks.All) is { } withPlainScripts)
+        {
+            return withPlainScripts;
+        }
+
+        lose?.Invoke("Bold and italics were removed from some text.");
+        return Stabilize(body, Marks.CodeAndLinks)
+            ?? Stabilize(body, Marks.None)
+            ?? throw new UnreadableException(TooLargeMessage);
+    }
+
+    private static bool HasLostLinks(IElement body, string markdown)
+    {
+        var linkCount = CountLinks(body);
+        return linkCount > 0 && CountLinks(Parse(ToHtml(markdown))) < linkCount;
+    }
 
     // Renders and reparses until the text is stable. Returns null if markup swallowed any words.
     private static string? Stabilize(IElement body, Marks marks)

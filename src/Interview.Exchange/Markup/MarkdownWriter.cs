@@ -28,7 +28,7 @@ internal sealed class MarkdownWriter
         var run = new List<INode>();
         foreach (var node in parent.ChildNodes)
         {
-            if (node is IElement element && Block(element) is { } write)
+            if (node is IElement element && FindBlockWriter(element) is { } write)
             {
                 EndParagraph();
                 blocks.AddRange(write());
@@ -53,19 +53,21 @@ internal sealed class MarkdownWriter
         }
     }
 
-    private Func<IEnumerable<string>>? Block(IElement element) => element.LocalName switch
+    private Func<IEnumerable<string>>? FindBlockWriter(IElement element) => element.LocalName switch
     {
-        "ul" => () => List(element, _ => "* "),
-        "ol" => () => List(element, place => $"{place}) "),
+        "ul" => () => WriteList(element, _ => "* "),
+        "ol" => () => WriteList(element, place => $"{place}) "),
         "blockquote" => () => WriteQuote(element),
         "pre" => () => WriteCode(element),
         "table" => () => WriteTable(element),
         "hr" => () => ["***"],
         "h1" or "h2" or "h3" or "h4" or "h5" or "h6" => () => WriteHeading(element),
-        _ when element.LocalName is "p" || element.Children.Any(child => Block(child) is not null) || IsBox(element) =>
-            () => WriteBlocks(element),
+        _ when IsContainer(element) => () => WriteBlocks(element),
         _ => null,
     };
+
+    private bool IsContainer(IElement element) =>
+        element.LocalName == "p" || element.Children.Any(child => FindBlockWriter(child) is not null) || IsBox(element);
 
     private static bool IsBox(IElement element) => element.LocalName is
         "div" or "section" or "article" or "main" or "header" or "footer" or "figure" or "figcaption" or "address"
@@ -73,10 +75,13 @@ internal sealed class MarkdownWriter
         or "option";
 
     // A heading of its own would end the prompt of a question.
-    private IEnumerable<string> WriteHeading(IElement element) =>
-        _inline.WriteParagraph([element]).TrimStart() is { Length: > 0 } words ? [InlineWriter.Strong(words)] : [];
+    private IEnumerable<string> WriteHeading(IElement element)
+    {
+        var words = _inline.WriteParagraph([element]).TrimStart();
+        return words.Length == 0 ? [] : [InlineWriter.Strong(words)];
+    }
 
-    private IEnumerable<string> List(IElement list, Func<int, string> mark)
+    private IEnumerable<string> WriteList(IElement list, Func<int, string> mark)
     {
         var items = list.Children.Select(WriteBlocks)
             .Where(blocks => blocks.Count > 0)
@@ -88,17 +93,20 @@ internal sealed class MarkdownWriter
     /// <summary>Prefixes text with a list marker and indents later lines, by default to the marker's width.</summary>
     public static string Indented(string mark, string text, int? indent = null)
     {
-        var room = new string(' ', indent ?? mark.Length);
+        var padding = new string(' ', indent ?? mark.Length);
         return mark + string.Join('\n', text.Split('\n').Select((line, place) =>
-            place == 0 || line.Length == 0 ? line : room + line));
+            place == 0 || line.Length == 0 ? line : padding + line));
     }
 
     /// <summary>A text as a block quote.</summary>
     public static string Quoted(string text) =>
         string.Join('\n', text.Split('\n').Select(line => line.Length > 0 ? $"> {line}" : ">"));
 
-    private IEnumerable<string> WriteQuote(IElement element) =>
-        WriteBlocks(element) is { Count: > 0 } blocks ? [Quoted(string.Join(Blank, blocks))] : [];
+    private IEnumerable<string> WriteQuote(IElement element)
+    {
+        var blocks = WriteBlocks(element);
+        return blocks.Count == 0 ? [] : [Quoted(string.Join(Blank, blocks))];
+    }
 
     private static IEnumerable<string> WriteCode(IElement element)
     {
@@ -112,9 +120,13 @@ internal sealed class MarkdownWriter
         var name = element.QuerySelector("code")?.ClassList
             .FirstOrDefault(name => name.StartsWith(Language, StringComparison.Ordinal))?[Language.Length..];
         var fence = Escaping.Fence(text, minLength: 3);
-        return [$"{fence}{(name is not null && name.All(char.IsLetterOrDigit) ? name : "")}\n{text}\n{fence}"];
+        var language = name is not null && name.All(char.IsLetterOrDigit) ? name : "";
+        return [$"{fence}{language}\n{text}\n{fence}"];
     }
 
-    private IEnumerable<string> WriteTable(IElement table) =>
-        TableWriter.Write(table, _inline.WriteCell) is { Length: > 0 } rows ? [rows] : [];
+    private IEnumerable<string> WriteTable(IElement table)
+    {
+        var rows = TableWriter.Write(table, _inline.WriteCell);
+        return rows.Length == 0 ? [] : [rows];
+    }
 }

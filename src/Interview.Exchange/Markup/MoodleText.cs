@@ -29,9 +29,9 @@ internal static partial class MoodleText
                 return picture.Value;
             }
 
-            if (keep(address) is { } kept)
+            if (keep(address) is { } newAddress)
             {
-                return $"![{words}]({kept})";
+                return $"![{words}]({newAddress})";
             }
 
             lose("A picture was skipped.");
@@ -43,23 +43,31 @@ internal static partial class MoodleText
     {
         var html = new StringBuilder();
         var isCode = false;
-        var last = "";
+        var previousLine = "";
         foreach (var (place, line) in text.Split('\n').Index())
         {
-            html.Append(place == 0 ? "" : isCode ? "\n" : last.EndsWith('>') || IsTag(line) ? " " : "<br>")
-                .Append(line);
-            var start = At(line, "<pre");
-            var end = At(line, "</pre");
+            if (place > 0)
+            {
+                html.Append(isCode ? "\n" : GetBreakBetween(previousLine, line));
+            }
+
+            html.Append(line);
+            var start = FindLast(line, "<pre");
+            var end = FindLast(line, "</pre");
             isCode = start > end || (isCode && end < 0);
-            last = line.TrimEnd();
+            previousLine = line.TrimEnd();
         }
 
         return html.ToString();
     }
 
-    private static bool IsTag(string line) => line.AsSpan().TrimStart().StartsWith('<');
+    private static string GetBreakBetween(string previousLine, string line)
+    {
+        var isNextToTag = previousLine.EndsWith('>') || line.AsSpan().TrimStart().StartsWith('<');
+        return isNextToTag ? " " : "<br>";
+    }
 
-    private static int At(string line, string tag) => line.LastIndexOf(tag, StringComparison.OrdinalIgnoreCase);
+    private static int FindLast(string line, string tag) => line.LastIndexOf(tag, StringComparison.OrdinalIgnoreCase);
 
     [GeneratedRegex(
         @"!\[(?<words>[^\]]*)\]\(\s*(?<address>[^\s)]+)[^)]*\)",

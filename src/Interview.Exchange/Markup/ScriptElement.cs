@@ -43,10 +43,13 @@ internal static class ScriptElement
     /// <summary>Returns the element's text in delimiters, or null if it's written as plain text.</summary>
     public static string? Marked(IElement element)
     {
+        if (element.Children.Length > 0 || element.HasAttribute(Written))
+        {
+            return null;
+        }
+
         var mark = element.LocalName == "sup" ? '^' : '~';
-        return element.Children.Length > 0 || element.HasAttribute(Written)
-            ? null
-            : $"{mark}{element.TextContent}{mark}";
+        return $"{mark}{element.TextContent}{mark}";
     }
 
     private static string Words(IElement element) => element.LocalName == "sup"
@@ -59,13 +62,9 @@ internal static class ScriptElement
         element.SetAttribute(Written, "");
     }
 
-    private static char Before(IElement element) => Beside(element, node => node.PreviousSibling) is [.., var last]
-        ? last
-        : ' ';
+    private static char Before(IElement element) => Beside(element, node => node.PreviousSibling).LastOrDefault(' ');
 
-    private static char After(IElement element) => Beside(element, node => node.NextSibling) is [var first, ..]
-        ? first
-        : ' ';
+    private static char After(IElement element) => Beside(element, node => node.NextSibling).FirstOrDefault(' ');
 
     // The nearest words in the same line; empty at its end.
     private static string Beside(INode node, Func<INode, INode?> next)

@@ -31,8 +31,8 @@ internal static class TableCells
     // Separate paragraphs, items, and rows with a semicolon unless there's already punctuation.
     private static void Separate(IElement cell)
     {
-        var last = (IText?)null;
-        var block = (INode)cell;
+        IText? last = null;
+        INode block = cell;
         var texts = cell.Descendants<IText>().Where(text => !string.IsNullOrWhiteSpace(text.Data)).ToList();
         if (texts.Count > MaxTextNodes)
         {
@@ -46,8 +46,8 @@ internal static class TableCells
             {
                 last.Data = last.Data.TrimEnd();
                 var place = OutermostStart(text, next);
-                place.Parent!.InsertBefore(
-                    cell.Owner!.CreateTextNode(char.IsPunctuation(last.Data[^1]) ? " " : "; "), place);
+                var separator = char.IsPunctuation(last.Data[^1]) ? " " : "; ";
+                place.Parent!.InsertBefore(cell.Owner!.CreateTextNode(separator), place);
             }
 
             last = text;

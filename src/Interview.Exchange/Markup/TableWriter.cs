@@ -9,29 +9,30 @@ internal static class TableWriter
 {
     // A larger one is more than the bank reads as one paragraph.
     private const int MaxCells = 4096;
+    private const int MaxSpan = 50;
 
     /// <summary>A table of HTML; empty if it has no cell.</summary>
     /// <param name="write">Gives the text of a cell.</param>
     public static string Write(IElement table, Func<IElement, string> write)
     {
         var rows = new List<IReadOnlyList<string>>();
-        var below = new Dictionary<int, int>();
+        var coveredRowsByColumn = new Dictionary<int, int>();
         foreach (var row in table.QuerySelectorAll("tr").Where(row => row.Closest("table") == table))
         {
             var cells = new List<string>();
             foreach (var cell in row.Children)
             {
-                Skip(cells, below);
+                PadCoveredColumns(cells, coveredRowsByColumn);
                 var width = Span(cell, "colspan");
                 var height = Span(cell, "rowspan");
                 for (var column = 0; column < width; column++)
                 {
-                    below[cells.Count] = height - 1;
+                    coveredRowsByColumn[cells.Count] = height - 1;
                     cells.Add(column == 0 ? write(cell) : "");
                 }
             }
 
-            Skip(cells, below);
+            PadCoveredColumns(cells, coveredRowsByColumn);
             if (cells.Count > 0)
             {
                 rows.Add(cells);
@@ -66,17 +67,17 @@ internal static class TableWriter
     }
 
     // Pad the columns covered by a rowspan from above.
-    private static void Skip(List<string> cells, Dictionary<int, int> below)
+    private static void PadCoveredColumns(List<string> cells, Dictionary<int, int> coveredRowsByColumn)
     {
-        while (below.GetValueOrDefault(cells.Count) > 0)
+        while (coveredRowsByColumn.GetValueOrDefault(cells.Count) > 0)
         {
-            below[cells.Count]--;
+            coveredRowsByColumn[cells.Count]--;
             cells.Add("");
         }
     }
 
     private static int Span(IElement cell, string name) =>
         int.TryParse(cell.GetAttribute(name), NumberStyles.None, CultureInfo.InvariantCulture, out var span)
-            ? Math.Clamp(span, 1, 50)
+            ? Math.Clamp(span, 1, MaxSpan)
             : 1;
 }

@@ -62,11 +62,11 @@ internal sealed class TexFormula
     private string ReadPart(char before) => _tex[_position++] switch
     {
         '{' => ReadGroup(),
-        '^' => Apart(ScriptText.Raised(ReadArgument())),
-        '_' => Apart(ScriptText.Lowered(ReadArgument())),
+        '^' => SeparateFromNext(ScriptText.Raised(ReadArgument())),
+        '_' => SeparateFromNext(ScriptText.Lowered(ReadArgument())),
         '\\' => ReadCommand(before),
         '~' => " ",
-        '&' or '$' => Unknown(),
+        '&' or '$' => MarkUnknown(),
         var letter => letter.ToString(),
     };
 
@@ -85,20 +85,32 @@ internal sealed class TexFormula
             _position++;
         }
 
-        return Next is '\0' or '}' ? Unknown() : ReadPart(' ');
+        if (Next is '\0' or '}')
+        {
+            return MarkUnknown();
+        }
+
+        return ReadPart(' ');
     }
 
-    private string ReadCommand(char before) => ReadName() switch
+    private string ReadCommand(char before)
     {
-        "frac" or "dfrac" or "tfrac" => ReadFraction(before),
-        "sqrt" when Next != '[' => Apart($"√{Parenthesize(ReadArgument())}"),
-        "text" or "textrm" or "mathrm" or "mathit" or "mathbf" or "mathcal" or "operatorname" => ReadWords(),
-        "," or ";" or ":" or " " or "quad" or "qquad" => " ",
-        "bmod" or "mod" => " mod ",
-        ("log" or "ln" or "exp" or "min" or "max" or "sin" or "cos" or "tan" or "lim") and var name =>
-            char.IsLetterOrDigit(before) ? $" {name}" : name,
-        var name => Signs.GetValueOrDefault(name) ?? Unknown(),
-    };
+        var name = ReadName();
+        if (name is "log" or "ln" or "exp" or "min" or "max" or "sin" or "cos" or "tan" or "lim")
+        {
+            return char.IsLetterOrDigit(before) ? $" {name}" : name;
+        }
+
+        return name switch
+        {
+            "frac" or "dfrac" or "tfrac" => ReadFraction(before),
+            "sqrt" when Next != '[' => SeparateFromNext($"√{Parenthesize(ReadArgument())}"),
+            "text" or "textrm" or "mathrm" or "mathit" or "mathbf" or "mathcal" or "operatorname" => ReadWords(),
+            "," or ";" or ":" or " " or "quad" or "qquad" => " ",
+            "bmod" or "mod" => " mod ",
+            _ => Signs.GetValueOrDefault(name) ?? MarkUnknown(),
+        };
+    }
 
     // Leading and trailing spaces are significant.
     private string ReadWords()
@@ -106,8 +118,17 @@ internal sealed class TexFormula
         var start = _position;
         var words = ReadArgument();
         var written = _tex[start..Math.Min(_position, _tex.Length)];
-        return (written.StartsWith("{ ", StringComparison.Ordinal) ? " " : "") + words
-            + (written.EndsWith(" }", StringComparison.Ordinal) ? " " : "");
+        if (written.StartsWith("{ ", StringComparison.Ordinal))
+        {
+            words = " " + words;
+        }
+
+        if (written.EndsWith(" }", StringComparison.Ordinal))
+        {
+            words += " ";
+        }
+
+        return words;
     }
 
     private string ReadName()
@@ -128,15 +149,19 @@ internal sealed class TexFormula
 
     private string ReadFraction(char before)
     {
-        var text = $"{Parenthesize(ReadArgument())}/{Parenthesize(ReadArgument())}";
-        return IsFollowed || Next == '\\' || char.IsLetterOrDigit(before) || before is '/' or ')' ? $"({text})" : text;
+        var numerator = Parenthesize(ReadArgument());
+        var denominator = Parenthesize(ReadArgument());
+        var text = $"{numerator}/{denominator}";
+        var touchesPrevious = char.IsLetterOrDigit(before) || before is '/' or ')';
+        var touchesNext = IsFollowed || Next == '\\';
+        return touchesPrevious || touchesNext ? $"({text})" : text;
     }
 
-    private string Apart(string text) => char.IsLetterOrDigit(Next) ? $"{text} " : text;
+    private string SeparateFromNext(string text) => char.IsLetterOrDigit(Next) ? $"{text} " : text;
 
     private static string Parenthesize(string text) => text.Length == 1 || text.All(char.IsDigit) ? text : $"({text})";
 
-    private string Unknown()
+    private string MarkUnknown()
     {
         _isUnknown = true;
         return "";

@@ -27,14 +27,15 @@ internal static partial class TexText
         if (words is null)
         {
             lose("A formula stays in TeX, which isn't rendered here. Rewrite it as text.");
+            return written;
         }
 
-        return words ?? written;
+        return words;
     }
 
-    // An opening delimiter stops the match, so an unclosed formula doesn't scan the whole text.
     public static string RemoveFormulas(string text) => FormulaRegex().Replace(text, " ");
 
+    // An opening delimiter stops the match, so an unclosed formula doesn't scan the whole text.
     [GeneratedRegex(
         @"\\\((?<tex>(\\[^(]|[^\\])+?)\\\)|\\\[(?<tex>(\\[^\[]|[^\\])+?)\\\]|\[\$\$?\](?<tex>[^$]+)\[/\$\$?\]"
             + @"|\$\$(?<tex>[^$]+)\$\$|\[latex\](?<tex>[^\[]+)\[/latex\]",

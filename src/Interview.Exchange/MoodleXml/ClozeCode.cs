@@ -14,13 +14,14 @@ internal static partial class ClozeCode
     /// <param name="words">The word list, or empty if answers are typed.</param>
     public static string Write(string html, ImmutableArray<string> words) => Gaps.Replace(html, answers =>
     {
+        var type = words.IsEmpty ? "SHORTANSWER" : "MULTICHOICE_S";
+        var right = answers.Select(answer => $"={WriteAnswer(answer)}");
+        var wrong = words.Except(answers, StringComparer.OrdinalIgnoreCase).Select(WriteAnswer);
+        return $"{{1:{type}:{string.Join('~', right.Concat(wrong))}}}";
+
         // In typed answers, an asterisk is a wildcard. Drop-down choices are HTML.
-        Func<string, string> write = words.IsEmpty
-            ? answer => WrittenAnswers.Write(Escape(answer))
-            : answer => Escape(MarkupOf(answer));
-        var right = answers.Select(answer => $"={write(answer)}");
-        var wrong = words.Except(answers, StringComparer.OrdinalIgnoreCase).Select(write);
-        return $"{{1:{(words.IsEmpty ? "SHORTANSWER" : "MULTICHOICE_S")}:{string.Join('~', right.Concat(wrong))}}}";
+        string WriteAnswer(string answer) =>
+            words.IsEmpty ? WrittenAnswers.Write(Escape(answer)) : Escape(MarkupOf(answer));
     });
 
     /// <summary>Returns the text with gaps in the bank's syntax, and the word list.</summary>
@@ -39,15 +40,19 @@ internal static partial class ClozeCode
                 throw new UnreadableException($"The bank doesn't support the gap {code.Value}.");
             }
 
-            var answers = Answers(code.Groups["answers"].Value, isChosen).ToList();
-            words.UnionWith(isChosen ? answers.Select(answer => answer.Words) : []);
-            var right = isChosen ? Picked(answers, lose) : WrittenAnswers.ListCorrect(answers, lose);
+            var answers = ParseAnswers(code.Groups["answers"].Value, isChosen).ToList();
+            if (isChosen)
+            {
+                words.UnionWith(answers.Select(answer => answer.Words));
+            }
+
+            var right = isChosen ? ListCorrectChoices(answers, lose) : WrittenAnswers.ListCorrect(answers, lose);
             return WebUtility.HtmlEncode(Gaps.Format(right));
         });
         return (text, [.. words]);
     }
 
-    private static IEnumerable<string> Picked(
+    private static IEnumerable<string> ListCorrectChoices(
         List<(string Words, decimal Worth, string Feedback)> answers, Action<string> lose)
     {
         if (answers.Exists(answer => answer.Feedback.Length > 0 || answer.Worth is > 0 and < 100))
@@ -58,16 +63,25 @@ internal static partial class ClozeCode
         return answers.Where(answer => answer.Worth == 100).Select(answer => answer.Words);
     }
 
-    private static IEnumerable<(string Words, decimal Worth, string Feedback)> Answers(string code, bool isChosen) =>
+    private static IEnumerable<(string Words, decimal Worth, string Feedback)> ParseAnswers(
+        string code, bool isChosen) =>
         from Match answer in AnswerRegex().Matches(code)
-        let weight = answer.Groups["weight"]
         let text = WebUtility.HtmlDecode(EscapedRegex().Replace(answer.Groups["text"].Value, "${letter}")).Trim()
         select (
             isChosen ? WebUtility.HtmlDecode(text) : text,
-            weight.Success ? decimal.Parse(weight.Value, CultureInfo.InvariantCulture)
-                : answer.Groups["right"].Success ? 100
-                : 0,
+            ParseWorth(answer),
             answer.Groups["feedback"].Value.Trim());
+
+    private static decimal ParseWorth(Match answer)
+    {
+        var weight = answer.Groups["weight"];
+        if (weight.Success)
+        {
+            return decimal.Parse(weight.Value, CultureInfo.InvariantCulture);
+        }
+
+        return answer.Groups["right"].Success ? 100 : 0;
+    }
 
     // Moodle takes the escapes off these two, and reads entities for the others (question/type/multianswer,
     // qtype_multianswer_extract_question).

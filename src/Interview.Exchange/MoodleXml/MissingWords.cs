@@ -13,7 +13,8 @@ internal static partial class MissingWords
     public static (string Html, ImmutableArray<string> Words) Read(string html, XElement question, Action<string> lose)
     {
         var choices = question.Elements("selectoption").Concat(question.Elements("dragbox")).ToList();
-        if (choices.DistinctBy(choice => choice.Element("group")?.Value, StringComparer.Ordinal).Skip(1).Any())
+        var groupCount = choices.DistinctBy(choice => choice.Element("group")?.Value, StringComparer.Ordinal).Count();
+        if (groupCount > 1)
         {
             lose("The groups of choices were merged, so every gap offers all the words.");
         }
@@ -21,7 +22,8 @@ internal static partial class MissingWords
         var words = choices.ConvertAll(choice => WebUtility.HtmlDecode(choice.Element("text")?.Value ?? "").Trim());
         var text = PlaceholderRegex().Replace(html, gap =>
         {
-            var word = words.ElementAtOrDefault(int.Parse(gap.ValueSpan[2..^2], CultureInfo.InvariantCulture) - 1)
+            var choiceNumber = int.Parse(gap.ValueSpan[2..^2], CultureInfo.InvariantCulture);
+            var word = words.ElementAtOrDefault(choiceNumber - 1)
                 ?? throw new UnreadableException($"The gap {gap.Value} has no choice.");
             return WebUtility.HtmlEncode(Gaps.Format(word));
         });

@@ -47,12 +47,13 @@ internal sealed class MoodleFiles(ImportedPictures pictures)
         {
             var path = address.StartsWith(Folder, StringComparison.Ordinal) ? address[Folder.Length..] : "";
             var file = files[Uri.UnescapeDataString(path.Split('?')[0])].FirstOrDefault();
-            if (file is not null)
+            if (file is null)
             {
-                _shown.Add(file);
+                return null;
             }
 
-            return file is null ? null : ImportedPictures.DecodeBase64(file.Value);
+            _shown.Add(file);
+            return ImportedPictures.DecodeBase64(file.Value);
         });
     }
 

@@ -70,16 +70,15 @@ internal sealed partial class MoodleReader(XElement question, ImportCollector co
 
     private string? GetKind(string type) => type switch
     {
-        "multichoice" => question.Element("single")?.Value.Trim() is "false" or "0"
-            ? ItemKind.MultipleChoice
-            : ItemKind.SingleChoice,
+        "multichoice" when question.Element("single")?.Value.Trim() is "false" or "0" => ItemKind.MultipleChoice,
+        "multichoice" => ItemKind.SingleChoice,
         "shortanswer" or "multianswer" or "gapselect" or "ddwtos" => ItemKind.Cloze,
         "match" => ItemKind.Match,
         _ => MoodleWriter.Types.Where(known => known.Value == type).Select(known => known.Key).FirstOrDefault(),
     };
 
     // A short answer becomes a gap after the text.
-    private Item Word(Item item)
+    private Item ReadShortAnswer(Item item)
     {
         var answers = ReadAnswers().Select(answer => (answer.Words, answer.Fraction, answer.Feedback)).ToList();
         var right = WrittenAnswers.ListCorrect(answers, Warn).Select(Escaping.EscapeWords);
@@ -98,9 +97,10 @@ internal sealed partial class MoodleReader(XElement question, ImportCollector co
 
     private Item WithAnswers(Item item) => item.Kind switch
     {
-        ItemKind.TrueFalse => item with { Parts = [Judgement("True", 0), Judgement("False", 1)] },
+        ItemKind.TrueFalse => item with { Parts = [ReadTruthValue("True", 0), ReadTruthValue("False", 1)] },
         ItemKind.Numeric => ReadNumber(item),
-        ItemKind.Cloze => question.Attribute("type")!.Value == "shortanswer" ? Word(item) : ReadCloze(item),
+        ItemKind.Cloze when question.Attribute("type")!.Value == "shortanswer" => ReadShortAnswer(item),
+        ItemKind.Cloze => ReadCloze(item),
         ItemKind.Match => item with
         {
             Parts = [.. question.Elements("subquestion").Select(pair => new ItemPart(
@@ -117,7 +117,7 @@ internal sealed partial class MoodleReader(XElement question, ImportCollector co
     };
 
     // Where the answers are in another language, Moodle takes the first for "true".
-    private ItemPart Judgement(string word, int place)
+    private ItemPart ReadTruthValue(string word, int place)
     {
         var answers = ReadAnswers().ToList();
         var answer = answers.Find(each => each.Words.Equals(word, StringComparison.OrdinalIgnoreCase));
@@ -148,7 +148,8 @@ internal sealed partial class MoodleReader(XElement question, ImportCollector co
     private Item ReadNumber(Item item)
     {
         var answers = ReadAnswers().ToList();
-        if (answers.RemoveAll(answer => answer.Words is "" or "*" && answer.Fraction <= 0) > 0)
+        var catchAllCount = answers.RemoveAll(answer => answer.Words is "" or "*" && answer.Fraction <= 0);
+        if (catchAllCount > 0)
         {
             collector.Note(_line, "Feedback for all other numbers was skipped.");
         }

@@ -13,11 +13,25 @@ internal sealed class FrontMatter(List<string> lines)
     {
         var all = text.ReplaceLineEndings("\n").TrimStart().Split('\n');
         var end = all[0].TrimEnd() == Fence ? Array.FindIndex(all, 1, line => line.TrimEnd() == Fence) : -1;
-        return (end < 0 ? null : new FrontMatter([.. all[1..end]]), string.Join('\n', all[(end + 1)..]));
+        if (end < 0)
+        {
+            return (null, string.Join('\n', all));
+        }
+
+        return (new FrontMatter([.. all[1..end]]), string.Join('\n', all[(end + 1)..]));
     }
 
     /// <summary>Gets a value, or an empty string. Invalid YAML, such as <c>Kafka: lag</c>, is read as text.</summary>
-    public string Get(string key) => FindRawValue(key) is { } raw ? ParseScalar(raw) ?? raw.Trim() : "";
+    public string Get(string key)
+    {
+        var raw = FindRawValue(key);
+        if (raw is null)
+        {
+            return "";
+        }
+
+        return ParseScalar(raw) ?? raw.Trim();
+    }
 
     /// <summary>Sets a value, in quotes if it needs them. An empty value removes the key.</summary>
     public void Set(string key, string value)
@@ -40,9 +54,11 @@ internal sealed class FrontMatter(List<string> lines)
 
     public override string ToString() => $"{Fence}\n{string.Join('\n', lines)}\n{Fence}\n";
 
-    private static string Quote(string value) => value is not ("~" or "null") && ParseScalar($" {value}") == value
-        ? value
-        : $"'{value.Replace("'", "''", StringComparison.Ordinal)}'";
+    private static string Quote(string value)
+    {
+        var needsQuotes = value is "~" or "null" || ParseScalar($" {value}") != value;
+        return needsQuotes ? $"'{value.Replace("'", "''", StringComparison.Ordinal)}'" : value;
+    }
 
     private static string? ParseScalar(string raw)
     {
@@ -73,8 +89,12 @@ internal sealed class FrontMatter(List<string> lines)
     private (int Start, int Count) Locate(string key)
     {
         var start = lines.FindIndex(line => line.StartsWith($"{key}:", StringComparison.Ordinal));
-        return start < 0
-            ? (lines.Count, 0)
-            : (start, 1 + lines.Skip(start + 1).TakeWhile(line => line is "" or [' ', ..]).Count());
+        if (start < 0)
+        {
+            return (lines.Count, 0);
+        }
+
+        var continuationCount = lines.Skip(start + 1).TakeWhile(line => line is "" or [' ', ..]).Count();
+        return (start, 1 + continuationCount);
     }
 }

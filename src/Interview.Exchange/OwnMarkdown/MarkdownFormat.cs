@@ -86,8 +86,13 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         }
         else
         {
-            throw new UnreadableException("No questions were found. Make each one a heading or a list item."
-                + (hasFrontMatter ? " Cards between --- lines aren't supported. A question file needs a kind." : ""));
+            var message = "No questions were found. Make each one a heading or a list item.";
+            if (hasFrontMatter)
+            {
+                message += " Cards between --- lines aren't supported. A question file needs a kind.";
+            }
+
+            throw new UnreadableException(message);
         }
     }
 

@@ -24,12 +24,12 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     /// <exception cref="UnreadableException">That makes the text too long.</exception>
     public static string Fill(string html, Func<string, string?> fill)
     {
-        var left = Markdown.MaxLength;
+        var remainingLength = Markdown.MaxLength;
         return Name().Replace(html, name =>
         {
             var words = fill(WebUtility.HtmlDecode(name.Groups["name"].Value));
-            left -= words?.Length ?? 0;
-            if (left < 0)
+            remainingLength -= words?.Length ?? 0;
+            if (remainingLength < 0)
             {
                 throw new UnreadableException(Markdown.TooLargeMessage);
             }
@@ -54,13 +54,13 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
             throw new UnreadableException($"Its text has no place for the blank [{missing.First()}].");
         }
 
-        var chosen = blanks.Count(blank => blank.IsChosen);
-        if (chosen > 0 && chosen < blanks.Count)
+        var chosenCount = blanks.Count(blank => blank.IsChosen);
+        if (chosenCount > 0 && chosenCount < blanks.Count)
         {
             lose("Its free-text blanks now offer words to choose from, like its other blanks.");
         }
 
-        var words = chosen == 0 ? [] : blanks.SelectMany(blank => blank.Words);
+        var words = chosenCount == 0 ? [] : blanks.SelectMany(blank => blank.Words);
         return (text, new SortedSet<string>(words, StringComparer.OrdinalIgnoreCase));
     }
 
@@ -68,18 +68,19 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     private Blank BlankOf(XElement response, string type)
     {
         var labels = response.Descendants("response_label").ToList();
-        var comparisons = labels.Attributes("scoring_algorithm").Select(way => way.Value).ToList();
+        var comparisons = labels.Attributes("scoring_algorithm").Select(attribute => attribute.Value).ToList();
         if (comparisons.Contains("TextRegex", StringComparer.Ordinal))
         {
             throw new UnreadableException("One of its blanks is checked by a regular expression.");
         }
 
-        if (comparisons.Exists(way => way is "TextContainsAnswer" or "TextCloseEnough"))
+        if (comparisons.Exists(algorithm => algorithm is "TextContainsAnswer" or "TextCloseEnough"))
         {
             lose("A blank also accepted similar answers. That isn't supported: words must match exactly.");
         }
 
-        var isChosen = type == Chosen || labels.Attributes("answer_type").Any(way => way.Value != "openEntry");
+        var isChosen = type == Chosen
+            || labels.Attributes("answer_type").Any(attribute => attribute.Value != "openEntry");
         var best = rules.ListBest(response).ToHashSet(StringComparer.Ordinal);
         var name = Qti1Quiz.NameOf(response);
         return new Blank(

@@ -23,12 +23,20 @@ internal static class Qti1Numbers
             lose("Another number that earns credit was skipped.");
         }
 
-        return (First("varequal"), First("vargte", "vargt"), First("varlte", "varlt")) switch
+        var exact = First("varequal");
+        var low = First("vargte", "vargt");
+        var high = First("varlte", "varlt");
+        if (low is not null && high is not null)
         {
-            (_, { } low, { } high) => With(item, (low + high) / 2, (high - low) / 2),
-            ({ } exact, null, null) => With(item, exact, 0),
-            _ => throw new UnreadableException("It accepts any number above or below a limit."),
-        };
+            return ToNumeric(item, (low.Value + high.Value) / 2, (high.Value - low.Value) / 2);
+        }
+
+        if (exact is not null && low is null && high is null)
+        {
+            return ToNumeric(item, exact.Value, 0);
+        }
+
+        throw new UnreadableException("It accepts any number above or below a limit.");
 
         decimal? First(params string[] names) =>
             rule.Tests(names).FirstOrDefault() is { } test ? QtiAnswers.ParseDecimal(test.Value) : null;
@@ -41,7 +49,8 @@ internal static class Qti1Numbers
     /// <param name="read">Turns HTML into Markdown.</param>
     public static Item FromFormula(Item item, XElement formula, string html, Func<string, string> read)
     {
-        if (formula.Descendants("var_set").FirstOrDefault() is not { } set || set.Element("answer") is not { } answer)
+        var set = formula.Descendants("var_set").FirstOrDefault();
+        if (set?.Element("answer") is not { } answer)
         {
             throw new UnreadableException("Its answer comes from a formula, and no values were generated for it.");
         }
@@ -54,13 +63,13 @@ internal static class Qti1Numbers
         var written = margin?.Value.Trim() ?? "";
         var size = written.Length == 0 ? 0 : QtiAnswers.ParseDecimal(written.TrimEnd('%'));
         var isShare = written.EndsWith('%') || margin?.Attribute("margin_type")?.Value == "percent";
-        return With(item with { Prompt = read(text) }, right, isShare ? right * size / 100 : size);
+        return ToNumeric(item with { Prompt = read(text) }, right, isShare ? right * size / 100 : size);
     }
 
     private static bool IsZero(Qti1Rule rule) =>
         rule.Tests("varequal", "vargte", "varlte").All(test => test.Value.Trim() is "0" or "0.0");
 
-    private static Item With(Item item, decimal right, decimal tolerance) => item with
+    private static Item ToNumeric(Item item, decimal right, decimal tolerance) => item with
     {
         Kind = ItemKind.Numeric,
         Tolerance = Math.Abs(tolerance),

@@ -39,20 +39,32 @@ internal sealed class Qti1Quiz(ImportCollector collector, Func<string, bool> has
         var byName = items.ToLookup(NameOf, StringComparer.Ordinal);
         var passages = items.Select(item => Field(item, Passage)).Where(name => name.Length > 0)
             .ToHashSet(StringComparer.Ordinal);
-        foreach (var item in items.Where(item => !passages.Contains(NameOf(item)) && IsNew(item)))
+        foreach (var item in items.Where(item => !passages.Contains(NameOf(item))))
         {
-            var passage = Field(item, Passage) is { Length: > 0 } name ? byName[name].FirstOrDefault() : null;
-            new Qti1Reader(item, passage, collector, keep).Read();
+            var isNew = MarkAsRead(item);
+            if (isNew)
+            {
+                var passageName = Field(item, Passage);
+                var passage = passageName.Length > 0 ? byName[passageName].FirstOrDefault() : null;
+                new Qti1Reader(item, passage, collector, keep).Read();
+            }
         }
 
         NoteMissingBanks(root);
     }
 
-    private bool IsNew(XElement item)
+    // Returns false if the same question was read before.
+    private bool MarkAsRead(XElement item)
     {
-        var origin = Field(item, "assessment_question_identifierref") is { Length: > 0 } name ? name : NameOf(item);
+        var reference = Field(item, "assessment_question_identifierref");
+        var origin = reference.Length > 0 ? reference : NameOf(item);
+        if (origin.Length == 0)
+        {
+            return true;
+        }
+
         var words = string.Concat(item.Elements("presentation").Descendants("mattext").Select(text => text.Value));
-        return origin.Length == 0 || _read.Add((origin, words));
+        return _read.Add((origin, words));
     }
 
     private void NoteMissingBanks(XElement root)

@@ -18,7 +18,7 @@ internal sealed partial class Qti1Reader(
 {
     // Rules and answers are compared with each other, and options can share their feedback.
     private const int MaxElements = 10_000;
-    private const int MaxFeedbackLength = 1 << 20;
+    private const int MaxFeedbackLength = 1024 * 1024;
 
     private readonly int _line = SafeXml.LineOf(root);
     private readonly string _type = Field(root, "question_type");
@@ -70,26 +70,84 @@ internal sealed partial class Qti1Reader(
         return question with { Tags = [.. Label.ForSettings(shuffle, Field(root, "points_possible"))] };
     }
 
-    private Item WithAnswers(Item item, List<XElement> responses) => (_type, responses) switch
+    private Item WithAnswers(Item item, List<XElement> responses)
     {
-        _ when root.Descendants().Skip(MaxElements).Any() => throw new UnreadableException("It has too many parts."),
-        ("file_upload_question", _) => throw new UnreadableException("It asks for a file to upload."),
-        _ when _type == "hot_spot_question" || root.Descendants("render_hotspot").Any() =>
-            throw new UnreadableException("It asks for a spot in a picture."),
-        (_, []) => throw new UnreadableException("It's text without a question."),
-        _ when root.Descendants("calculated").FirstOrDefault() is { } formula => ReadFormula(item, formula),
-        (Qti1Blanks.Typed or Qti1Blanks.Chosen, _) when responses.TrueForAll(IsPicked) => ReadBlanks(item, responses),
-        (not ("matching_question" or "categorization_question"), [var only]) when IsPicked(only) => Picked(item, only),
-        _ when responses.TrueForAll(each => IsPicked(each) && each.Elements("material").Any()) =>
-            ReadMatch(item, responses),
-        (_, [var only]) when Qti1Numbers.IsNumber(only) =>
-            Qti1Numbers.FromRules(item with { Prompt = Text(Html(_ => "…")).TrimEnd('…').TrimEnd() }, _rules, Warn),
-        (_, [var only]) when IsWritten(only) && IsEssay(only) => ReadOpen(item),
-        _ when responses.TrueForAll(IsWritten) => item with { Kind = ItemKind.Cloze, Prompt = Text(Html(ReadGap)) },
-        (_, [var only]) => throw new UnreadableException($"The bank doesn't support {only.Name}."),
-        _ => throw new UnreadableException(
-            $"It has {responses.Count} questions in one. Split them into separate items."),
-    };
+        ThrowIfUnsupported(responses);
+        if (root.Descendants("calculated").FirstOrDefault() is { } formula)
+        {
+            return ReadFormula(item, formula);
+        }
+
+        if (_type is Qti1Blanks.Typed or Qti1Blanks.Chosen && responses.TrueForAll(IsPicked))
+        {
+            return ReadBlanks(item, responses);
+        }
+
+        var isMatchType = _type is "matching_question" or "categorization_question";
+        if (!isMatchType && responses.Count == 1 && IsPicked(responses[0]))
+        {
+            return ReadPicked(item, responses[0]);
+        }
+
+        if (responses.TrueForAll(response => IsPicked(response) && response.Elements("material").Any()))
+        {
+            return ReadMatch(item, responses);
+        }
+
+        if (responses.Count == 1)
+        {
+            return ReadWritten(item, responses[0]);
+        }
+
+        if (!responses.TrueForAll(IsWritten))
+        {
+            throw new UnreadableException(
+                $"It has {responses.Count} questions in one. Split them into separate items.");
+        }
+
+        return ReadCloze(item);
+    }
+
+    private void ThrowIfUnsupported(List<XElement> responses)
+    {
+        if (root.Descendants().Skip(MaxElements).Any())
+        {
+            throw new UnreadableException("It has too many parts.");
+        }
+
+        if (_type == "file_upload_question")
+        {
+            throw new UnreadableException("It asks for a file to upload.");
+        }
+
+        if (_type == "hot_spot_question" || root.Descendants("render_hotspot").Any())
+        {
+            throw new UnreadableException("It asks for a spot in a picture.");
+        }
+
+        if (responses.Count == 0)
+        {
+            throw new UnreadableException("It's text without a question.");
+        }
+    }
+
+    private Item ReadWritten(Item item, XElement response)
+    {
+        if (Qti1Numbers.IsNumber(response))
+        {
+            var prompt = Text(Html(_ => "…")).TrimEnd('…').TrimEnd();
+            return Qti1Numbers.FromRules(item with { Prompt = prompt }, _rules, Warn);
+        }
+
+        if (!IsWritten(response))
+        {
+            throw new UnreadableException($"The bank doesn't support {response.Name}.");
+        }
+
+        return IsEssay(response) ? ReadOpen(item) : ReadCloze(item);
+    }
+
+    private Item ReadCloze(Item item) => item with { Kind = ItemKind.Cloze, Prompt = Text(Html(ReadGap)) };
 
     private static bool IsPicked(XElement response) => response.Name == "response_lid";
 
@@ -99,14 +157,15 @@ internal sealed partial class Qti1Reader(
         _type == "essay_question" || (_type.Length == 0 && _rules.ListScoring(response).IsEmpty);
 
     // Canvas has no place for a model answer but the feedback.
-    private Item ReadOpen(Item item) => item with
+    private Item ReadOpen(Item item)
     {
-        Kind = ItemKind.Open,
-        Prompt = Text(Html()),
-        Explanation = JoinFeedback("solution") is { Length: > 0 } solution
+        var prompt = Text(Html());
+        var solution = JoinFeedback("solution");
+        var explanation = solution.Length > 0
             ? Sections.Join((Sections.ModelAnswer, solution), (Sections.Why, item.Explanation))
-            : Sections.Join((Sections.ModelAnswer, item.Explanation)),
-    };
+            : Sections.Join((Sections.ModelAnswer, item.Explanation));
+        return item with { Kind = ItemKind.Open, Prompt = prompt, Explanation = explanation };
+    }
 
     private Item ReadFormula(Item item, XElement formula)
     {
@@ -128,15 +187,14 @@ internal sealed partial class Qti1Reader(
             Warn("A gap also accepted similar answers. That isn't supported: words and numbers must match exactly.");
         }
 
-        return Gaps.Format(Best(response));
+        return Gaps.Format(RequireBestAnswers(response));
     }
 
-    private Item Picked(Item item, XElement response)
+    private Item ReadPicked(Item item, XElement response)
     {
         var ends = response.Elements("render_extension").Elements("material")
             .Where(end => !string.IsNullOrWhiteSpace(end.Value))
-            .Select(end => $"<p>{(end.Attribute("position")?.Value == "bottom" ? "Last" : "First")}: "
-                + $"{Qti1Text.Html(end)}</p>");
+            .Select(FormatEndLabel);
         var asked = item with { Prompt = Text($"{Html()}<div>{Qti1Text.Html(response)}</div>{string.Concat(ends)}") };
         var options = ReadOptions([response]);
         return response.Attribute("rcardinality")?.Value switch
@@ -144,29 +202,47 @@ internal sealed partial class Qti1Reader(
             "Ordered" => asked with
             {
                 Kind = ItemKind.Order,
-                Parts = [.. Best(response).Where(options.ContainsKey).Select(name => options[name])],
+                Parts = [.. RequireBestAnswers(response).Where(options.ContainsKey).Select(name => options[name])],
             },
             "Multiple" =>
                 ReadChoice(asked with { Kind = ItemKind.MultipleChoice }, options, _rules.ListScoring(response)),
-            _ => ReadTrueFalse(ReadChoice(asked with { Kind = ItemKind.SingleChoice }, options, Best(response))),
+            _ => ReadTrueFalse(
+                ReadChoice(asked with { Kind = ItemKind.SingleChoice }, options, RequireBestAnswers(response))),
         };
+    }
+
+    private static string FormatEndLabel(XElement end)
+    {
+        var position = end.Attribute("position")?.Value == "bottom" ? "Last" : "First";
+        return $"<p>{position}: {Qti1Text.Html(end)}</p>";
     }
 
     // Here and in a match, Canvas exports the rows that its editor offered and the author left empty.
     private Item ReadChoice(Item item, Dictionary<string, ItemPart> options, ImmutableArray<string> answers)
     {
         var right = answers.ToHashSet(StringComparer.Ordinal);
-        var feedback = _rules.Feedback();
-        var parts =
-            from option in options
-            where option.Value.Text.Length > 0 || right.Contains(option.Key)
-            let own = JoinFeedback(feedback[option.Key].Append($"{option.Key}_fb"))
-            let isRight = right.Contains(option.Key)
-            select new ItemPart(
-                option.Value.Text, isRight, isRight || own.Length > 0 ? own : JoinFeedback("general_incorrect_fb"));
         if (!right.Any(options.ContainsKey))
         {
             throw new UnreadableException("It doesn't specify a correct answer.");
+        }
+
+        var feedbackNames = _rules.Feedback();
+        var parts = new List<ItemPart>();
+        foreach (var (name, option) in options)
+        {
+            var isRight = right.Contains(name);
+            if (option.Text.Length == 0 && !isRight)
+            {
+                continue;
+            }
+
+            var feedback = JoinFeedback(feedbackNames[name].Append($"{name}_fb"));
+            if (!isRight && feedback.Length == 0)
+            {
+                feedback = JoinFeedback("general_incorrect_fb");
+            }
+
+            parts.Add(new ItemPart(option.Text, isRight, feedback));
         }
 
         return item with { Parts = [.. parts] };
@@ -174,13 +250,8 @@ internal sealed partial class Qti1Reader(
 
     private static Item ReadTrueFalse(Item item)
     {
-        if (item.Parts.Select(part => part.Text.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList()
-            is ["FALSE", "TRUE"])
-        {
-            return item with { Kind = ItemKind.TrueFalse };
-        }
-
-        return item;
+        var texts = item.Parts.Select(part => part.Text.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList();
+        return texts is ["FALSE", "TRUE"] ? item with { Kind = ItemKind.TrueFalse } : item;
     }
 
     private Item ReadMatch(Item item, List<XElement> responses)
@@ -195,7 +266,7 @@ internal sealed partial class Qti1Reader(
             Kind = ItemKind.Match,
             Prompt = Text(Html()),
             Parts = [.. Pairs.Of(rows, ReadOptions(responses), right, Warn)
-                .Where(row => row.Text.Length + row.Partner.Length > 0)],
+                .Where(row => row.Text.Length > 0 || row.Partner.Length > 0)],
         };
     }
 
@@ -204,7 +275,7 @@ internal sealed partial class Qti1Reader(
         .DistinctBy(NameOf, StringComparer.Ordinal)
         .ToDictionary(NameOf, label => new ItemPart(Text(Qti1Text.Html(label))), StringComparer.Ordinal);
 
-    private ImmutableArray<string> Best(XElement response)
+    private ImmutableArray<string> RequireBestAnswers(XElement response)
     {
         var best = _rules.ListBest(response);
         if (_rules.ListScoring(response).Length > best.Length)
@@ -237,9 +308,11 @@ internal sealed partial class Qti1Reader(
         return Text(html);
     }
 
-    private string Html(Func<XElement, string>? gap = null) =>
-        (passage is null ? "" : $"<div>{Qti1Text.Html(passage.Element("presentation"))}</div>")
-        + Qti1Text.Html(root.Element("presentation"), gap);
+    private string Html(Func<XElement, string>? gap = null)
+    {
+        var passageHtml = passage is null ? "" : $"<div>{Qti1Text.Html(passage.Element("presentation"))}</div>";
+        return passageHtml + Qti1Text.Html(root.Element("presentation"), gap);
+    }
 
     private string Text(string html) => Markdown.FromHtml(html.Trim(), Warn, keep);
 

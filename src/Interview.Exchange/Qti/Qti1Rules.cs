@@ -29,8 +29,11 @@ internal sealed class Qti1Rules
     public ImmutableArray<string> ListScoring(XElement response) => ListByMinScore(response, minScore: 0);
 
     /// <summary>Returns a response's highest-scoring answers.</summary>
-    public ImmutableArray<string> ListBest(XElement response) => ListByMinScore(
-        response, _answers[Qti1Quiz.NameOf(response)].Select(answer => answer.Rule.Score).DefaultIfEmpty().Max());
+    public ImmutableArray<string> ListBest(XElement response)
+    {
+        var bestScore = _answers[Qti1Quiz.NameOf(response)].Select(answer => answer.Rule.Score).DefaultIfEmpty().Max();
+        return ListByMinScore(response, bestScore);
+    }
 
     /// <summary>Returns the feedback IDs of non-scoring rules that test one answer, keyed by that answer.</summary>
     public ILookup<string, string> Feedback() => _all

@@ -39,10 +39,14 @@ internal sealed class QtiAnswers(XElement root)
     /// <exception cref="UnreadableException">No correct answer is declared or mapped.</exception>
     public ImmutableArray<string> RequireAnswers(XElement interaction)
     {
-        var right = ListCorrect(interaction).ToImmutableArray();
-        var answers = !right.IsEmpty ? right
-            : IsSingle(interaction) ? [.. ListBest(interaction)]
-            : [.. ListMapped(interaction).Select(entry => entry.Key)];
+        var answers = ListCorrect(interaction).ToImmutableArray();
+        if (answers.IsEmpty)
+        {
+            answers = IsSingle(interaction)
+                ? [.. ListBest(interaction)]
+                : [.. ListMapped(interaction).Select(entry => entry.Key)];
+        }
+
         if (answers.IsEmpty)
         {
             throw new UnreadableException("It doesn't specify a correct answer.");
@@ -60,9 +64,13 @@ internal sealed class QtiAnswers(XElement root)
     public IEnumerable<string> GetGapAnswers(XElement gap)
     {
         var answers = ListCorrect(gap).Concat(ListBest(gap));
-        return (IsNumber(gap)
-            ? answers.SelectMany(answer => new[] { BankItem.FormatNumber(ReadTolerance(gap, answer).Right), answer })
-            : answers).Distinct(StringComparer.Ordinal);
+        if (IsNumber(gap))
+        {
+            answers = answers.SelectMany(
+                answer => new[] { BankItem.FormatNumber(ReadTolerance(gap, answer).Right), answer });
+        }
+
+        return answers.Distinct(StringComparer.Ordinal);
     }
 
     /// <summary>Returns the accepted range around a correct number.</summary>
@@ -77,10 +85,16 @@ internal sealed class QtiAnswers(XElement root)
     private XElement? FindDeclaration(XElement interaction) =>
         _declarations[ResponseOf(interaction)].FirstOrDefault();
 
-    private IEnumerable<string> ListCorrect(XElement interaction) =>
-        FindDeclaration(interaction) is { } declaration && Find(declaration, "correct-response") is { } right
-            ? All(right, "value").Select(value => value.Value.Trim())
-            : [];
+    private IEnumerable<string> ListCorrect(XElement interaction)
+    {
+        var declaration = FindDeclaration(interaction);
+        if (declaration is null || Find(declaration, "correct-response") is not { } right)
+        {
+            return [];
+        }
+
+        return All(right, "value").Select(value => value.Value.Trim());
+    }
 
     private IEnumerable<string> ListBest(XElement interaction) => ListMapped(interaction)
         .GroupBy(entry => entry.Worth, entry => entry.Key)

@@ -20,8 +20,11 @@ internal sealed class QtiFiles(QtiPackage package, string manifest, ImportCollec
             if (path is null)
             {
                 collector.Skip(resource.Line, $"{QtiPackage.Manifest} names \"{resource.File}\", which is missing.");
+                continue;
             }
-            else if (package.Use(path))
+
+            var isFirstUse = package.Use(path);
+            if (isFirstUse)
             {
                 Read(path, package[path], resource.Tags);
             }

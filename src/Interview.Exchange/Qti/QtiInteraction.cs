@@ -100,15 +100,16 @@ internal sealed record QtiInteraction(
             var right = answers.Select(answer => isWritten ? answer : Choice(item.Words.IndexOf(answer))).ToList();
             var mapping = Mapping(right.Select(answer => (answer, 1m / count)));
             gaps.Add(Declaration(name, "single", isWritten ? "string" : "identifier", [right[0]], mapping));
-            var entry = isWritten ? Element("text-entry-interaction") : Element(
-                "inline-choice-interaction",
-                item.Words.Select((word, place) => Named("inline-choice", Choice(place), word)));
+            var entry = isWritten ? Element("text-entry-interaction") : InlineChoice(item.Words);
             entry.SetAttributeValue("response-identifier", name);
             return entry.ToString(SaveOptions.DisableFormatting);
         });
         return new QtiInteraction(
             gaps, [QtiHtml.ToElement(html)], [Sum([.. Enumerable.Range(0, count).Select(GapName)])]);
     }
+
+    private static XElement InlineChoice(ImmutableArray<string> words) => Element(
+        "inline-choice-interaction", words.Select((word, place) => Named("inline-choice", Choice(place), word)));
 
     private static string GapName(int place) => string.Create(CultureInfo.InvariantCulture, $"{Response}-{place + 1}");
 

@@ -20,14 +20,7 @@ internal static class QtiManifest
             new XElement(QtiNames.Manifest + "schema", "QTI Package"),
             new XElement(QtiNames.Manifest + "schemaversion", "3.0.0")),
         new XElement(QtiNames.Manifest + "organizations"),
-        new XElement(QtiNames.Manifest + "resources", items.Select(entry => new XElement(
-            QtiNames.Manifest + "resource",
-            new XAttribute("identifier", $"item-{Path.GetFileNameWithoutExtension(entry.File)}"),
-            new XAttribute("type", QtiNames.ItemType),
-            new XAttribute("href", entry.File),
-            entry.Item.Tags.IsEmpty ? null : new XElement(QtiNames.Manifest + "metadata", Keywords(entry.Item.Tags)),
-            entry.Item.Pictures.Keys.Select(address => address.TrimStart('/')).Prepend(entry.File)
-                .Select(file => new XElement(QtiNames.Manifest + "file", new XAttribute("href", file)))))));
+        new XElement(QtiNames.Manifest + "resources", items.Select(entry => WriteResource(entry.File, entry.Item))));
 
     /// <summary>What a manifest lists, in its order.</summary>
     public static IEnumerable<QtiResource> Read(XDocument manifest) =>
@@ -44,6 +37,26 @@ internal static class QtiManifest
                 || file.EndsWith(CanvasFiles.Ending, StringComparison.Ordinal),
             [.. tags],
             SafeXml.LineOf(resource));
+
+    private static XElement WriteResource(string file, Item item)
+    {
+        var resource = new XElement(
+            QtiNames.Manifest + "resource",
+            new XAttribute("identifier", $"item-{Path.GetFileNameWithoutExtension(file)}"),
+            new XAttribute("type", QtiNames.ItemType),
+            new XAttribute("href", file));
+        if (!item.Tags.IsEmpty)
+        {
+            resource.Add(new XElement(QtiNames.Manifest + "metadata", Keywords(item.Tags)));
+        }
+
+        foreach (var path in item.Pictures.Keys.Select(address => address.TrimStart('/')).Prepend(file))
+        {
+            resource.Add(new XElement(QtiNames.Manifest + "file", new XAttribute("href", path)));
+        }
+
+        return resource;
+    }
 
     // The manifest, the list, and the resource can each name a folder. Without an address, it is its first file.
     private static string FileOf(XElement resource)

@@ -13,7 +13,7 @@ internal sealed class QtiPackage(ImportedPictures pictures)
     private readonly Dictionary<string, string> _paths = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, byte[]> _files = new(StringComparer.Ordinal);
     private readonly HashSet<string> _used = new(StringComparer.Ordinal);
-    private Func<string, string?>? _keep;
+    private Func<string, string?>? _importPicture;
 
     /// <summary>The paths of the manifests: people zip a package with its folder, or several together.</summary>
     public IEnumerable<string> Manifests => _files.Keys
@@ -72,7 +72,8 @@ internal sealed class QtiPackage(ImportedPictures pictures)
         }
 
         Use(path);
-        return (_keep ??= pictures.CreateImporter(_files.GetValueOrDefault))(path);
+        _importPicture ??= pictures.CreateImporter(_files.GetValueOrDefault);
+        return _importPicture(path);
     };
 
     private static string CombinePaths(string from, string address)

@@ -68,18 +68,27 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
         select source;
 
     // A single option can be fixed in place, too.
-    private static string? GetShuffle(XElement body) =>
-        All(body, "simple-choice").Any(choice => choice.Attribute("fixed")?.Value == "true")
-            ? "false"
-            : Find(body, "choice-interaction")?.Attribute("shuffle")?.Value;
-
-    private static string Reason(List<XElement> interactions) => interactions switch
+    private static string? GetShuffle(XElement body)
     {
-        [] => "It has no question text.",
-        _ when interactions.Find(each => !Known.Contains(each.Name.LocalName, StringComparer.Ordinal)) is { } other =>
-            $"The bank doesn't support {other.Name.LocalName}.",
-        _ => $"It has {interactions.Count} questions in one. Split them into separate items.",
-    };
+        var hasFixedOption = All(body, "simple-choice").Any(choice => choice.Attribute("fixed")?.Value == "true");
+        return hasFixedOption ? "false" : Find(body, "choice-interaction")?.Attribute("shuffle")?.Value;
+    }
+
+    private static string Reason(List<XElement> interactions)
+    {
+        if (interactions.Count == 0)
+        {
+            return "It has no question text.";
+        }
+
+        var unknown = interactions.Find(each => !Known.Contains(each.Name.LocalName, StringComparer.Ordinal));
+        if (unknown is not null)
+        {
+            return $"The bank doesn't support {unknown.Name.LocalName}.";
+        }
+
+        return $"It has {interactions.Count} questions in one. Split them into separate items.";
+    }
 
     private string ReadPrompt(XElement body) => string.Join(
         "\n\n", new[] { ReadText(body), ReadText(Find(body, "prompt")) }.Where(text => text.Length > 0));
@@ -93,9 +102,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
     private void NoteLosses(XElement body, Item item)
     {
         var choices = All(body, "simple-choice").Select(NameOf).Append(Explanation).ToHashSet(StringComparer.Ordinal);
-        if (_feedback.Any(feedback => !choices.Contains(feedback.Key))
-            || body.Descendants().Any(part => QtiHtml.IsFeedback(part)
-                && !part.Ancestors(QtiNames.Item + "qti-simple-choice").Any()))
+        if (_feedback.Any(feedback => !choices.Contains(feedback.Key)) || body.Descendants().Any(IsLooseFeedback))
         {
             Warn("Feedback that isn't tied to an option was skipped.");
         }
@@ -106,6 +113,12 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
         }
     }
 
+    private static bool IsLooseFeedback(XElement part) =>
+        QtiHtml.IsFeedback(part) && !part.Ancestors(QtiNames.Item + "qti-simple-choice").Any();
+
+    private static bool IsGap(XElement interaction) =>
+        interaction.Name.LocalName is "qti-text-entry-interaction" or "qti-inline-choice-interaction";
+
     private Item ReadOpen(Item item)
     {
         var points = root.Descendants().Where(QtiHtml.IsForScorers).Select(ReadText);
@@ -114,8 +127,8 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
 
     private Item? WithAnswers(Item item, List<XElement> interactions)
     {
-        var isNumber = interactions is [var only]
-            && _answers.IsNumber(only);
+        var isNumber = interactions is [var only] && _answers.IsNumber(only);
+        var areAllGaps = interactions.Count > 0 && interactions.TrueForAll(IsGap);
         return interactions switch
         {
             [{ Name.LocalName: "qti-choice-interaction" } choice] => ReadChoice(item, choice),
@@ -123,9 +136,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
             [{ Name.LocalName: "qti-match-interaction" } match] => ReadMatch(item, match),
             [{ Name.LocalName: "qti-extended-text-interaction" }] => ReadOpen(item),
             [{ Name.LocalName: "qti-text-entry-interaction" } entry] when isNumber => ReadNumber(item, entry),
-            [_, ..] when interactions.All(each =>
-                each.Name.LocalName is "qti-text-entry-interaction" or "qti-inline-choice-interaction") =>
-                    ReadCloze(item),
+            _ when areAllGaps => ReadCloze(item),
             _ => null,
         };
     }
@@ -134,17 +145,18 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
     {
         var right = _answers.RequireAnswers(choice).ToHashSet(StringComparer.Ordinal);
         var parts = All(choice, "simple-choice").Select(option => new ItemPart(
-            ReadText(option),
-            right.Contains(NameOf(option)),
-            string.Join(
-                "\n\n",
-                option.Descendants().Where(QtiHtml.IsFeedback).Select(ReadText).Append(GetFeedback(NameOf(option)))
-                    .Where(text => text.Length > 0))));
+            ReadText(option), right.Contains(NameOf(option)), ReadOptionFeedback(option)));
         return item with
         {
             Kind = _answers.IsSingle(choice) ? ItemKind.SingleChoice : ItemKind.MultipleChoice,
             Parts = [.. parts],
         };
+    }
+
+    private string ReadOptionFeedback(XElement option)
+    {
+        var texts = option.Descendants().Where(QtiHtml.IsFeedback).Select(ReadText).Append(GetFeedback(NameOf(option)));
+        return string.Join("\n\n", texts.Where(text => text.Length > 0));
     }
 
     private Item ReadOrder(Item item, XElement order)
@@ -203,7 +215,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
         var words = new SortedSet<string>(StringComparer.OrdinalIgnoreCase);
         var prompt = QtiHtml.ToMarkdown(Find(root, "item-body"), Warn, keep, gap =>
         {
-            if (_answers.IsNumber(gap) && _answers.ReadTolerance(gap, _answers.RequireAnswers(gap)[0]) is not (_, 0, 0))
+            if (_answers.IsNumber(gap) && HasTolerance(gap))
             {
                 Warn("The tolerance of a number in a gap was skipped: numbers must match exactly.");
             }
@@ -213,6 +225,12 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
             return Gaps.Format(_answers.GetGapAnswers(gap).Select(answer => choices.GetValueOrDefault(answer, answer)));
         });
         return item with { Kind = ItemKind.Cloze, Prompt = prompt, Words = [.. words] };
+    }
+
+    private bool HasTolerance(XElement gap)
+    {
+        var tolerance = _answers.ReadTolerance(gap, _answers.RequireAnswers(gap)[0]);
+        return tolerance.Below != 0 || tolerance.Above != 0;
     }
 
     private Dictionary<string, T> Named<T>(IEnumerable<XElement> elements, Func<XElement, T> text)

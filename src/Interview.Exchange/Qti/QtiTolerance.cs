@@ -29,17 +29,23 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
             return Rounded(rounded, right);
         }
 
-        if (Bound("qti-gte", "qti-gt") is { } low && Bound("qti-lte", "qti-lt") is { } high
-            && low <= right && right <= high)
+        return FromBounds(byName, right) ?? new QtiTolerance(right, 0, 0);
+    }
+
+    private static QtiTolerance? FromBounds(ILookup<string, XElement> rules, decimal right)
+    {
+        if (Bound("qti-gte", "qti-gt") is not { } low || Bound("qti-lte", "qti-lt") is not { } high)
         {
-            return new QtiTolerance(right, right - low, high - right);
+            return null;
         }
 
-        return new QtiTolerance(right, 0, 0);
+        return low <= right && right <= high ? new QtiTolerance(right, right - low, high - right) : null;
 
-        decimal? Bound(params string[] names) => names.SelectMany(name => byName[name])
-            .Select(rule => Find(rule, "base-value"))
-            .FirstOrDefault() is { } value ? QtiAnswers.ParseDecimal(value.Value) : null;
+        decimal? Bound(params string[] names)
+        {
+            var value = names.SelectMany(name => rules[name]).Select(rule => Find(rule, "base-value")).FirstOrDefault();
+            return value is null ? null : QtiAnswers.ParseDecimal(value.Value);
+        }
     }
 
     // A relative tolerance is in percent.
@@ -56,9 +62,8 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
     private static QtiTolerance Rounded(XElement rule, decimal right)
     {
         var figures = (int)QtiAnswers.ParseDecimal(rule.Attribute("figures")?.Value ?? "");
-        var digits = rule.Attribute("rounding-mode")?.Value == "decimalPlaces" || right == 0
-            ? 0
-            : (int)Math.Floor(Math.Log10((double)Math.Abs(right))) + 1;
+        var countsDecimalPlaces = rule.Attribute("rounding-mode")?.Value == "decimalPlaces" || right == 0;
+        var digits = countsDecimalPlaces ? 0 : (int)Math.Floor(Math.Log10((double)Math.Abs(right))) + 1;
         var step = (decimal)Math.Pow(10, Math.Max(digits - figures, -MaxDecimals));
         return new QtiTolerance(Math.Round(right / step, MidpointRounding.AwayFromZero) * step, step / 2, step / 2);
     }

@@ -22,24 +22,45 @@ internal static partial class AnswerKey
     {
         var indexes = style switch
         {
-            KeyStyle.Text when FindText(key, options) is >= 0 and var index => [index],
-            KeyStyle.Text => key.Split([',', ';', '|', '\n']).Select(part => FindText(part.Trim(), options)),
+            KeyStyle.Text => ParseTexts(key, options),
             KeyStyle.Letter => ParseLetters(key, options),
-            _ => Split(key).Select(part => ParseNumber(part) - (style == KeyStyle.OneBased ? 1 : 0)),
+            KeyStyle.OneBased => Split(key).Select(part => ParseNumber(part) - 1),
+            _ => Split(key).Select(ParseNumber),
         };
         int[] found = [.. indexes.Distinct().Order()];
-        return found.Length > 0 && found.All(index => options.ElementAtOrDefault(index) is [_, ..]) ? found : null;
+        var areAllOptions = found.All(index => !string.IsNullOrEmpty(options.ElementAtOrDefault(index)));
+        return found.Length > 0 && areAllOptions ? found : null;
     }
 
     /// <summary>Removes "A)", "B)", and so on if every option has its letter, because options get shuffled.</summary>
-    public static List<string> RemoveLetters(List<string> options) =>
-        options.Index().All(option => option.Item.Length == 0 || GetLetter(option.Item) == option.Index)
-            ? options.ConvertAll(option => LetteredRegex().Replace(option, "${text}"))
-            : options;
+    public static List<string> RemoveLetters(List<string> options)
+    {
+        var areLettered = options.Index()
+            .All(option => option.Item.Length == 0 || GetLetter(option.Item) == option.Index);
+        return areLettered ? options.ConvertAll(option => LetteredRegex().Replace(option, "${text}")) : options;
+    }
 
-    private static int FindText(string key, List<string> options) => options.IndexOf(key) is >= 0 and var exact
-        ? exact
-        : RemoveLetters(options).FindIndex(option => option.Equals(key, StringComparison.OrdinalIgnoreCase));
+    private static IEnumerable<int> ParseTexts(string key, List<string> options)
+    {
+        var index = FindText(key, options);
+        if (index >= 0)
+        {
+            return [index];
+        }
+
+        return key.Split([',', ';', '|', '\n']).Select(part => FindText(part.Trim(), options));
+    }
+
+    private static int FindText(string key, List<string> options)
+    {
+        var exact = options.IndexOf(key);
+        if (exact >= 0)
+        {
+            return exact;
+        }
+
+        return RemoveLetters(options).FindIndex(option => option.Equals(key, StringComparison.OrdinalIgnoreCase));
+    }
 
     private static IEnumerable<int> ParseLetters(string key, List<string> options)
     {
@@ -53,12 +74,16 @@ internal static partial class AnswerKey
         // "B) A lease" must neither contradict itself nor go on to a second option.
         var text = LetteredRegex().Match(key).Groups["text"].Value;
         var named = FindText(text, options);
-        return named == GetLetter(key) || (named < 0 && !AnotherLetterRegex().IsMatch(text)) ? [GetLetter(key)] : [];
+        var lettered = GetLetter(key);
+        var isConsistent = named == lettered || (named < 0 && !AnotherLetterRegex().IsMatch(text));
+        return isConsistent ? [lettered] : [];
     }
 
-    private static int GetLetter(string text) => LetteredRegex().Match(text).Groups["letter"].Value is [var letter]
-        ? char.ToUpperInvariant(letter) - 'A'
-        : -1;
+    private static int GetLetter(string text)
+    {
+        var letter = LetteredRegex().Match(text).Groups["letter"];
+        return letter.Success ? char.ToUpperInvariant(letter.Value[0]) - 'A' : -1;
+    }
 
     private static int ParseNumber(string text) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;

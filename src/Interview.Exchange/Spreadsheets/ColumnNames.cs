@@ -14,9 +14,12 @@ internal static partial class ColumnNames
     public static bool IsHeader(TableRow row)
     {
         var roles = GetRoles(row, row.Cells.Count);
-        return roles.Contains(ColumnRole.Question)
-            ? roles.Any(role => role is not (ColumnRole.Question or ColumnRole.Ignore))
-            : roles.Contains(ColumnRole.Answer) && roles.Count(role => role == ColumnRole.Option) > 1;
+        if (roles.Contains(ColumnRole.Question))
+        {
+            return roles.Any(role => role is not (ColumnRole.Question or ColumnRole.Ignore));
+        }
+
+        return roles.Contains(ColumnRole.Answer) && roles.Count(role => role == ColumnRole.Option) > 1;
     }
 
     public static bool NamesQuestion(TableRow row) =>
@@ -30,7 +33,8 @@ internal static partial class ColumnNames
     {
         var names = Enumerable.Range(0, columnCount).Select(column => Normalize(header[column])).ToList();
         var roles = names.Select(GetRole).ToArray();
-        if (!roles.Contains(ColumnRole.Question) && Array.IndexOf(roles, ColumnRole.Title) is >= 0 and var title)
+        var title = Array.IndexOf(roles, ColumnRole.Title);
+        if (title >= 0 && !roles.Contains(ColumnRole.Question))
         {
             roles[title] = ColumnRole.Question;
         }
@@ -41,15 +45,17 @@ internal static partial class ColumnNames
             roles[Array.IndexOf(roles, ColumnRole.Option)] = ColumnRole.Answer;
         }
 
-        if (roles.Count(role => role == ColumnRole.Answer) > 1 && names.IndexOf("answers") is >= 0 and var answers)
+        var answers = names.IndexOf("answers");
+        if (answers >= 0 && roles.Count(role => role == ColumnRole.Answer) > 1)
         {
             roles[answers] = ColumnRole.Options;
         }
 
-        if (Array.IndexOf(roles, ColumnRole.Minutes) is >= 0 and var time
-            && header[time].Contains("(s", StringComparison.OrdinalIgnoreCase))
+        // Quiz games count in seconds.
+        var time = Array.IndexOf(roles, ColumnRole.Minutes);
+        if (time >= 0 && header[time].Contains("(s", StringComparison.OrdinalIgnoreCase))
         {
-            roles[time] = ColumnRole.Ignore; // quiz games count in seconds
+            roles[time] = ColumnRole.Ignore;
         }
 
         return roles;

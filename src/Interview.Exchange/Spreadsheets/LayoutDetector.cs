@@ -15,9 +15,13 @@ internal static class LayoutDetector
     public static int FindHeader(Table table)
     {
         var sample = table.Rows.Take(SampleRows).ToList();
-        return sample.FindIndex(ColumnNames.IsHeader) is >= 0 and var index
-            ? index
-            : sample.FindIndex(row => row.Cells.Count == table.ColumnCount && ColumnNames.NamesQuestion(row));
+        var index = sample.FindIndex(ColumnNames.IsHeader);
+        if (index >= 0)
+        {
+            return index;
+        }
+
+        return sample.FindIndex(row => row.Cells.Count == table.ColumnCount && ColumnNames.NamesQuestion(row));
     }
 
     public static SheetLayout Detect(Table table, SheetOptions options)
@@ -32,25 +36,32 @@ internal static class LayoutDetector
         }
 
         var layout = new SheetLayout([.. sample], header, [.. options.Roles ?? []]);
-        if (options.Roles is null && layout.Header is { } names
-            && (ColumnNames.IsHeader(names) || ColumnNames.NamesQuestion(names)))
+        if (options.Roles is null)
         {
-            layout = layout with { Roles = [.. ColumnNames.GetRoles(names, table.ColumnCount)] };
-            if (!layout.Roles.Contains(ColumnRole.Answer) && layout.Roles[^1] == ColumnRole.Ignore)
-            {
-                layout = layout with { Warnings = ["No answer column was recognized. If there is one, choose it."] };
-            }
-        }
-        else if (options.Roles is null)
-        {
-            layout = layout with
-            {
-                Roles = [.. GuessRoles(sample[(header + 1)..], table.ColumnCount)],
-                Warnings = ["No column names were recognized. Check the columns, and whether row 1 is a header."],
-            };
+            layout = DetectRoles(layout, sample[(header + 1)..], table.ColumnCount);
         }
 
         return options.KeyStyle is { } style ? layout with { KeyStyle = style } : DetectKeyStyle(table, layout);
+    }
+
+    private static SheetLayout DetectRoles(SheetLayout layout, List<TableRow> rows, int columnCount)
+    {
+        if (layout.Header is { } names && (ColumnNames.IsHeader(names) || ColumnNames.NamesQuestion(names)))
+        {
+            layout = layout with { Roles = [.. ColumnNames.GetRoles(names, columnCount)] };
+            if (!layout.Roles.Contains(ColumnRole.Answer) && layout.Roles[^1] == ColumnRole.Ignore)
+            {
+                return layout with { Warnings = ["No answer column was recognized. If there is one, choose it."] };
+            }
+
+            return layout;
+        }
+
+        return layout with
+        {
+            Roles = [.. GuessRoles(rows, columnCount)],
+            Warnings = ["No column names were recognized. Check the columns, and whether row 1 is a header."],
+        };
     }
 
     // The style is decided for the whole column: among the options 0, 1, and 2, the answer "2" could mean anything.
@@ -81,10 +92,8 @@ internal static class LayoutDetector
     private static ColumnRole[] GuessRoles(List<TableRow> rows, int columnCount)
     {
         var roles = new ColumnRole[columnCount];
-        var used = Enumerable.Range(0, columnCount)
-            .Where(column => rows.Count(row => row[column].Length > 0) * 2 >= rows.Count)
-            .ToList();
-        if (used is [var only] && rows.Count(row => ListSyntax.AsksRegex().IsMatch(row[only])) * 2 > rows.Count)
+        var used = Enumerable.Range(0, columnCount).Where(column => IsAtLeastHalfFilled(rows, column)).ToList();
+        if (used is [var only] && IsMostlyQuestions(rows, only))
         {
             roles[only] = ColumnRole.Question;
         }
@@ -94,9 +103,8 @@ internal static class LayoutDetector
             return roles;
         }
 
-        var question = used.SkipLast(1).MaxBy(column => (
-            rows.Count(row => row[column].AsSpan().ContainsAny('?', '？')),
-            rows.Count(row => !row[column].All(char.IsDigit)) * 2 > rows.Count));
+        // The most question marks win. In a tie, a column of text beats a column of numbers.
+        var question = used.SkipLast(1).MaxBy(column => (CountQuestionMarks(rows, column), IsMostlyText(rows, column)));
         roles[question] = ColumnRole.Question;
         var rest = used.FindAll(column => column > question);
         if (rest.Count <= 2)
@@ -105,22 +113,49 @@ internal static class LayoutDetector
             return roles;
         }
 
-        // The key comes right after the options, or right before them.
-        var (key, choices) = rest.Select((column, index) => (Key: column, Choices: rest[..index]))
-            .Skip(2).Take(MaxOptions - 1).Append((Key: rest[0], Choices: rest[1..]))
-            .FirstOrDefault(guess => IsKey(rows, guess.Key, guess.Choices));
-        if (choices is not null)
+        foreach (var (key, choices) in ListKeyGuesses(rest))
         {
-            var end = key > choices[0] ? key : columnCount;
-            Array.Fill(roles, ColumnRole.Option, choices[0], end - choices[0]);
-            roles[key] = ColumnRole.Answer;
+            if (IsKey(rows, key, choices))
+            {
+                var end = key > choices[0] ? key : columnCount;
+                Array.Fill(roles, ColumnRole.Option, choices[0], end - choices[0]);
+                roles[key] = ColumnRole.Answer;
+                break;
+            }
         }
 
         return roles;
     }
 
-    private static bool IsKey(List<TableRow> rows, int key, List<int> options) =>
-        Enum.GetValues<KeyStyle>().Any(style =>
-            rows.Count(row => AnswerKey.Parse(row[key], options.ConvertAll(column => row[column]), style) is not null)
-                >= Math.Max(1, (rows.Count - 1) * MinShare));
+    private static bool IsAtLeastHalfFilled(List<TableRow> rows, int column) =>
+        rows.Count(row => row[column].Length > 0) * 2 >= rows.Count;
+
+    private static bool IsMostlyQuestions(List<TableRow> rows, int column) =>
+        rows.Count(row => ListSyntax.AsksRegex().IsMatch(row[column])) * 2 > rows.Count;
+
+    private static bool IsMostlyText(List<TableRow> rows, int column) =>
+        rows.Count(row => !row[column].All(char.IsDigit)) * 2 > rows.Count;
+
+    private static int CountQuestionMarks(List<TableRow> rows, int column) =>
+        rows.Count(row => row[column].AsSpan().ContainsAny('?', '？'));
+
+    // The key comes right after the options, or right before them.
+    private static IEnumerable<(int Key, List<int> Choices)> ListKeyGuesses(List<int> columns)
+    {
+        for (var optionCount = 2; optionCount <= MaxOptions && optionCount < columns.Count; optionCount++)
+        {
+            yield return (columns[optionCount], columns[..optionCount]);
+        }
+
+        yield return (columns[0], columns[1..]);
+    }
+
+    private static bool IsKey(List<TableRow> rows, int key, List<int> options)
+    {
+        var minRows = Math.Max(1, (rows.Count - 1) * MinShare);
+        return Enum.GetValues<KeyStyle>().Any(style => rows.Count(row => Fits(row, style)) >= minRows);
+
+        bool Fits(TableRow row, KeyStyle style) =>
+            AnswerKey.Parse(row[key], options.ConvertAll(column => row[column]), style) is not null;
+    }
 }

@@ -38,6 +38,8 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
         {
             // In the columns' order, the correct answer would always come first.
             lose("An option refers to other options, but the columns don't give their order. Check it.");
+
+            // Options such as "All of the above" go last.
             var parts = item.Parts.OrderBy(part => OptionReferences.Any([part.Text], []));
             item = item with { Parts = [.. parts.ThenBy(part => part.Text, StringComparer.Ordinal)] };
         }
@@ -130,8 +132,9 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
     private IEnumerable<ItemPart> GetParts(KeyStyle style)
     {
         var wrongCells = GetCells(ColumnRole.Wrong).ToList();
-        var wrong = (wrongCells is [var list] && QuotedListRegex().IsMatch(list) ? SplitOptions(list) : wrongCells)
-            .Select(text => new ItemPart(Convert(text), IsRight: false));
+        var isOneQuotedList = wrongCells.Count == 1 && QuotedListRegex().IsMatch(wrongCells[0]);
+        var wrongTexts = isOneQuotedList ? SplitOptions(wrongCells[0]) : wrongCells;
+        var wrong = wrongTexts.Select(text => new ItemPart(Convert(text), IsRight: false));
         if (!HasOptions)
         {
             return wrong.Prepend(new ItemPart(Convert(Answer)));
@@ -150,14 +153,13 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
 
     private static IEnumerable<string> SplitOptions(string cell)
     {
-        if (QuotedListRegex().Match(cell) is { Success: true })
+        if (QuotedListRegex().IsMatch(cell))
         {
             return QuotedRegex().Matches(cell).Select(item => EscapeRegex().Replace(item.Value[1..^1], "${character}"));
         }
 
-        return cell.Split(
-            "\n|;".FirstOrDefault(cell.Contains, ','),
-            StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        var separator = "\n|;".FirstOrDefault(cell.Contains, ',');
+        return cell.Split(separator, StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
     }
 
     [GeneratedRegex("""^\[\s*["'].*["']\s*\]$""", RegexOptions.Singleline | RegexOptions.NonBacktracking)]

@@ -15,8 +15,7 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
     public static void Read(IReadOnlyList<Table> allSheets, ImportCollector collector)
     {
         var sheets = allSheets.Where(sheet => sheet.Rows.Count > 0).ToList();
-        var index = collector.SheetOptions.Sheet
-            ?? sheets.Index().FirstOrDefault(sheet => LayoutDetector.FindHeader(sheet.Item) >= 0).Index;
+        var index = collector.SheetOptions.Sheet ?? GuessSheet(sheets);
         var table = sheets.ElementAtOrDefault(index)
             ?? throw new UnreadableException(sheets.Count == 0 ? "The file is empty." : "There is no such sheet.");
         var otherSheets = allSheets.Where(sheet => !ReferenceEquals(sheet, table)).ToList();
@@ -33,6 +32,12 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
         {
             ReportOtherSheet(sheet, collector);
         }
+    }
+
+    private static int GuessSheet(List<Table> sheets)
+    {
+        var firstWithHeader = sheets.FindIndex(sheet => LayoutDetector.FindHeader(sheet) >= 0);
+        return firstWithHeader < 0 ? 0 : firstWithHeader;
     }
 
     private static void ReportOtherSheet(Table sheet, ImportCollector collector)
@@ -143,7 +148,9 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
         }
 
         var name = question.Prompt.Length > 0 ? question.Prompt : string.Join(' ', row.Cells);
-        if (collector.Take(row.Number, name, () => ReadItem(row, question), _source.ListCells(row, question)))
+        var cells = _source.ListCells(row, question);
+        var isImported = collector.Take(row.Number, name, () => ReadItem(row, question), cells);
+        if (isImported)
         {
             _source.ReportIgnoredCells(row);
             NoteRoundedKeys(row);

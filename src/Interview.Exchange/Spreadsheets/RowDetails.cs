@@ -36,13 +36,14 @@ internal sealed partial class RowDetails(QuestionRow row, Action<string> lose)
     private Item ApplyType(Item item)
     {
         var type = row.GetText(ColumnRole.Type).ReplaceLineEndings(" ");
+        var choiceKind = item.IsChoice ? item.Kind : ItemKind.SingleChoice;
         var kind = string.Concat(type.Where(char.IsLetter)).ToLowerInvariant() switch
         {
             "" => item.Kind,
             "multiselect" or "multipleselect" or "multipleresponse" or "checkbox" => ItemKind.MultipleChoice,
 
             // People also say "multiple choice" if only one option is correct.
-            "singlechoice" or "multiplechoice" or "mcq" or "mc" => item.IsChoice ? item.Kind : ItemKind.SingleChoice,
+            "singlechoice" or "multiplechoice" or "mcq" or "mc" => choiceKind,
             "truefalse" or "trueorfalse" or "tf" or "yesno" or "boolean" => ItemKind.TrueFalse,
             "number" or "numeric" or "numerical" => ItemKind.Numeric,
             "written" or "essay" or "open" or "openended" or "freetext" or "shortanswer" => ItemKind.Open,
@@ -50,16 +51,23 @@ internal sealed partial class RowDetails(QuestionRow row, Action<string> lose)
         };
         if (kind is null)
         {
-            return item with { Tags = item.Tags.Add(type) }; // such as "Behavioral"
+            // A type such as "Behavioral" is a tag.
+            return item with { Tags = item.Tags.Add(type) };
         }
 
-        var converted = item.IsChoice && kind != ItemKind.MultipleChoice ? item : KindConverter.Convert(item, kind);
+        if (item.IsChoice && kind != ItemKind.MultipleChoice)
+        {
+            return item;
+        }
+
+        var converted = KindConverter.Convert(item, kind);
         if (converted is null)
         {
             lose($"The type {ImportCollector.QuoteName(type)} was ignored, because the answer doesn't fit it.");
+            return item;
         }
 
-        return converted ?? item;
+        return converted;
     }
 
     private string ReadList(ColumnRole role) => Sections.List(row.GetCells(role)

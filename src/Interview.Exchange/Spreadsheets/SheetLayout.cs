@@ -31,7 +31,7 @@ internal sealed record SheetLayout(
         .Concat(ListOptionColumns().Select(column => (Index: column, Item: ColumnRole.Option)))
         .ToLookup(column => column.Item, column => column.Index);
 
-    /// <summary>Lists the roles in use, with the names of their columns.</summary>
+    /// <summary>Lists the roles in use, with the names of their columns. Ignored columns come last.</summary>
     public IEnumerable<(ColumnRole Role, string Columns)> Summarize() => Roles.Index()
         .Where(column => FirstRows.Any(row => row[column.Index].Length > 0))
         .GroupBy(column => column.Item, column => GetName(column.Index))

@@ -122,10 +122,17 @@ internal sealed class CellFormatter
         };
 
     // The space after an exponent is often raised with it.
-    private static string? ConvertScript(Run run, Func<string, string> convert) =>
-        run.Text?.Text.Trim() is { Length: > 0 } script
-            ? run.Text.Text.Replace(script, convert(script), StringComparison.Ordinal)
-            : run.Text?.Text;
+    private static string? ConvertScript(Run run, Func<string, string> convert)
+    {
+        var text = run.Text?.Text;
+        if (string.IsNullOrWhiteSpace(text))
+        {
+            return text;
+        }
+
+        var script = text.Trim();
+        return text.Replace(script, convert(script), StringComparison.Ordinal);
+    }
 
     // Workbooks escape control characters as XML names do: _x000D_.
     private static string Normalize(string text) => XmlConvert.DecodeName(text).ReplaceLineEndings("\n").Normalize();

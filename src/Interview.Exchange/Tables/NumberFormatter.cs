@@ -109,13 +109,18 @@ internal sealed class NumberFormatter
         // fraction of a second.
         var seconds = Math.Round(days * SecondsPerDay, 3);
         var showsFraction = format.FormatString.Contains(".0", StringComparison.Ordinal);
-        var shownDays = showsFraction ? days : Math.Round(seconds, MidpointRounding.AwayFromZero) / SecondsPerDay;
+        var shownDays = days;
+        if (!showsFraction)
+        {
+            shownDays = Math.Round(seconds, MidpointRounding.AwayFromZero) / SecondsPerDay;
 
-        // A whole number of seconds is rarely exact in days, and must not fall just short of it.
-        var text = Apply(format, showsFraction ? days : shownDays + Math.CopySign(1e-4 / SecondsPerDay, days));
+            // A whole number of seconds is rarely exact in days, and must not fall just short of it.
+            shownDays += Math.CopySign(1e-4 / SecondsPerDay, days);
+        }
 
-        var showsSeconds = format.FormatString.Contains('s', StringComparison.OrdinalIgnoreCase);
-        var isExact = showsFraction || seconds % (showsSeconds ? 1 : 60) == 0;
+        var text = Apply(format, shownDays);
+        var smallestShownSeconds = format.FormatString.Contains('s', StringComparison.OrdinalIgnoreCase) ? 1 : 60;
+        var isExact = showsFraction || seconds % smallestShownSeconds == 0;
         var exactCode = format.IsTimeSpanFormat || days < 1 ? "[h]:mm:ss.000" : "yyyy-mm-dd h:mm:ss.000";
         var unrounded = isExact ? null : Apply(new NumberFormat(exactCode), days);
         return new CellContent(text) { Number = new StoredNumber(days, unrounded) };

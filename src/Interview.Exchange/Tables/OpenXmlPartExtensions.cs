@@ -42,7 +42,15 @@ internal static class OpenXmlPartExtensions
         var nodes = 0;
         while (reader.Read())
         {
-            nodes = reader.Depth <= depth ? 0 : nodes + 1;
+            if (reader.Depth <= depth)
+            {
+                nodes = 0;
+            }
+            else
+            {
+                nodes++;
+            }
+
             if (reader.Depth > MaxDepth || nodes > MaxNodesPerElement)
             {
                 throw new InvalidDataException();

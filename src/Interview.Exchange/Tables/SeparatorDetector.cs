@@ -5,7 +5,7 @@ namespace Interview.Exchange.Tables;
 /// <summary>Finds the separator that splits the first rows of a text most evenly.</summary>
 internal static partial class SeparatorDetector
 {
-    private const int SampleLength = 64 << 10;
+    private const int SampleLength = 64 * 1024;
     private const int SampleRows = 100;
 
     /// <summary>The separator. It's a tab if the text has only one column.</summary>
@@ -32,7 +32,8 @@ internal static partial class SeparatorDetector
             return 0;
         }
 
-        return split.Count + split.CountBy(count => count).Max(group => group.Value);
+        var rowsWithUsualCount = split.CountBy(count => count).Max(group => group.Value);
+        return split.Count + rowsWithUsualCount;
     }
 
     [GeneratedRegex("""(?<before>^|[\t|;,\n]) *"([^"]|"")*["]""",

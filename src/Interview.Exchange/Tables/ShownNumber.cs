@@ -9,8 +9,11 @@ internal static partial class ShownNumber
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking;
 
     /// <summary>Returns null unless the whole text is a number that can be read in only one way.</summary>
-    public static double? Parse(string text) =>
-        NumberRegex().Match(text).Length == text.Length && !DottedThousandsRegex().IsMatch(text) ? Find(text) : null;
+    public static double? Parse(string text)
+    {
+        var isOnlyNumber = NumberRegex().Match(text).Length == text.Length;
+        return isOnlyNumber && !DottedThousandsRegex().IsMatch(text) ? Find(text) : null;
+    }
 
     /// <summary>Returns the first number in a text that may also have a currency or a unit, or null.</summary>
     public static double? Find(string text)

@@ -5,7 +5,7 @@ namespace Interview.Exchange.Tables;
 /// <summary>Counts the rows of one file, and refuses it before it can fill the memory.</summary>
 internal sealed class TableLimits
 {
-    public const int MaxBytes = 16 << 20;
+    public const int MaxBytes = 16 * 1024 * 1024;
     public const int MaxRows = 100_000;
     public const int MaxColumns = 500;
     public const int MaxCells = 1_000_000;

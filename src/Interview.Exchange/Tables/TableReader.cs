@@ -15,7 +15,8 @@ internal static class TableReader
     {
         if (bytes.Length > TableLimits.MaxBytes)
         {
-            throw new UnreadableException($"This file is larger than {TableLimits.MaxBytes >> 20} MB. Split it.");
+            const int MaxMegabytes = TableLimits.MaxBytes / (1024 * 1024);
+            throw new UnreadableException($"This file is larger than {MaxMegabytes} MB. Split it.");
         }
 
         if (WorkbookReader.HasSignature(bytes))
@@ -35,9 +36,13 @@ internal static class TableReader
         text = Normalize(text);
 
         // Excel takes a first line such as "sep=;" as the separator.
-        return text is ['s', 'e', 'p', '=', ',' or ';' or '\t' or '|', '\n', ..]
-            ? Parse(text[5..], text[4])
-            : Parse(text, SeparatorDetector.Detect(text));
+        if (text is ['s', 'e', 'p', '=', ',' or ';' or '\t' or '|', '\n', ..])
+        {
+            var separator = text["sep=".Length];
+            return Parse(text["sep=;".Length..], separator);
+        }
+
+        return Parse(text, SeparatorDetector.Detect(text));
     }
 
     /// <summary>Normalizes line endings, and removes the markers at the start and end of a file.</summary>

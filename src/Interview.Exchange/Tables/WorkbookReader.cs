@@ -8,7 +8,7 @@ namespace Interview.Exchange.Tables;
 /// <summary>Streams the saved cells of an XLSX workbook. Formulas aren't evaluated.</summary>
 internal static class WorkbookReader
 {
-    private const int MaxUnpackedBytes = 64 << 20;
+    private const int MaxUnpackedBytes = 64 * 1024 * 1024;
 
     /// <summary>Whether a file is a zip archive, like XLSX, or a compound file, like XLS.</summary>
     public static bool HasSignature(byte[] bytes) => bytes is [(byte)'P', (byte)'K', 3, 4, ..] || IsCompoundFile(bytes);

@@ -27,8 +27,8 @@ internal static partial class SourceSyntax
     /// <summary>Creates the source for a field of an XML file or an Anki note.</summary>
     public static SourceText FromHtml(int line, string html)
     {
-        var text = Markdown.WithoutTags(StyleRegex().Replace(html, " "));
-        return new SourceText(line, text) { Content = RemoveNumbers(RemoveMarkup(StyleRegex().Replace(html, " "))) };
+        var visible = StyleRegex().Replace(html, " ");
+        return new SourceText(line, Markdown.WithoutTags(visible)) { Content = RemoveNumbers(RemoveMarkup(visible)) };
     }
 
     [GeneratedRegex(@"<su[bp]>.{0,40}?</su[bp]>|<math.*?</math>|</?[a-z][^<>]*>|\]\([^()]*\)", Options)]

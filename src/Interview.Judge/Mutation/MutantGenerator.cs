@@ -65,7 +65,12 @@ internal static class MutantGenerator
     private static Mutant Apply(string code, Edit edit)
     {
         var rest = code[edit.Extent.End..];
-        var changed = code[..edit.Extent.Start] + (edit.Text.Length == 0 ? rest.TrimStart(' ') : edit.Text + rest);
+        if (edit.Text.Length == 0)
+        {
+            rest = rest.TrimStart(' ');
+        }
+
+        var changed = code[..edit.Extent.Start] + edit.Text + rest;
         var line = edit.Extent.Line;
         return new Mutant(line, code.Split('\n')[line - 1].Trim(), changed.Split('\n')[line - 1].Trim(), changed);
     }

@@ -6,6 +6,8 @@ namespace Interview.Judge.Reading;
 // Literals, brackets, comprehensions, and the arguments of calls.
 internal sealed partial class ExpressionParser
 {
+    private const int MaxDigits = 1000;
+
     /// <summary>Parses a call's arguments, starting after the opening parenthesis.</summary>
     public Call ParseArguments(Expression function)
     {
@@ -19,14 +21,17 @@ internal sealed partial class ExpressionParser
             }
             else if (tokens.Next.Kind == TokenKind.Name && tokens.Peek(1) is { Kind: TokenKind.Symbol, Text: "=" })
             {
-                tokens.Position += 2;
-                named.Add((tokens.Peek(-2).Text, ParseExpression()));
+                var keyword = tokens.TakeName();
+                tokens.Expect("=");
+                named.Add((keyword, ParseExpression()));
+            }
+            else if (named.Count > 0 && !tokens.IsNext("*"))
+            {
+                throw tokens.Refuse("A positional argument can't follow a keyword argument.");
             }
             else
             {
-                var item = named.Count == 0 || tokens.IsNext("*")
-                    ? ParseItem()
-                    : throw tokens.Refuse("A positional argument can't follow a keyword argument.");
+                var item = ParseItem();
                 positional.Add(tokens.IsNext("for") ? ParseComprehension(item, collector: null) : item);
             }
 
@@ -36,39 +41,61 @@ internal sealed partial class ExpressionParser
             }
         }
 
-        return Closed(")", positional.Exists(each => each is Starred) || named.Exists(each => each.Keyword is null)
-            ? CallLibrary("vm_apply", function, new Display(DisplayKind.Tuple, positional), MergeDicts(
-                named.Select(each =>
-                    (each.Keyword is null ? null : (Expression)new Literal(each.Keyword), each.Value))))
-            : new(function, [.. positional, .. named.Select(each => each.Value)], [.. named.Select(n => n.Keyword!)]));
+        return Closed(")", BuildCall(function, positional, named));
+    }
+
+    private static Call BuildCall(
+        Expression function, List<Expression> positional, List<(string? Keyword, Expression Value)> named)
+    {
+        var hasUnpacking = positional.Exists(each => each is Starred) || named.Exists(each => each.Keyword is null);
+        if (hasUnpacking)
+        {
+            var entries = named.Select(each => ToEntry(each.Keyword, each.Value));
+            return CallLibrary("vm_apply", function, new Display(DisplayKind.Tuple, positional), MergeDicts(entries));
+        }
+
+        var values = named.Select(each => each.Value);
+        var keywords = named.Select(each => each.Keyword!);
+        return new Call(function, [.. positional, .. values], [.. keywords]);
+
+        static (Expression? Key, Expression Value) ToEntry(string? keyword, Expression value) =>
+            (keyword is null ? null : new Literal(keyword), value);
     }
 
     private static Call CallLibrary(string name, params List<Expression> arguments) =>
         new(new Intrinsic(name), arguments, []);
 
     /// <summary>Builds a dict expression in which entries without a key are unpacked with <c>**</c>.</summary>
-    private static Call MergeDicts(
-        IEnumerable<(Expression? Key, Expression Value)> entries) => CallLibrary("vm_merged", [
-        .. entries.Select(each =>
-            each.Key is null ? each.Value : new Display(DisplayKind.Dict, [each.Key, each.Value])),
-    ]);
+    private static Call MergeDicts(IEnumerable<(Expression? Key, Expression Value)> entries)
+    {
+        var dicts = entries.Select(
+            each => each.Key is null ? each.Value : new Display(DisplayKind.Dict, [each.Key, each.Value]));
+        return CallLibrary("vm_merged", [.. dicts]);
+    }
 
     private Expression ParseAtom() => tokens.Next switch
     {
         { Kind: TokenKind.Name } => new Name(tokens.Take().Text),
         { Kind: TokenKind.Number } => new Literal(ParseNumber(tokens.Take())),
         { Kind: TokenKind.String } => new StringParser(source, tokens).ParseAdjacent(),
-        _ when tokens.TryTake("None") => new Literal(null),
-        _ when tokens.TryTake("...") => new Intrinsic("Ellipsis"),
-        _ when tokens.TryTake("True") => new Literal(true),
-        _ when tokens.TryTake("False") => new Literal(false),
-        _ when tokens.TryTake("(") => Closed(")", ParseParenthesized()),
-        _ when tokens.TryTake("[") =>
-            Closed("]", tokens.IsNext("]")
-                ? new Display(DisplayKind.List, [])
-                : ParseItems(DisplayKind.List, ParseItem(), "]")),
-        _ when tokens.TryTake("{") => Closed("}", ParseBraced()),
+        { Kind: TokenKind.Symbol, Text: "None" or "True" or "False" or "..." } => ParseConstant(),
+        { Kind: TokenKind.Symbol, Text: "(" or "[" or "{" } => ParseBracketed(),
         _ => throw tokens.Unexpected("a value"),
+    };
+
+    private Expression ParseConstant() => tokens.Take().Text switch
+    {
+        "None" => new Literal(null),
+        "True" => new Literal(true),
+        "False" => new Literal(false),
+        _ => new Intrinsic("Ellipsis"),
+    };
+
+    private Expression ParseBracketed() => tokens.Take().Text switch
+    {
+        "(" => Closed(")", ParseParenthesized()),
+        "[" => Closed("]", ParseList()),
+        _ => Closed("}", ParseBraced()),
     };
 
     private static object ParseNumber(Token token)
@@ -80,25 +107,64 @@ internal sealed partial class ExpressionParser
             return double.Parse(text, CultureInfo.InvariantCulture);
         }
 
-        var digits = text[(radix == 10 ? 0 : 2)..].Select(digit => digit - (digit > '9' ? 'a' - 10 : '0')).ToList();
-        if (digits.Count is > 0 and <= 1000 && digits.Max() < radix && (radix != 10 || digits is [> 0, ..]
-            || digits.Max() == 0))
+        var prefixLength = radix == 10 ? 0 : 2;
+        var digits = text[prefixLength..].Select(GetDigitValue).ToList();
+        if (!AreValidDigits(digits, radix))
         {
-            return digits.Aggregate(BigInteger.Zero, (number, digit) => (number * radix) + digit);
+            throw new RefusedException("The judge can't parse this number.", token.At.Line);
         }
 
-        throw new RefusedException("The judge can't parse this number.", token.At.Line);
+        var number = BigInteger.Zero;
+        foreach (var digit in digits)
+        {
+            number = (number * radix) + digit;
+        }
+
+        return number;
+    }
+
+    private static int GetDigitValue(char digit) => digit > '9' ? digit - 'a' + 10 : digit - '0';
+
+    private static bool AreValidDigits(List<int> digits, int radix)
+    {
+        if (digits.Count is 0 or > MaxDigits || digits.Max() >= radix)
+        {
+            return false;
+        }
+
+        // In Python, a decimal integer can start with a zero only if it is zero.
+        return radix != 10 || digits[0] > 0 || digits.Max() == 0;
     }
 
     private Expression ParseParenthesized()
     {
-        if (tokens.IsNext(")") || tokens.IsNext("yield"))
+        if (tokens.IsNext(")"))
         {
-            return tokens.IsNext(")") ? new Display(DisplayKind.Tuple, []) : ParseYield();
+            return new Display(DisplayKind.Tuple, []);
+        }
+
+        if (tokens.IsNext("yield"))
+        {
+            return ParseYield();
         }
 
         var first = ParseItem();
-        return tokens.IsNext(",") || tokens.IsNext("for") ? ParseItems(DisplayKind.Tuple, first, ")") : first;
+        if (tokens.IsNext(",") || tokens.IsNext("for"))
+        {
+            return ParseItems(DisplayKind.Tuple, first, ")");
+        }
+
+        return first;
+    }
+
+    private Expression ParseList()
+    {
+        if (tokens.IsNext("]"))
+        {
+            return new Display(DisplayKind.List, []);
+        }
+
+        return ParseItems(DisplayKind.List, ParseItem(), "]");
     }
 
     private Expression ParseItems(DisplayKind kind, Expression first, string bracket)
@@ -128,11 +194,17 @@ internal sealed partial class ExpressionParser
                 return ParseItems(DisplayKind.Set, key, "}");
             }
 
-            entries.Add((key, key is null || tokens.TryTake(":") ? ParseExpression() : throw tokens.Unexpected("`:`")));
-            if (entries is [({ } only, var value)] && tokens.IsNext("for"))
+            if (key is not null && !tokens.TryTake(":"))
             {
-                return ParseComprehension(
-                    new Display(DisplayKind.Tuple, [only, value]) { At = only.At }, DisplayKind.Dict);
+                throw tokens.Unexpected("`:`");
+            }
+
+            var value = ParseExpression();
+            entries.Add((key, value));
+            if (key is not null && entries.Count == 1 && tokens.IsNext("for"))
+            {
+                var pair = new Display(DisplayKind.Tuple, [key, value]) { At = key.At };
+                return ParseComprehension(pair, DisplayKind.Dict);
             }
 
             if (!tokens.TryTake(","))
@@ -141,9 +213,12 @@ internal sealed partial class ExpressionParser
             }
         }
 
-        return entries.Exists(each => each.Key is null)
-            ? MergeDicts(entries)
-            : new Display(DisplayKind.Dict, [.. entries.SelectMany(each => new[] { each.Key!, each.Value })]);
+        if (entries.Exists(each => each.Key is null))
+        {
+            return MergeDicts(entries);
+        }
+
+        return new Display(DisplayKind.Dict, [.. entries.SelectMany(each => new[] { each.Key!, each.Value })]);
     }
 
     /// <summary>
@@ -157,10 +232,12 @@ internal sealed partial class ExpressionParser
         Expression innermost = collector is null ? new Yield(element) : CallLibrary("vm_collect", result, element);
         var loop = (For)ParseClauses(innermost with { At = element.At });
         tokens.Depth = depth;
-        List<Node> body = collector is null
-            ? [loop with { Items = items }]
-            : [new Assign([result], new Display(DisplayKind.List, [])), loop with { Items = items },
-                new Return(result)];
+        List<Node> body = [loop with { Items = items }];
+        if (collector is not null)
+        {
+            body = [new Assign([result], new Display(DisplayKind.List, [])), .. body, new Return(result)];
+        }
+
         var function = new Routine(RoutineKind.Comprehension, "<comprehension>", [new(items.Id)], body);
         var call = new Call(function, [loop.Items], []);
         return tokens.WithExtent(element.At, collector switch

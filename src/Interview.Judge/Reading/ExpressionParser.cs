@@ -63,24 +63,22 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     public List<Parameter> ParseParameters(string end)
     {
         var parameters = new List<Parameter>();
-        var kind = ParameterKind.Positional;
+        var defaultKind = ParameterKind.Positional;
         while (!tokens.IsNext(end))
         {
-            var own = tokens.TryTake("**") ? ParameterKind.Keywords : tokens.TryTake("*") ? ParameterKind.Rest : kind;
-            if (own != ParameterKind.Positional)
+            var kind = ParseStars() ?? defaultKind;
+            if (kind != ParameterKind.Positional)
             {
-                kind = ParameterKind.KeywordOnly;
+                defaultKind = ParameterKind.KeywordOnly;
             }
 
             if (tokens.TryTake("/"))
             {
                 parameters = parameters.ConvertAll(parameter => parameter with { IsPositionalOnly = true });
             }
-            else if (own != ParameterKind.Rest || !tokens.IsNext(","))
+            else if (kind != ParameterKind.Rest || !tokens.IsNext(","))
             {
-                var name = tokens.TakeName();
-                _ = end == ")" && tokens.TryTake(":") ? ParseItem() : null;
-                parameters.Add(new(name, own, tokens.TryTake("=") ? ParseExpression() : null));
+                parameters.Add(ParseParameter(kind, end));
                 RequireOrder(parameters);
             }
 
@@ -94,17 +92,51 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         return parameters;
     }
 
+    private ParameterKind? ParseStars()
+    {
+        if (tokens.TryTake("**"))
+        {
+            return ParameterKind.Keywords;
+        }
+
+        return tokens.TryTake("*") ? ParameterKind.Rest : null;
+    }
+
+    private Parameter ParseParameter(ParameterKind kind, string end)
+    {
+        var name = tokens.TakeName();
+
+        // An annotation is skipped. In a lambda, the colon ends the parameters instead.
+        if (end == ")" && tokens.TryTake(":"))
+        {
+            ParseItem();
+        }
+
+        var defaultValue = tokens.TryTake("=") ? ParseExpression() : null;
+        return new Parameter(name, kind, defaultValue);
+    }
+
     private void RequireOrder(List<Parameter> parameters)
     {
-        if (parameters is [.., var before, var last])
+        if (parameters is not [.., var before, var last])
         {
-            var fault = parameters.Count(each => each.Name == last.Name) > 1 ? "appears twice"
-                : before.Kind > last.Kind || (before.Kind == last.Kind && last.Kind == ParameterKind.Keywords)
-                    ? $"has to come before `{before.Name}`"
-                : before.Default is not null && last is { Kind: ParameterKind.Positional, Default: null }
-                    ? $"needs a default, because `{before.Name}` has one"
-                : null;
-            _ = fault is null ? 0 : throw tokens.Refuse($"The parameter `{last.Name}` {fault}.");
+            return;
+        }
+
+        if (parameters.Count(each => each.Name == last.Name) > 1)
+        {
+            throw tokens.Refuse($"The parameter `{last.Name}` appears twice.");
+        }
+
+        // The kinds are declared in the order that Python requires, and nothing can follow `**kwargs`.
+        if (before.Kind > last.Kind || before.Kind == ParameterKind.Keywords)
+        {
+            throw tokens.Refuse($"The parameter `{last.Name}` has to come before `{before.Name}`.");
+        }
+
+        if (before.Default is not null && last is { Kind: ParameterKind.Positional, Default: null })
+        {
+            throw tokens.Refuse($"The parameter `{last.Name}` needs a default, because `{before.Name}` has one.");
         }
     }
 
@@ -130,10 +162,16 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             is "(" or "[" or "{" or "-" or "+" or "~" or "*" or "not" or "lambda" or "None" or "True" or "False"
             or "..." or "await" or "yield");
 
-    private Expression ParseItem() =>
-        tokens.Next.At is var start && tokens.TryTake("*")
-            ? tokens.WithExtent(start, new Starred(ParseBinary(BitsLevel)))
-            : ParseExpression();
+    private Expression ParseItem()
+    {
+        var start = tokens.Next.At;
+        if (tokens.TryTake("*"))
+        {
+            return tokens.WithExtent(start, new Starred(ParseBinary(BitsLevel)));
+        }
+
+        return ParseExpression();
+    }
 
     private Yield ParseYield()
     {
@@ -143,7 +181,8 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             throw tokens.Unsupported("The judge supports `yield from` only as a standalone statement.");
         }
 
-        return tokens.WithExtent(start, new Yield(BeginsExpression() ? ParseCommaList(ParseItem) : new Literal(null)));
+        var value = BeginsExpression() ? ParseCommaList(ParseItem) : new Literal(null);
+        return tokens.WithExtent(start, new Yield(value));
     }
 
     private Routine ParseLambda(Extent start)
@@ -185,11 +224,13 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
 
         var sign = tokens.Take().Text;
         tokens.Descend();
-        return tokens.WithExtent<Expression>(start, (sign, ParseBinary(SignLevel)) switch
+        var operand = ParseBinary(SignLevel);
+        if (sign == "-" && operand is Literal { Value: System.Numerics.BigInteger whole })
         {
-            ("-", Literal { Value: System.Numerics.BigInteger whole }) => new Literal(-whole),
-            (_, var operand) => new Call(new Intrinsic("vm_signed"), [new Literal(sign), operand], []),
-        });
+            return tokens.WithExtent(start, new Literal(-whole));
+        }
+
+        return tokens.WithExtent(start, new Call(new Intrinsic("vm_signed"), [new Literal(sign), operand], []));
     }
 
     private Expression? ParseInfix(Expression left, int level)
@@ -204,29 +245,18 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             return null;
         }
 
-        if (FindOperator(tokens.Next.Text) is var (op, own) && own >= level)
+        if (FindOperator(tokens.Next.Text) is { } arithmetic && arithmetic.Level >= level)
         {
             tokens.Take();
             tokens.Descend();
-            var right = ParseBinary(op == Operator.Power ? SignLevel : own + 1);
+            var right = ParseBinary(arithmetic.Operator == Operator.Power ? SignLevel : arithmetic.Level + 1);
             tokens.Depth--;
-            return new Binary(op, left, right);
+            return new Binary(arithmetic.Operator, left, right);
         }
 
-        var links = new List<(Operator, Expression)>();
-        while (level <= CompareLevel && ParseComparison() is { } comparison)
+        if (level <= CompareLevel && ParseComparisons(left) is { } comparison)
         {
-            links.Add((comparison, ParseBinary(BitsLevel)));
-        }
-
-        if (links is [var (only, operand)])
-        {
-            return new Binary(only, left, operand);
-        }
-
-        if (links.Count > 0)
-        {
-            return new Chain(left, links);
+            return comparison;
         }
 
         if (level <= AndLevel && tokens.TryTake("and"))
@@ -242,7 +272,23 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         return null;
     }
 
-    private Operator? ParseComparison()
+    private Expression? ParseComparisons(Expression left)
+    {
+        var links = new List<(Operator Operator, Expression Operand)>();
+        while (ParseComparisonOperator() is { } comparison)
+        {
+            links.Add((comparison, ParseBinary(BitsLevel)));
+        }
+
+        return links.Count switch
+        {
+            0 => null,
+            1 => new Binary(links[0].Operator, left, links[0].Operand),
+            _ => new Chain(left, links),
+        };
+    }
+
+    private Operator? ParseComparisonOperator()
     {
         if (tokens.IsNext("not") && tokens.Peek(1).Text == "in")
         {
@@ -250,48 +296,31 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             return Operator.NotIn;
         }
 
-        if (tokens.TryTake("<"))
+        if (tokens.TryTake("is"))
         {
-            return Operator.Less;
+            return tokens.TryTake("not") ? Operator.IsNot : Operator.Is;
         }
 
-        if (tokens.TryTake("<="))
-        {
-            return Operator.LessOrEqual;
-        }
-
-        if (tokens.TryTake(">"))
-        {
-            return Operator.Greater;
-        }
-
-        if (tokens.TryTake(">="))
-        {
-            return Operator.GreaterOrEqual;
-        }
-
-        if (tokens.TryTake("=="))
-        {
-            return Operator.Equal;
-        }
-
-        if (tokens.TryTake("!="))
-        {
-            return Operator.NotEqual;
-        }
-
-        if (tokens.TryTake("in"))
-        {
-            return Operator.In;
-        }
-
-        if (!tokens.TryTake("is"))
+        if (tokens.Next.Kind != TokenKind.Symbol || FindComparison(tokens.Next.Text) is not { } comparison)
         {
             return null;
         }
 
-        return tokens.TryTake("not") ? Operator.IsNot : Operator.Is;
+        tokens.Take();
+        return comparison;
     }
+
+    private static Operator? FindComparison(string symbol) => symbol switch
+    {
+        "<" => Operator.Less,
+        "<=" => Operator.LessOrEqual,
+        ">" => Operator.Greater,
+        ">=" => Operator.GreaterOrEqual,
+        "==" => Operator.Equal,
+        "!=" => Operator.NotEqual,
+        "in" => Operator.In,
+        _ => null,
+    };
 
     private Expression ParsePostfix()
     {
@@ -314,17 +343,18 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     private Expression ParseSlice()
     {
         var start = tokens.Next.At;
-        Expression Bound() => BeginsExpression() ? ParseExpression() : new Literal(null);
-        var first = tokens.IsNext(":") ? Bound() : ParseExpression();
-        if (tokens.TryTake(":"))
+        var first = tokens.IsNext(":") ? new Literal(null) : ParseExpression();
+        if (!tokens.TryTake(":"))
         {
-            return tokens.WithExtent(
-                start,
-                new Display(DisplayKind.Slice, [first, Bound(), tokens.TryTake(":") ? Bound() : new Literal(null)]));
+            return first;
         }
 
-        return first;
+        var stop = ParseSliceBound();
+        var step = tokens.TryTake(":") ? ParseSliceBound() : new Literal(null);
+        return tokens.WithExtent(start, new Display(DisplayKind.Slice, [first, stop, step]));
     }
+
+    private Expression ParseSliceBound() => BeginsExpression() ? ParseExpression() : new Literal(null);
 
     private T Closed<T>(string bracket, T value)
     {

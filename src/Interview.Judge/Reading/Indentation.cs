@@ -4,20 +4,23 @@ namespace Interview.Judge.Reading;
 /// <remarks>As in CPython, indentation must be consistent whether a tab is eight columns wide or one.</remarks>
 internal sealed class Indentation
 {
+    private const int TabWidth = 8;
+
     private readonly Stack<(int Wide, int Narrow)> _open = new([(0, 0)]);
 
     /// <summary>Returns the indent or dedent tokens for a line's leading whitespace.</summary>
     public List<Token> Enter(string margin, Extent at)
     {
         var narrow = margin.Count(each => each != '\f');
-        var wide = margin.Aggregate(0, (width, each) => width + (each == '\t' ? 8 - (width % 8) : each == ' ' ? 1 : 0));
+        var wide = MeasureWithWideTabs(margin);
         var mixed = new Token(
             TokenKind.Fault, "The indentation mixes tabs and spaces. Use four spaces for each level.", at);
         if (wide > _open.Peek().Wide)
         {
             var isConsistent = narrow > _open.Peek().Narrow;
             _open.Push((wide, narrow));
-            return isConsistent ? [new(TokenKind.Indent, "", at)] : [mixed, new(TokenKind.Indent, "", at)];
+            var indent = new Token(TokenKind.Indent, "", at);
+            return isConsistent ? [indent] : [mixed, indent];
         }
 
         var tokens = new List<Token>();
@@ -34,5 +37,23 @@ internal sealed class Indentation
         }
 
         return tokens;
+    }
+
+    private static int MeasureWithWideTabs(string margin)
+    {
+        var width = 0;
+        foreach (var character in margin)
+        {
+            if (character == '\t')
+            {
+                width += TabWidth - (width % TabWidth);
+            }
+            else if (character == ' ')
+            {
+                width++;
+            }
+        }
+
+        return width;
     }
 }

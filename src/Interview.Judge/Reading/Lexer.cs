@@ -102,10 +102,14 @@ internal sealed partial class Lexer(string source, Extent within)
         {
             ReadSymbol(word.Value);
         }
+        else if (word.Groups["number"].Success)
+        {
+            Add(TokenKind.Number, word.Length);
+        }
         else
         {
             var kind = Keywords.Contains(word.Value) ? TokenKind.Symbol : TokenKind.Name;
-            Add(word.Groups["number"].Success ? TokenKind.Number : kind, word.Length);
+            Add(kind, word.Length);
         }
     }
 
@@ -130,7 +134,12 @@ internal sealed partial class Lexer(string source, Extent within)
         }
         else if (symbol is ")" or "]" or "}")
         {
-            var opening = symbol == ")" ? "(" : symbol == "]" ? "[" : "{";
+            var opening = symbol switch
+            {
+                ")" => "(",
+                "]" => "[",
+                _ => "{",
+            };
             if (!_brackets.TryPop(out var open) || _tokens[open].Text != opening)
             {
                 EmitError($"This `{symbol}` has no matching `{opening}`.");
@@ -146,8 +155,9 @@ internal sealed partial class Lexer(string source, Extent within)
     {
         _tokens.Add(new(TokenKind.Fault, message, new(_position, _position, _line)));
         _brackets.Clear();
-        var end = source.IndexOf('\n', _position + 1, within.End - _position - 1);
-        Skip((end < 0 ? within.End : end) - _position);
+        var lineBreak = source.IndexOf('\n', _position + 1, within.End - _position - 1);
+        var end = lineBreak < 0 ? within.End : lineBreak;
+        Skip(end - _position);
     }
 
     private void Add(TokenKind kind, int length)

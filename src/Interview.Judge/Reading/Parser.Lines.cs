@@ -18,40 +18,19 @@ internal sealed partial class Parser
         return statements;
     }
 
-    private void EndLine() =>
-        _ = _tokens.TryTake(TokenKind.Newline) ? 0 : throw _tokens.Unexpected("the end of the line");
+    private void EndLine()
+    {
+        if (!_tokens.TryTake(TokenKind.Newline))
+        {
+            throw _tokens.Unexpected("the end of the line");
+        }
+    }
 
     private List<Node> ParseSimple()
     {
         if (_tokens.TryTake("pass"))
         {
             return [];
-        }
-
-        if (_tokens.TryTake("break"))
-        {
-            return [new Break()];
-        }
-
-        if (_tokens.TryTake("continue"))
-        {
-            return [new Continue()];
-        }
-
-        if (_tokens.TryTake("return"))
-        {
-            return [new Return(_expressions.BeginsExpression() ? _expressions.ParseExpressionList() : None)];
-        }
-
-        if (_tokens.TryTake("raise"))
-        {
-            return [ParseRaise()];
-        }
-
-        if (_tokens.TryTake("assert"))
-        {
-            return [new Assert(
-                _expressions.ParseExpression(), _tokens.TryTake(",") ? _expressions.ParseExpression() : None)];
         }
 
         if (_tokens.TryTake("del"))
@@ -79,12 +58,49 @@ internal sealed partial class Parser
             return ParseImportFrom();
         }
 
-        if (_tokens.IsNext("yield") && _tokens.Peek(1).Text == "from")
+        if (ParseControlFlow() is { } statement)
         {
-            return [ParseYieldFrom()];
+            return [statement];
         }
 
         return ParseAssignment(_expressions.ParseExpressionList());
+    }
+
+    private Node? ParseControlFlow()
+    {
+        if (_tokens.TryTake("break"))
+        {
+            return new Break();
+        }
+
+        if (_tokens.TryTake("continue"))
+        {
+            return new Continue();
+        }
+
+        if (_tokens.TryTake("return"))
+        {
+            return new Return(_expressions.BeginsExpression() ? _expressions.ParseExpressionList() : None);
+        }
+
+        if (_tokens.TryTake("raise"))
+        {
+            return ParseRaise();
+        }
+
+        if (_tokens.TryTake("assert"))
+        {
+            var test = _expressions.ParseExpression();
+            var message = _tokens.TryTake(",") ? _expressions.ParseExpression() : None;
+            return new Assert(test, message);
+        }
+
+        if (_tokens.IsNext("yield") && _tokens.Peek(1).Text == "from")
+        {
+            return ParseYieldFrom();
+        }
+
+        return null;
     }
 
     private static Literal None => new(null);
@@ -105,10 +121,19 @@ internal sealed partial class Parser
 
     private Raise ParseRaise()
     {
-        var error = _expressions.BeginsExpression() ? _expressions.ParseExpression() : null;
-        return new(error is not null && _tokens.TryTake("from")
-            ? new Call(new Intrinsic("_caused"), [error, _expressions.ParseExpression()], [])
-            : error);
+        if (!_expressions.BeginsExpression())
+        {
+            return new Raise(Error: null);
+        }
+
+        var error = _expressions.ParseExpression();
+        if (_tokens.TryTake("from"))
+        {
+            var cause = _expressions.ParseExpression();
+            return new Raise(new Call(new Intrinsic("_caused"), [error, cause], []));
+        }
+
+        return new Raise(error);
     }
 
     private For ParseYieldFrom()
@@ -151,15 +176,20 @@ internal sealed partial class Parser
         }
 
         var isParenthesized = _tokens.TryTake("(");
-        var imports = ParseEach(() => _tokens.TakeName() is var name && _tokens.TryTake("as")
-            ? new Assign([new Name(_tokens.TakeName())], CallLibrary("vm_import", module, name))
-            : new Assign([new Name(name)], CallLibrary("vm_import", module, name)));
+        var imports = ParseEach(() => ParseImportedName(module));
         if (isParenthesized)
         {
             _tokens.Expect(")");
         }
 
         return imports;
+    }
+
+    private Assign ParseImportedName(string module)
+    {
+        var name = _tokens.TakeName();
+        var alias = _tokens.TryTake("as") ? _tokens.TakeName() : name;
+        return new Assign([new Name(alias)], CallLibrary("vm_import", module, name));
     }
 
     private List<Node> ParseAssignment(Expression first)
@@ -169,8 +199,7 @@ internal sealed partial class Parser
             return ParseAnnotation(first);
         }
 
-        if (_tokens.Next is { Kind: TokenKind.Symbol, Text: [.. var symbol, '='] }
-            && ExpressionParser.FindOperator(symbol) is var (op, _))
+        if (FindAugmentedOperator(_tokens.Next) is { } op)
         {
             _tokens.Take();
             return [new AugmentedAssign(first, op, _expressions.ParseExpressionList())];
@@ -185,17 +214,38 @@ internal sealed partial class Parser
         return [all.Count == 1 ? first : new Assign(all[..^1], all[^1])];
     }
 
+    private static Operator? FindAugmentedOperator(Token token)
+    {
+        if (token.Kind != TokenKind.Symbol || !token.Text.EndsWith('='))
+        {
+            return null;
+        }
+
+        return ExpressionParser.FindOperator(token.Text[..^1])?.Operator;
+    }
+
     private List<Node> ParseAnnotation(Expression target)
     {
         var annotation = _expressions.ParseExpression();
         var kind = annotation is Subscript(var generic, _) ? generic : annotation;
-        var isField = kind is Name("InitVar") or Member(_, "InitVar")
-            ? throw new UnsupportedException(
-                "The judge doesn't support `InitVar`. Make it an ordinary field.", target.At.Line)
-            : kind is not (Name("ClassVar") or Member(_, "ClassVar"));
-        List<Node> statements = target is Name(var name) && isField ? [new Annotated(name)] : [];
-        return _tokens.TryTake("=")
-            ? [.. statements, new Assign([target], _expressions.ParseExpressionList())]
-            : statements;
+        if (kind is Name("InitVar") or Member(_, "InitVar"))
+        {
+            throw new UnsupportedException(
+                "The judge doesn't support `InitVar`. Make it an ordinary field.", target.At.Line);
+        }
+
+        var statements = new List<Node>();
+        var isClassVariable = kind is Name("ClassVar") or Member(_, "ClassVar");
+        if (target is Name name && !isClassVariable)
+        {
+            statements.Add(new Annotated(name.Id));
+        }
+
+        if (_tokens.TryTake("="))
+        {
+            statements.Add(new Assign([target], _expressions.ParseExpressionList()));
+        }
+
+        return statements;
     }
 }

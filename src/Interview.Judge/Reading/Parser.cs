@@ -35,39 +35,51 @@ internal sealed partial class Parser
             var start = _tokens.Next.At;
             var depth = _tokens.Depth;
             _tokens.Descend();
-            statements.AddRange(
-                TrySkipMainGuard()
-                    ? []
-                    : ParseCompound() is { } compound ? [compound with { At = start }] : ParseLine());
+            if (IsAtMainGuard())
+            {
+                SkipBlock();
+            }
+            else if (ParseCompound() is { } compound)
+            {
+                statements.Add(compound with { At = start });
+            }
+            else
+            {
+                statements.AddRange(ParseLine());
+            }
+
             _tokens.Depth = depth;
         }
 
         return statements;
     }
 
-    /// <summary>Skips <c>if __name__ == "__main__":</c> and its block, whatever that contains.</summary>
-    private bool TrySkipMainGuard()
-    {
-        if (!_tokens.IsNext("if") || _tokens.Peek(1).Text != "__name__" || _tokens.Peek(2).Text != "=="
-            || _tokens.Peek(3).Text is not ("\"__main__\"" or "'__main__'"))
-        {
-            return false;
-        }
-
-        SkipBlock();
-        return true;
-    }
+    /// <summary>Whether <c>if __name__ == "__main__":</c> is next. Its block is skipped, whatever it has.</summary>
+    private bool IsAtMainGuard() =>
+        _tokens.IsNext("if")
+        && _tokens.Peek(1).Text == "__name__"
+        && _tokens.Peek(2).Text == "=="
+        && _tokens.Peek(3).Text is "\"__main__\"" or "'__main__'";
 
     /// <summary>Skips a line and the block below it.</summary>
     private void SkipBlock()
     {
         var depth = 0;
-        while (_tokens.Peek(0).Kind is var kind and not TokenKind.End)
+        while (_tokens.Peek(0).Kind != TokenKind.End)
         {
+            var kind = _tokens.Peek(0).Kind;
             _tokens.Position++;
-            depth += kind == TokenKind.Indent ? 1 : kind == TokenKind.Dedent ? -1 : 0;
-            if (depth == 0 && kind is TokenKind.Newline or TokenKind.Dedent
-                && _tokens.Peek(0).Kind != TokenKind.Indent)
+            if (kind == TokenKind.Indent)
+            {
+                depth++;
+            }
+            else if (kind == TokenKind.Dedent)
+            {
+                depth--;
+            }
+
+            var endsLineOrBlock = kind is TokenKind.Newline or TokenKind.Dedent;
+            if (depth == 0 && endsLineOrBlock && _tokens.Peek(0).Kind != TokenKind.Indent)
             {
                 break;
             }
@@ -113,15 +125,15 @@ internal sealed partial class Parser
 
         if (_tokens.TryTake("try"))
         {
-            return Try();
+            return ParseTry();
         }
 
         if (_tokens.TryTake("with"))
         {
-            return ParseWith(_tokens.IsNext("(") && HasParenthesizedItems() && _tokens.TryTake("("));
+            return ParseWith();
         }
 
-        if (_tokens.IsNext("def") || _tokens.IsNext("class") || _tokens.IsNext("@") || IsAtAsyncDef())
+        if (IsAtDefinition())
         {
             return ParseDefinition();
         }
@@ -137,24 +149,33 @@ internal sealed partial class Parser
     /// <summary>Whether <c>match</c> is the keyword here: only then does its line end with a colon.</summary>
     private bool IsAtMatch()
     {
+        if (_tokens.Next is not { Kind: TokenKind.Name, Text: "match" })
+        {
+            return false;
+        }
+
         var ahead = 0;
-        while (_tokens.Next.Text == "match"
-            && _tokens.Peek(ahead + 1).Kind is not (TokenKind.Newline or TokenKind.End))
+        while (_tokens.Peek(ahead + 1).Kind is not (TokenKind.Newline or TokenKind.End))
         {
             ahead++;
         }
 
-        return _tokens.Next.Kind == TokenKind.Name && ahead > 0 && _tokens.Peek(ahead).Text == ":";
+        return _tokens.Peek(ahead).Text == ":";
     }
 
     /// <summary>Parses a <c>match</c> into an assignment to a hidden variable and an <c>if</c> for each case.</summary>
     private If ParseMatch()
     {
-        var subject = new Name($".match{_tokens.Take().At.Start}");
+        var keyword = _tokens.Take();
+        var subject = new Name($".match{keyword.At.Start}");
         var assignment = new Assign([subject], _expressions.ParseExpressionList());
         _tokens.Expect(":");
         EndLine();
-        _ = _tokens.TryTake(TokenKind.Indent) ? 0 : throw _tokens.Unexpected("an indented `case`");
+        if (!_tokens.TryTake(TokenKind.Indent))
+        {
+            throw _tokens.Unexpected("an indented `case`");
+        }
+
         return new(new Literal(true), [assignment, ParseCase(subject)], []);
     }
 
@@ -162,11 +183,19 @@ internal sealed partial class Parser
     {
         var start = _tokens.Next.At;
         var depth = _tokens.Depth;
-        _ = _tokens.Next.Text == "case" ? _tokens.Take() : throw _tokens.Unexpected("`case`");
+        if (_tokens.Next.Text != "case")
+        {
+            throw _tokens.Unexpected("`case`");
+        }
+
+        _tokens.Take();
         var test = _tokens.WithExtent(start, new PatternParser(_tokens, _expressions).ParseCase(subject));
         _tokens.Depth = depth;
         _tokens.Descend();
-        return new(test, ParseBlock(), _tokens.TryTake(TokenKind.Dedent) ? [] : [ParseCase(subject)]) { At = start };
+        var body = ParseBlock();
+        var isLastCase = _tokens.TryTake(TokenKind.Dedent);
+        List<Node> otherwise = isLastCase ? [] : [ParseCase(subject)];
+        return new If(test, body, otherwise) { At = start };
     }
 
     private If ParseIf()
@@ -174,7 +203,9 @@ internal sealed partial class Parser
         _tokens.Descend();
         var start = _tokens.Next.At;
         var test = _expressions.ParseExpression();
-        return new(test, ParseBlock(), _tokens.TryTake("elif") ? [ParseIf()] : ParseElse()) { At = start };
+        var body = ParseBlock();
+        var otherwise = _tokens.TryTake("elif") ? [ParseIf()] : ParseElse();
+        return new If(test, body, otherwise) { At = start };
     }
 
     private For ParseFor()
@@ -184,27 +215,24 @@ internal sealed partial class Parser
         return new(target, _expressions.ParseExpressionList(), ParseBlock(), ParseElse());
     }
 
-    private Node Try()
+    private Node ParseTry()
     {
         var at = _tokens.Next.At;
         var body = ParseBlock();
         var handlers = new List<Handler>();
-        while (_tokens.Next.At is var start && _tokens.TryTake("except"))
+        while (_tokens.IsNext("except"))
         {
-            if (_tokens.IsNext("*"))
-            {
-                throw _tokens.Unsupported("The judge doesn't support `except*`. Catch one exception at a time.");
-            }
-
-            var caught = _tokens.IsNext(":") ? null : _expressions.ParseExpression();
-            var target = _tokens.TryTake("as") ? new Name(_tokens.TakeName()) : null;
-            handlers.Add(new(caught, target, ParseBlock()) { At = start });
+            handlers.Add(ParseHandler());
         }
 
-        var guarded = handlers.Count > 0 ? [new TryExcept(body, handlers, ParseElse()) { At = at }] : body;
+        if (handlers.Count > 0)
+        {
+            body = [new TryExcept(body, handlers, ParseElse()) { At = at }];
+        }
+
         if (_tokens.TryTake("finally"))
         {
-            return new TryFinally(guarded, ParseBlock());
+            return new TryFinally(body, ParseBlock());
         }
 
         if (handlers.Count == 0)
@@ -212,7 +240,20 @@ internal sealed partial class Parser
             throw new RefusedException("This `try` needs an `except` or a `finally`.", at.Line);
         }
 
-        return guarded[0];
+        return body[0];
+    }
+
+    private Handler ParseHandler()
+    {
+        var start = _tokens.Take().At;
+        if (_tokens.IsNext("*"))
+        {
+            throw _tokens.Unsupported("The judge doesn't support `except*`. Catch one exception at a time.");
+        }
+
+        var caught = _tokens.IsNext(":") ? null : _expressions.ParseExpression();
+        var target = _tokens.TryTake("as") ? new Name(_tokens.TakeName()) : null;
+        return new Handler(caught, target, ParseBlock()) { At = start };
     }
 
     /// <summary>Whether the parenthesis ahead closes right before the colon.</summary>
@@ -222,20 +263,32 @@ internal sealed partial class Parser
         var depth = 0;
         do
         {
-            depth += _tokens.Peek(ahead++).Text switch { "(" => 1, ")" => -1, _ => 0 };
+            depth += _tokens.Peek(ahead).Text switch { "(" => 1, ")" => -1, _ => 0 };
+            ahead++;
         }
         while (depth > 0 && _tokens.Peek(ahead).Kind != TokenKind.End);
         return _tokens.Peek(ahead).Text == ":";
     }
 
-    private With ParseWith(bool isParenthesized)
+    private With ParseWith()
+    {
+        var isParenthesized = _tokens.IsNext("(") && HasParenthesizedItems();
+        if (isParenthesized)
+        {
+            _tokens.Take();
+        }
+
+        return ParseWithItems(isParenthesized);
+    }
+
+    private With ParseWithItems(bool isParenthesized)
     {
         _tokens.Descend();
         var manager = _expressions.ParseExpression();
         var target = _tokens.TryTake("as") ? _expressions.ParseExpression() : null;
         if (_tokens.TryTake(",") && !_tokens.IsNext(")"))
         {
-            return new(manager, target, [ParseWith(isParenthesized)]) { At = manager.At };
+            return new(manager, target, [ParseWithItems(isParenthesized)]) { At = manager.At };
         }
 
         if (isParenthesized)
@@ -270,15 +323,19 @@ internal sealed partial class Parser
         {
             return ParseFunctionOrClass(start);
         }
-        catch (UnsupportedException gap)
+        catch (UnsupportedException unsupported)
         {
             // It's refused only if it's used.
             _tokens.Position = position;
             SkipBlock();
-            var placeholder = CallLibrary("vm_unavailable", name, gap.Message);
-            return new([new Name(name)], placeholder with { At = start with { Line = gap.Line } }) { At = start };
+            var placeholder = CallLibrary("vm_unavailable", name, unsupported.Message);
+            var at = start with { Line = unsupported.Line };
+            return new([new Name(name)], placeholder with { At = at }) { At = start };
         }
     }
+
+    private bool IsAtDefinition() =>
+        _tokens.IsNext("def") || _tokens.IsNext("class") || _tokens.IsNext("@") || IsAtAsyncDef();
 
     private bool IsAtAsyncDef() => _tokens.IsNext("async") && _tokens.Peek(1).Text == "def";
 
@@ -289,25 +346,45 @@ internal sealed partial class Parser
             throw _tokens.Unsupported("The judge doesn't support `async` or `await`. Use threads.");
         }
 
-        var isClass = _tokens.TryTake("class") || (_tokens.TryTake("def") ? false : throw _tokens.Unexpected("`def`"));
-        var name = _tokens.TakeName();
-        while (_tokens.TryTake("[") || _tokens.Peek(-1).Text == ",")
+        var isClass = _tokens.TryTake("class");
+        if (!isClass && !_tokens.TryTake("def"))
         {
-            // Python 3.12 type parameters are ignored, like annotations.
-            _tokens.TakeName();
-            _ = _tokens.TryTake(":") ? _expressions.ParseExpression() : null;
-            _ = _tokens.TryTake(",") || _tokens.TryTake("]") ? 0 : throw _tokens.Unexpected("`]`");
+            throw _tokens.Unexpected("`def`");
         }
 
+        var name = _tokens.TakeName();
+        SkipTypeParameters();
         Expression value = isClass ? ParseClass(name, start) : ParseFunction(name);
         return new([new Name(name)], value with { At = start }) { At = start };
+    }
+
+    /// <summary>Skips Python 3.12 type parameters, which are ignored like annotations.</summary>
+    private void SkipTypeParameters()
+    {
+        while (_tokens.TryTake("[") || _tokens.Peek(-1).Text == ",")
+        {
+            _tokens.TakeName();
+            SkipAnnotation(":");
+            if (!_tokens.TryTake(",") && !_tokens.TryTake("]"))
+            {
+                throw _tokens.Unexpected("`]`");
+            }
+        }
+    }
+
+    private void SkipAnnotation(string symbol)
+    {
+        if (_tokens.TryTake(symbol))
+        {
+            _expressions.ParseExpression();
+        }
     }
 
     private Routine ParseFunction(string name)
     {
         _tokens.Expect("(");
         var parameters = _expressions.ParseParameters(")");
-        _ = _tokens.TryTake("->") ? _expressions.ParseExpression() : null;
+        SkipAnnotation("->");
         return new(RoutineKind.Function, name, parameters, ParseBlock());
     }
 
@@ -333,7 +410,12 @@ internal sealed partial class Parser
             }
         }
 
-        return new(bases.Count == 0 ? body : new Intrinsic("_derive"), [
-            .. bases.Count == 0 ? [] : new[] { body }, new Display(DisplayKind.Tuple, bases)], []);
+        var baseTuple = new Display(DisplayKind.Tuple, bases);
+        if (bases.Count == 0)
+        {
+            return new Call(body, [baseTuple], []);
+        }
+
+        return new Call(new Intrinsic("_derive"), [body, baseTuple], []);
     }
 }

@@ -12,8 +12,15 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     public Expression ParseCase(Name subject)
     {
         var first = ParseItem();
-        var test = (tokens.IsNext(",") || first.IsStarred ? ParseSequence(first, end: null) : first.Pattern)(subject);
-        return CallLibrary("bool", tokens.TryTake("if") ? All(test, expressions.ParseExpression()) : test);
+        var isSequence = tokens.IsNext(",") || first.IsStarred;
+        var pattern = isSequence ? ParseSequence(first, end: null) : first.Pattern;
+        var test = pattern(subject);
+        if (tokens.TryTake("if"))
+        {
+            test = All(test, expressions.ParseExpression());
+        }
+
+        return CallLibrary("bool", test);
     }
 
     private static Call CallLibrary(string name, params List<Expression> arguments) =>
@@ -21,19 +28,49 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
 
     private static Literal Number(int number) => new(new System.Numerics.BigInteger(number));
 
-    private static Expression All(params IEnumerable<Expression> tests) =>
-        tests.Aggregate((left, right) => new Logical(IsOr: false, left, right));
+    /// <summary>Joins one or more tests with <c>and</c>.</summary>
+    private static Expression All(params List<Expression> tests)
+    {
+        var joined = tests[0];
+        foreach (var test in tests.Skip(1))
+        {
+            joined = new Logical(IsOr: false, joined, test);
+        }
+
+        return joined;
+    }
 
     /// <summary>A test that assigns, and is always true.</summary>
     private static Logical Bind(Name name, Expression value) => new(
         IsOr: true, new Binary(Operator.Is, new Walrus(name, value), True), True);
 
     /// <summary>Applies a pattern to a part of the subject.</summary>
-    private static Expression MatchPart(Name subject, Pattern pattern, Expression part) =>
-        new Name(subject.Id + "'") is var inner ? All(Bind(inner, part), pattern(inner)) : True;
+    private static Expression MatchPart(Name subject, Pattern pattern, Expression part)
+    {
+        var inner = new Name(subject.Id + "'");
+        return All(Bind(inner, part), pattern(inner));
+    }
 
-    private (Pattern Pattern, bool IsStarred) ParseItem() =>
-        tokens.TryTake("*") ? (ParseSimple(), true) : (ParseAlternatives(), false);
+    private static Expression MatchSequence(Name subject, List<(Pattern Pattern, bool IsStarred)> items)
+    {
+        var count = Number(items.Count);
+        var star = Number(items.FindIndex(item => item.IsStarred));
+        var parts = new Name(subject.Id + "*");
+        var split = new Walrus(parts, CallLibrary("_parts", subject, count, star));
+        var hasParts = new Binary(Operator.IsNot, split, new Literal(null));
+        var partTests = items.Select((item, at) => MatchPart(subject, item.Pattern, new Subscript(parts, Number(at))));
+        return All([hasParts, .. partTests]);
+    }
+
+    private (Pattern Pattern, bool IsStarred) ParseItem()
+    {
+        if (tokens.TryTake("*"))
+        {
+            return (ParseSimple(), IsStarred: true);
+        }
+
+        return (ParseAlternatives(), IsStarred: false);
+    }
 
     private Pattern ParseAlternatives() => ParseAs(ParseOr());
 
@@ -41,27 +78,36 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     {
         tokens.Descend();
         var first = ParseSimple();
-        if (tokens.TryTake("|") && ParseOr() is var rest)
+        if (!tokens.TryTake("|"))
         {
-            return subject => new Logical(IsOr: true, first(subject), rest(subject));
+            return first;
         }
 
-        return first;
+        var rest = ParseOr();
+        return subject => new Logical(IsOr: true, first(subject), rest(subject));
     }
 
-    private Pattern ParseAs(Pattern pattern) => tokens.TryTake("as") && new Name(tokens.TakeName()) is var name
-        ? subject => All(pattern(subject), Bind(name, subject))
-        : pattern;
+    private Pattern ParseAs(Pattern pattern)
+    {
+        if (!tokens.TryTake("as"))
+        {
+            return pattern;
+        }
+
+        var name = new Name(tokens.TakeName());
+        return subject => All(pattern(subject), Bind(name, subject));
+    }
 
     private Pattern ParseSimple()
     {
-        if (tokens.TryTake("[") || tokens.TryTake("("))
+        if (tokens.TryTake("["))
         {
-            var end = tokens.Peek(-1).Text == "[" ? "]" : ")";
-            var first = tokens.IsNext(end) ? default : ParseItem();
-            return end == ")" && first is { Pattern: not null, IsStarred: false } && tokens.TryTake(")")
-                ? first.Pattern
-                : ParseSequence(first, end);
+            return ParseBracketed("]");
+        }
+
+        if (tokens.TryTake("("))
+        {
+            return ParseBracketed(")");
         }
 
         if (tokens.TryTake("{"))
@@ -70,13 +116,35 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         }
 
         var value = tokens.Next.Kind == TokenKind.Name ? ParseDottedName() : expressions.ParseSigned();
+        if (tokens.TryTake("("))
+        {
+            return ParseInstance(value);
+        }
+
         return value switch
         {
-            _ when tokens.TryTake("(") => ParseInstance(value),
             Name("_") => _ => True,
             Name name => subject => Bind(name, subject),
-            _ => subject => new Binary(value is Literal(null or bool) ? Operator.Is : Operator.Equal, subject, value),
+            Literal(null or bool) => subject => new Binary(Operator.Is, subject, value),
+            _ => subject => new Binary(Operator.Equal, subject, value),
         };
+    }
+
+    private Pattern ParseBracketed(string end)
+    {
+        if (tokens.IsNext(end))
+        {
+            return ParseSequence(first: null, end);
+        }
+
+        // Without a comma or a star, parentheses only group.
+        var first = ParseItem();
+        if (end == ")" && !first.IsStarred && tokens.TryTake(")"))
+        {
+            return first.Pattern;
+        }
+
+        return ParseSequence(first, end);
     }
 
     private Expression ParseDottedName()
@@ -91,9 +159,14 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         return value;
     }
 
-    private Pattern ParseSequence((Pattern Pattern, bool IsStarred) first, string? end)
+    private Pattern ParseSequence((Pattern Pattern, bool IsStarred)? first, string? end)
     {
-        List<(Pattern Pattern, bool IsStarred)> items = first.Pattern is null ? [] : [first];
+        var items = new List<(Pattern Pattern, bool IsStarred)>();
+        if (first is not null)
+        {
+            items.Add(first.Value);
+        }
+
         while (tokens.TryTake(",") && !tokens.IsNext(end ?? ":") && !tokens.IsNext("if"))
         {
             items.Add(ParseItem());
@@ -104,14 +177,7 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
             tokens.Expect(end);
         }
 
-        var count = Number(items.Count);
-        var star = Number(items.FindIndex(item => item.IsStarred));
-        return subject => new Name(subject.Id + "*") is var parts
-            ? All([
-                new Binary(
-                    Operator.IsNot, new Walrus(parts, CallLibrary("_parts", subject, count, star)), new Literal(null)),
-                .. items.Select((item, at) => MatchPart(subject, item.Pattern, new Subscript(parts, Number(at))))])
-            : True;
+        return subject => MatchSequence(subject, items);
     }
 
     private Pattern ParseMapping()
@@ -119,13 +185,16 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         var entries = new List<(Expression Key, Pattern Pattern)>();
         while (!tokens.TryTake("}"))
         {
-            var key = tokens.IsNext("**")
-                ? throw tokens.Unsupported(
-                    "The judge doesn't support `**` in a pattern. Read other keys below the `case`.")
-                : expressions.ParseSigned();
+            if (tokens.IsNext("**"))
+            {
+                throw tokens.Unsupported(
+                    "The judge doesn't support `**` in a pattern. Read other keys below the `case`.");
+            }
+
+            var key = expressions.ParseSigned();
             tokens.Expect(":");
             entries.Add((key, ParseAlternatives()));
-            _ = tokens.TryTake(",") || tokens.IsNext("}") ? 0 : throw tokens.Unexpected("`,` or `}`");
+            ExpectCommaUnlessAt("}");
         }
 
         return subject => All([
@@ -140,17 +209,35 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         var tests = new List<Pattern> { subject => CallLibrary("isinstance", subject, owner) };
         while (!tokens.TryTake(")"))
         {
-            var keyword = tokens.Peek(1).Text == "=" ? new Literal(tokens.TakeName()) : null;
-            var at = Number(tests.Count - 1);
-            var pattern = keyword is null || tokens.TryTake("=") ? ParseAlternatives() : null;
-            tests.Add(subject => keyword is null
-                ? MatchPart(subject, pattern!, CallLibrary("_argument", subject, owner, at))
-                : All(
-                    CallLibrary("hasattr", subject, keyword),
-                    MatchPart(subject, pattern!, CallLibrary("getattr", subject, keyword))));
-            _ = tokens.TryTake(",") || tokens.IsNext(")") ? 0 : throw tokens.Unexpected("`,` or `)`");
+            var isKeyword = tokens.Peek(1).Text == "=";
+            tests.Add(isKeyword ? ParseKeywordArgument() : ParsePositionalArgument(owner, tests.Count - 1));
+            ExpectCommaUnlessAt(")");
         }
 
-        return subject => All(tests.Select(test => test(subject)));
+        return subject => All([.. tests.Select(test => test(subject))]);
+    }
+
+    private Pattern ParsePositionalArgument(Expression owner, int position)
+    {
+        var pattern = ParseAlternatives();
+        return subject => MatchPart(subject, pattern, CallLibrary("_argument", subject, owner, Number(position)));
+    }
+
+    private Pattern ParseKeywordArgument()
+    {
+        var keyword = new Literal(tokens.TakeName());
+        tokens.Expect("=");
+        var pattern = ParseAlternatives();
+        return subject => All(
+            CallLibrary("hasattr", subject, keyword),
+            MatchPart(subject, pattern, CallLibrary("getattr", subject, keyword)));
+    }
+
+    private void ExpectCommaUnlessAt(string bracket)
+    {
+        if (!tokens.TryTake(",") && !tokens.IsNext(bracket))
+        {
+            throw tokens.Unexpected($"`,` or `{bracket}`");
+        }
     }
 }

@@ -15,23 +15,36 @@ internal sealed class StringParser(string source, TokenReader tokens)
         var parts = new List<Expression>();
         while (tokens.Next.Kind == TokenKind.String)
         {
-            var token = tokens.Take();
-            var prefix = token.Text[..token.Text.AsSpan().IndexOfAny('"', '\'')].ToLowerInvariant();
-            var quotes = Strings.GetQuote(token.Text.AsSpan(prefix.Length)).Length;
-            _at = token.At.Start + prefix.Length + quotes;
-            _end = token.At.End - quotes;
-            _line = token.At.Line;
-            _isRaw = prefix.Contains('r', StringComparison.Ordinal);
-            parts.AddRange(
-                prefix.Contains('b', StringComparison.Ordinal)
-                    ? [new Call(new Intrinsic("_bytes"), [Text(source[_at.._end])], [])]
-                : prefix.Contains('f', StringComparison.Ordinal) ? ParseParts(isSpec: false)
-                : [Text(source[_at.._end])]);
+            parts.AddRange(ParseLiteral(tokens.Take()));
         }
 
-        return parts.Count > 1 && parts.Exists(part => part is Call { Function: Intrinsic("_bytes") })
-            ? new Call(new Intrinsic("_join_bytes"), parts, [])
-            : Concatenate(parts);
+        if (parts.Count > 1 && parts.Exists(part => part is Call { Function: Intrinsic("_bytes") }))
+        {
+            return new Call(new Intrinsic("_join_bytes"), parts, []);
+        }
+
+        return Concatenate(parts);
+    }
+
+    private List<Expression> ParseLiteral(Token token)
+    {
+        var prefix = token.Text[..token.Text.AsSpan().IndexOfAny('"', '\'')].ToLowerInvariant();
+        var quotes = Strings.GetQuote(token.Text.AsSpan(prefix.Length)).Length;
+        _at = token.At.Start + prefix.Length + quotes;
+        _end = token.At.End - quotes;
+        _line = token.At.Line;
+        _isRaw = prefix.Contains('r', StringComparison.Ordinal);
+        if (prefix.Contains('b', StringComparison.Ordinal))
+        {
+            return [new Call(new Intrinsic("_bytes"), [Text(source[_at.._end])], [])];
+        }
+
+        if (prefix.Contains('f', StringComparison.Ordinal))
+        {
+            return ParseParts(isSpec: false);
+        }
+
+        return [Text(source[_at.._end])];
     }
 
     private static Expression Concatenate(List<Expression> parts)
@@ -67,7 +80,9 @@ internal sealed class StringParser(string source, TokenReader tokens)
         while (_at < _end && !(isSpec && source[_at] == '}'))
         {
             var next = source[_at++];
-            if (next is not ('{' or '}') || (!isSpec && TryTake(next)))
+            var isBrace = next is '{' or '}';
+            var isDoubledBrace = isBrace && !isSpec && TryTake(next);
+            if (!isBrace || isDoubledBrace)
             {
                 text.Append(next);
                 continue;
@@ -75,7 +90,12 @@ internal sealed class StringParser(string source, TokenReader tokens)
 
             parts.Add(Text(text.ToString()));
             text.Clear();
-            parts.AddRange(next == '{' ? ParseField() : throw Refuse("A single `}` isn't allowed. Write `}}`."));
+            if (next == '}')
+            {
+                throw Refuse("A single `}` isn't allowed. Write `}}`.");
+            }
+
+            parts.AddRange(ParseField());
         }
 
         parts.Add(Text(text.ToString()));
@@ -86,17 +106,14 @@ internal sealed class StringParser(string source, TokenReader tokens)
     {
         tokens.Descend();
         var start = _at;
-        SkipExpression();
-        var inner = new TokenReader(new Lexer(source, new(start, _at, _line)).ReadExpression(), tokens.Depth);
-        var value = new ExpressionParser(source, inner).ParseExpressionList();
-        _ = inner.TryTake(TokenKind.End) ? 0 : throw inner.Unexpected("`}`");
+        var value = ParseFieldExpression();
         var label = TryTake('=') ? source[start.._at] : "";
         while (TryTake(' '))
         {
             label += " ";
         }
 
-        var conversion = TryTake('!') && _at < _end ? source[_at++].ToString() : "";
+        var conversion = ParseConversion();
         var spec = TryTake(':') ? Concatenate(ParseParts(isSpec: true)) : null;
         if (!TryTake('}') || conversion is not ("" or "r" or "s" or "a"))
         {
@@ -117,6 +134,33 @@ internal sealed class StringParser(string source, TokenReader tokens)
         return [new Literal(label), new Call(new Intrinsic("format"), [value, spec ?? new Literal("")], [])];
     }
 
+    private Expression ParseFieldExpression()
+    {
+        var start = _at;
+        SkipExpression();
+        var inner = new TokenReader(new Lexer(source, new(start, _at, _line)).ReadExpression(), tokens.Depth);
+        var value = new ExpressionParser(source, inner).ParseExpressionList();
+        if (!inner.TryTake(TokenKind.End))
+        {
+            throw inner.Unexpected("`}`");
+        }
+
+        return value;
+    }
+
+    /// <summary>Returns the letter after <c>!</c>, or an empty string if the field has no conversion.</summary>
+    private string ParseConversion()
+    {
+        if (!TryTake('!') || _at >= _end)
+        {
+            return "";
+        }
+
+        var letter = source[_at];
+        _at++;
+        return letter.ToString();
+    }
+
     private void SkipExpression()
     {
         for (var depth = 0; _at < _end; _at++)
@@ -134,9 +178,13 @@ internal sealed class StringParser(string source, TokenReader tokens)
             {
                 _at += Math.Max(0, Strings.MeasureLiteral(rest, isFormatted: false) - 1);
             }
-            else
+            else if (rest[0] is '(' or '[' or '{')
             {
-                depth += rest[0] is '(' or '[' or '{' ? 1 : rest[0] is ')' or ']' or '}' ? -1 : 0;
+                depth++;
+            }
+            else if (rest[0] is ')' or ']' or '}')
+            {
+                depth--;
             }
         }
     }

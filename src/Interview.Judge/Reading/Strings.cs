@@ -17,10 +17,11 @@ internal static class Strings
         var braces = 0;
         while (at < text.Length && (text[at] != '\n' || quote.Length == 3))
         {
-            if (braces > 0 && text[at] is '"' or '\''
-                && MeasureLiteral(text[at..], isFormatted: false) is > 0 and var inner)
+            var isQuoteInField = braces > 0 && text[at] is '"' or '\'';
+            var innerLength = isQuoteInField ? MeasureLiteral(text[at..], isFormatted: false) : -1;
+            if (innerLength > 0)
             {
-                at += inner;
+                at += innerLength;
             }
             else if (text[at..].StartsWith(quote))
             {
@@ -32,7 +33,15 @@ internal static class Strings
             }
             else
             {
-                braces = Math.Max(0, braces + (!isFormatted ? 0 : text[at] == '{' ? 1 : text[at] == '}' ? -1 : 0));
+                if (isFormatted && text[at] == '{')
+                {
+                    braces++;
+                }
+                else if (braces > 0 && text[at] == '}')
+                {
+                    braces--;
+                }
+
                 at++;
             }
         }
@@ -41,8 +50,11 @@ internal static class Strings
     }
 
     /// <summary>The one or three quotes that a literal begins with.</summary>
-    public static ReadOnlySpan<char> GetQuote(ReadOnlySpan<char> text) =>
-        text[..(text.Length >= 3 && text[1] == text[0] && text[2] == text[0] ? 3 : 1)];
+    public static ReadOnlySpan<char> GetQuote(ReadOnlySpan<char> text)
+    {
+        var isTriple = text.Length >= 3 && text[1] == text[0] && text[2] == text[0];
+        return isTriple ? text[..3] : text[..1];
+    }
 
     /// <summary>Decodes the escape sequences in a string literal's content.</summary>
     public static string Unescape(string text, int line)
@@ -53,11 +65,15 @@ internal static class Strings
             if (text[at] != '\\' || at + 1 == text.Length)
             {
                 result.Append(text[at]);
+                continue;
             }
-            else if (text[++at] switch { 'x' => 2, 'u' => 4, 'U' => 8, _ => 0 } is > 0 and var digits)
+
+            at++;
+            var hexDigits = text[at] switch { 'x' => 2, 'u' => 4, 'U' => 8, _ => 0 };
+            if (hexDigits > 0)
             {
-                result.Append(DecodeCharacter(text.AsSpan(at + 1), digits, line));
-                at += digits;
+                result.Append(DecodeCharacter(text.AsSpan(at + 1), hexDigits, line));
+                at += hexDigits;
             }
             else if (text[at] is >= '0' and <= '7')
             {
@@ -67,13 +83,25 @@ internal static class Strings
             }
             else if (text[at] != '\n')
             {
-                var known = "\\'\"abfnrtv".IndexOf(text[at], StringComparison.Ordinal);
-                result.Append(known < 0 ? $"\\{text[at]}" : "\\'\"\a\b\f\n\r\t\v"[known].ToString());
+                result.Append(DecodeLetter(text[at]));
             }
         }
 
         return result.ToString();
     }
+
+    private static string DecodeLetter(char letter) => letter switch
+    {
+        '\\' or '\'' or '"' => letter.ToString(),
+        'a' => "\a",
+        'b' => "\b",
+        'f' => "\f",
+        'n' => "\n",
+        'r' => "\r",
+        't' => "\t",
+        'v' => "\v",
+        _ => $"\\{letter}",
+    };
 
     private static string DecodeCharacter(ReadOnlySpan<char> text, int digits, int line)
     {

@@ -29,8 +29,7 @@ internal static partial class SyntaxAdvice
             '!' => "In Python, write `not` instead of `!`.",
             '?' => "In Python, write `a if test else b` instead of `test ? a : b`.",
             '\\' => "A backslash outside a string has to be the last character of its line.",
-            _ when Rune.IsWhiteSpace(rune) || Rune.IsControl(rune)
-                || Rune.GetUnicodeCategory(rune) == System.Globalization.UnicodeCategory.Format =>
+            _ when IsInvisible(rune) =>
                 $"This line has an invisible character (U+{rune.Value:X4}). Retype the line with plain spaces.",
             _ => $"Python doesn't allow {rune} outside a string or a comment.",
         };
@@ -48,20 +47,52 @@ internal static partial class SyntaxAdvice
         }
 
         var line = Quoted.Replace(source.Split('\n').ElementAtOrDefault(refusal.Line - 1) ?? "", "\"\"").Trim();
-        var habit = line switch
-        {
-            _ when Has(line, "&&") || Has(line, "||") => "In Python, write `and` for `&&`, and `or` for `||`.",
-            _ when line.EndsWith("++", StringComparison.Ordinal) => "Python has no `++`. Write `+= 1`.",
-            _ when line.EndsWith("--", StringComparison.Ordinal) => "Python has no `--`. Write `-= 1`.",
-            ['/', '/' or '*', ..] => "A comment begins with `#` in Python.",
-            ['>', '>', '>', ..] => "`>>>` is the prompt of Python's shell. Delete it.",
-            ['p', 'r', 'i', 'n', 't', ' ', not '(', ..] => "In Python 3, `print` needs parentheses.",
-            _ when Has(line, "else if ") => "In Python, write `elif` instead of `else if`.",
-            _ when Has(line, "= new ") => "Python has no `new`. Call the class: `Lock()`.",
-            _ => null,
-        };
-        return habit is null ? refusal : new(habit, refusal.Line);
+        var advice = FindAdvice(line);
+        return advice is null ? refusal : new(advice, refusal.Line);
     }
+
+    private static bool IsInvisible(Rune rune) =>
+        Rune.IsWhiteSpace(rune)
+        || Rune.IsControl(rune)
+        || Rune.GetUnicodeCategory(rune) == System.Globalization.UnicodeCategory.Format;
+
+    private static string? FindAdvice(string line)
+    {
+        if (Has(line, "&&") || Has(line, "||"))
+        {
+            return "In Python, write `and` for `&&`, and `or` for `||`.";
+        }
+
+        if (line.EndsWith("++", StringComparison.Ordinal))
+        {
+            return "Python has no `++`. Write `+= 1`.";
+        }
+
+        if (line.EndsWith("--", StringComparison.Ordinal))
+        {
+            return "Python has no `--`. Write `-= 1`.";
+        }
+
+        if (FindAdviceOnStart(line) is { } advice)
+        {
+            return advice;
+        }
+
+        if (Has(line, "else if "))
+        {
+            return "In Python, write `elif` instead of `else if`.";
+        }
+
+        return Has(line, "= new ") ? "Python has no `new`. Call the class: `Lock()`." : null;
+    }
+
+    private static string? FindAdviceOnStart(string line) => line switch
+    {
+        ['/', '/' or '*', ..] => "A comment begins with `#` in Python.",
+        ['>', '>', '>', ..] => "`>>>` is the prompt of Python's shell. Delete it.",
+        ['p', 'r', 'i', 'n', 't', ' ', not '(', ..] => "In Python 3, `print` needs parentheses.",
+        _ => null,
+    };
 
     [GeneratedRegex("\"[^\"]*\"|'[^']*'|#.*", RegexOptions.NonBacktracking)]
     private static partial Regex Quoted { get; }

@@ -14,9 +14,10 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
     {
         get
         {
-            if (tokens[Position] is not { Kind: not TokenKind.Fault } token)
+            var token = tokens[Position];
+            if (token.Kind == TokenKind.Fault)
             {
-                throw new RefusedException(tokens[Position].Text, tokens[Position].At.Line);
+                throw new RefusedException(token.Text, token.At.Line);
             }
 
             return token;
@@ -39,18 +40,41 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
         return token;
     }
 
-    public bool TryTake(string symbol) => IsNext(symbol) && Take() is not null;
+    public bool TryTake(string symbol)
+    {
+        if (!IsNext(symbol))
+        {
+            return false;
+        }
 
-    public bool TryTake(TokenKind kind) => Next.Kind == kind && Take() is not null;
+        Take();
+        return true;
+    }
+
+    public bool TryTake(TokenKind kind)
+    {
+        if (Next.Kind != kind)
+        {
+            return false;
+        }
+
+        Take();
+        return true;
+    }
 
     public void Expect(string symbol)
     {
-        if (!TryTake(symbol))
+        if (TryTake(symbol))
         {
-            throw IsNext("=") && symbol == ":"
-                ? Refuse("`=` assigns. To compare, write `==`.")
-                : Unexpected($"`{symbol}`");
+            return;
         }
+
+        if (IsNext("=") && symbol == ":")
+        {
+            throw Refuse("`=` assigns. To compare, write `==`.");
+        }
+
+        throw Unexpected($"`{symbol}`");
     }
 
     public string TakeName()
@@ -69,7 +93,8 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
 
     public void Descend()
     {
-        if (++Depth > MaxDepth)
+        Depth++;
+        if (Depth > MaxDepth)
         {
             throw Refuse($"This is nested more than {MaxDepth} levels deep. Split it into smaller parts.");
         }
