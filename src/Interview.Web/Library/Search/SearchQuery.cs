@@ -64,7 +64,7 @@ public sealed record SearchQuery
             Path = only is null ? "/search" : $"/{ToQueryValue(only.Value)}",
             Text = text.Length > MaxTextLength ? text[..MaxTextLength] : text,
             Category = only
-                ?? ParseOption("in", "shelf", ListValues<SearchCategory>(), item => ToQueryValue(item!.Value)),
+                ?? ParseOption("in", "category", ListValues<SearchCategory>(), item => ToQueryValue(item!.Value)),
             Topic = ParseOption("topic", "topic", ListTopicAndModuleSlugs(bank)),
             ModuleTopics =
                 [.. bank.Topics.Where(topic => topic.Module.Slug == GetValue("topic")).Select(topic => topic.Slug)],
