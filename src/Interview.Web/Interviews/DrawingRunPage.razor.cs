@@ -1,4 +1,5 @@
 using Interview.Data.Mocks;
+using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Playback.Drawing;
 using Interview.Questions;
@@ -31,6 +32,10 @@ public sealed partial class DrawingRunPage
 
     private bool IsOffered => _mock?.Workload is { } workload && (Id is not null || workload.HasChallenge);
 
+    private string Title => Id is null ? "Grow it from one server" : "Run a copy of your drawing";
+
+    private string Lead => Id is null ? Goal : "Edit it freely. Your report doesn't change.";
+
     private string Goal => "More machines alone won't do. Change the design until it survives a failure, and carries "
         + $"the peak even in the worst case. You have {Budget}.";
 
@@ -39,9 +44,7 @@ public sealed partial class DrawingRunPage
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        var cancel = Context.RequestAborted;
-        var session = Id is { } id ? await Sessions.Find(Context.User.GetVisitorId(), id, cancel) : null;
-        var report = session is { ShowsReport: true } ? await Reports.Build(session, cancel) : null;
+        var report = await LoadReport(Context.RequestAborted);
         _drawing = report?.GetDocumentText(MockDocument.Board);
         _mock = Bank.Mocks.FirstOrDefault(mock => mock.Slug == (Slug ?? report?.Mock.Slug));
         _isLoaded = true;
@@ -50,4 +53,18 @@ public sealed partial class DrawingRunPage
             Navigation.NavigateTo(DesignUrls.GetPageUrl(_mock), replace: true);
         }
     }
+
+    private async Task<MockReport?> LoadReport(CancellationToken cancel)
+    {
+        if (Id is not { } id)
+        {
+            return null;
+        }
+
+        var session = await Sessions.Find(Context.User.GetVisitorId(), id, cancel);
+        return session is { ShowsReport: true } ? await Reports.Build(session, cancel) : null;
+    }
+
+    private string GetParentUrl(MockInterview mock) =>
+        Id is { } id ? MockReportEndpoints.GetUrl(id) : DesignUrls.GetPageUrl(mock);
 }

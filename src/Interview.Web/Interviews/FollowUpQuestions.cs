@@ -11,8 +11,8 @@ internal static class FollowUpQuestions
     public static IEnumerable<OpenQuestion> ListForMock(QuestionBank bank, MockInterview mock)
     {
         var script = bank.Scripts.GetScript(mock);
-        var read = script.Points.Select(point => point.Read).Concat(script.Flags.Select(flag => flag.Read));
-        return ListForTopics(bank, mock.Topics.Concat(read.OfType<string>()));
+        var readings = script.Points.Select(point => point.Read).Concat(script.Flags.Select(flag => flag.Read));
+        return ListForTopics(bank, mock.Topics.Concat(readings.OfType<string>()));
     }
 
     /// <summary>Questions on the given topics, grouped by topic, easiest first.</summary>

@@ -19,24 +19,24 @@ internal static class DrawOptions
     public static string DescribePool(DrawnPart draw, List<Question> matching)
     {
         var pool = draw.GetPool(matching, FrozenItem.IsAnswerPublic);
-        var from = $"from {PluralText.Format(pool.Count, "question")}";
-        var known = pool.Count(FrozenItem.IsAnswerPublic);
+        var source = $"from {PluralText.Format(pool.Count, "question")}";
+        var publicCount = pool.Count(FrozenItem.IsAnswerPublic);
         if (pool.Count < matching.Count)
         {
-            return $"{from}, excluding {FormatPublicCount(matching.Count - pool.Count)}";
+            return $"{source}, excluding {FormatPublicCount(matching.Count - pool.Count)}";
         }
 
-        if (known == 0)
+        if (publicCount == 0)
         {
-            return from;
+            return source;
         }
 
-        if (known == pool.Count || draw.TakesPublic)
+        if (publicCount == pool.Count || draw.TakesPublic)
         {
-            return $"{from}, {FormatPublicCount(known)}";
+            return $"{source}, {FormatPublicCount(publicCount)}";
         }
 
-        return $"{from}: everyone gets the {pool.Count - known} without a public answer";
+        return $"{source}: everyone gets the {pool.Count - publicCount} without a public answer";
 
         static string FormatPublicCount(int count) =>
             PluralText.Format(count, "with a public answer", "with public answers");

@@ -38,14 +38,22 @@ public sealed partial class MoveButtons
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (Followed.NeedsFocus && Followed.Index == Place)
+        if (!Followed.NeedsFocus || Followed.Index != Place)
         {
-            Followed.NeedsFocus = false;
-            await (Followed.Step switch { < 0 => _up, > 0 => _down, _ => _remove }).FocusAsync();
-            if (Followed.Index == Place && !Followed.NeedsFocus)
-            {
-                Followed.Index = null;
-            }
+            return;
+        }
+
+        Followed.NeedsFocus = false;
+        var button = Followed.Step switch
+        {
+            < 0 => _up,
+            > 0 => _down,
+            _ => _remove,
+        };
+        await button.FocusAsync();
+        if (Followed.Index == Place && !Followed.NeedsFocus)
+        {
+            Followed.Index = null;
         }
     }
 
@@ -53,12 +61,13 @@ public sealed partial class MoveButtons
     {
         // A key pressed before focus catches up still applies to the moved item.
         var from = Followed.Index ?? Place;
-        if (from + step < 0 || from + step >= Count)
+        var to = from + step;
+        if (to < 0 || to >= Count)
         {
             return Task.CompletedTask;
         }
 
-        Followed.Index = from + step;
+        Followed.Index = to;
         Followed.Step = step;
         Followed.NeedsFocus = true;
         return Moved.InvokeAsync((from, step));
@@ -66,7 +75,8 @@ public sealed partial class MoveButtons
 
     private Task Remove()
     {
-        Followed.Index = Count > 1 ? Math.Min(Place, Count - 2) : null;
+        var remaining = Count - 1;
+        Followed.Index = remaining > 0 ? Math.Min(Place, remaining - 1) : null;
         Followed.Step = 0;
         Followed.NeedsFocus = true;
         return Removed.InvokeAsync();

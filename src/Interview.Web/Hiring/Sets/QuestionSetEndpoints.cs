@@ -28,7 +28,8 @@ internal static class QuestionSetEndpoints
         Guid organization, Guid set, SetFolders folders, AuditLog log, HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
-        if (await folders.Export(context.GetMemberId(), organization, set, context.RequestAborted) is not { } zip)
+        var zip = await folders.Export(context.GetMemberId(), organization, set, context.RequestAborted);
+        if (zip is null)
         {
             return TypedResults.NotFound();
         }

@@ -62,15 +62,29 @@ public sealed partial class SectionEditor
     [Inject]
     private QuestionBank Bank { get; set; } = null!;
 
-    private DrawnPart NewDraw => new(Count: 3, Bank.Topics is [var topic, ..] ? topic.Module.Slug : "", From: 2, To: 4);
+    private string FirstModuleSlug => Bank.Topics is [var topic, ..] ? topic.Module.Slug : "";
+
+    private DrawnPart NewDraw => new(Count: 3, FirstModuleSlug, From: 2, To: 4);
+
+    private bool HasQuestionWithOwnPoints =>
+        Own.Any(question => question.Points is not null && Section.Parts.Contains(new FixedPart(question.Id)));
 
     private Task Rename(string? title) => Changed.InvokeAsync(Section with { Title = title ?? "" });
 
     private Task Move((int Place, int Step) move) => UpdateParts(Section.Parts.MoveItem(move.Place, move.Step));
 
-    private Task Remove(int place) => Task.WhenAll(
-        Section.Parts.Length == 1 ? _add.FocusAsync().AsTask() : Task.CompletedTask,
-        UpdateParts(Section.Parts.RemoveAt(place)));
+    private Task Remove(int place)
+    {
+        var focusing = Task.CompletedTask;
+        if (Section.Parts.Length == 1)
+        {
+            // No neighboring row is left to take the focus.
+            focusing = _add.FocusAsync().AsTask();
+        }
+
+        var updating = UpdateParts(Section.Parts.RemoveAt(place));
+        return Task.WhenAll(focusing, updating);
+    }
 
     private Task UpdateParts(ImmutableArray<SetPart> parts) => Changed.InvokeAsync(Section with { Parts = parts });
 }

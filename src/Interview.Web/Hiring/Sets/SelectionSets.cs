@@ -13,11 +13,13 @@ internal sealed class SelectionSets(QuestionSets sets, SetImports imports)
     public const string Title = "Technical screening";
 
     private const int MaxMinutes = 24 * 60;
+    private const int MinutesStep = 5;
 
     public static SetDefinition CreateDraft(IReadOnlyList<Question> questions)
     {
         var estimate = questions.Take(MaxQuestions).Sum(SetCoverage.EstimateMinutes);
-        var minutes = Math.Min(5 * (int)Math.Ceiling(estimate / 5.0), MaxMinutes);
+        var roundedUp = MinutesStep * (int)Math.Ceiling((double)estimate / MinutesStep);
+        var minutes = Math.Min(roundedUp, MaxMinutes);
         var parts = questions.Take(MaxQuestions).Select(question => new FixedPart(question.Id)).Distinct();
         return new SetDefinition([new SetSection("Questions", Points: 1, minutes, IsShuffled: false, [.. parts])], []);
     }
@@ -26,8 +28,8 @@ internal sealed class SelectionSets(QuestionSets sets, SetImports imports)
     public async Task<TeamResult<Guid>> FindOrCreate(Guid user, Guid team, IReadOnlyList<Question> questions)
     {
         var draft = CreateDraft(questions);
-        var earlier = (await sets.ListForTeam(user, team) ?? [])
-            .Where(set => set.Title.StartsWith(Title, StringComparison.Ordinal)).ToList();
+        var teamSets = await sets.ListForTeam(user, team) ?? [];
+        var earlier = teamSets.Where(set => set.Title.StartsWith(Title, StringComparison.Ordinal)).ToList();
         foreach (var summary in earlier)
         {
             if (await sets.Find(user, team, summary.Id) is { Draft.Sections: [var section] }

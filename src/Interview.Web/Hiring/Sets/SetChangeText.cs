@@ -12,16 +12,23 @@ internal static class SetChangeText
         SectionChange section => Describe(section),
         OrderChange { Section: { } title } => $"{title}: the questions were reordered.",
         OrderChange => "The sections were reordered.",
-        ExclusionChange apart => $"{(apart.IsApart ? "Never asked together" : "Can be asked together again")}: "
-            + $"{string.Join(", ", apart.Questions.Select(id => labels.Describe(new FixedPart(id))))}.",
+        ExclusionChange exclusion => Describe(exclusion, labels),
         _ => "",
     };
 
+    private static string Describe(ExclusionChange change, SetPartLabels labels)
+    {
+        var rule = change.IsApart ? "Never asked together" : "Can be asked together again";
+        var titles = change.Questions.Select(id => labels.Describe(new FixedPart(id)));
+        return $"{rule}: {string.Join(", ", titles)}.";
+    }
+
     private static string Describe(SectionChange change) => change switch
     {
-        { Before: null, After: { } added } =>
-            $"New section: {added.Title}, {FormatMinutes(added)}{(added.IsShuffled ? ", shuffled" : "")}.",
-        { Before: { } gone, After: null } => $"Removed section: {gone.Title}, {FormatMinutes(gone)}.",
+        { Before: null, After: { IsShuffled: true } added } =>
+            $"New section: {added.Title}, {FormatMinutes(added)}, shuffled.",
+        { Before: null, After: { } added } => $"New section: {added.Title}, {FormatMinutes(added)}.",
+        { Before: { } removed, After: null } => $"Removed section: {removed.Title}, {FormatMinutes(removed)}.",
         { Before: { } before, After: { } after } =>
             $"{after.Title}: {string.Join(", ", ListDifferences(before, after))}.",
         _ => "",
@@ -51,7 +58,7 @@ internal static class SetChangeText
     private static string Describe(PartChange change, SetPartLabels labels) => change switch
     {
         { Before: null, After: { } added } => $"Added to {added.Section}: {labels.Describe(added.Part)}.",
-        { Before: { } gone, After: null } => $"Removed from {gone.Section}: {labels.Describe(gone.Part)}.",
+        { Before: { } removed, After: null } => $"Removed from {removed.Section}: {labels.Describe(removed.Part)}.",
         { Before: { } before, After: { } after } =>
             $"{labels.Describe(after.Part)}: {DescribeDifferences(before, after, labels)}.",
         _ => "",
@@ -74,8 +81,8 @@ internal static class SetChangeText
 
         if (!before.Points.Equals(after.Points))
         {
-            yield return $"{Numbers.Format(after.Points)} {(after.Points is 1 ? "point" : "points")} instead of "
-                + Numbers.Format(before.Points);
+            var unit = after.Points is 1 ? "point" : "points";
+            yield return $"{Numbers.Format(after.Points)} {unit} instead of {Numbers.Format(before.Points)}";
         }
 
         if (before.ContentHash != after.ContentHash)

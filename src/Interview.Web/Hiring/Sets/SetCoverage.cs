@@ -10,6 +10,8 @@ namespace Interview.Web.Hiring.Sets;
 /// <param name="Modules">The expected number of questions in each module, highest first.</param>
 internal sealed record SetCoverage(int Minutes, ImmutableArray<(string Title, double Count)> Modules)
 {
+    private const int MockStageMinutes = 10;
+
     public static SetCoverage Compute(SetDefinition set, QuestionBank bank, ImmutableArray<Question> own)
     {
         var asked = set.Sections.SelectMany(section => section.Parts).SelectMany(ListChances).ToList();
@@ -46,6 +48,8 @@ internal sealed record SetCoverage(int Minutes, ImmutableArray<(string Title, do
             return minutes;
         }
 
-        return SetQuestionLabels.IsMockStage(question) ? 10 : QuestionKinds.Get(question).EstimateMinutes(question);
+        return SetQuestionLabels.IsMockStage(question)
+            ? MockStageMinutes
+            : QuestionKinds.Get(question).EstimateMinutes(question);
     }
 }

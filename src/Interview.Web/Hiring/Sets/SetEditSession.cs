@@ -32,11 +32,20 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
     public Task Change(SetDraft changed)
     {
         Draft = changed;
-        return Saving = SaveAfter(Saving);
+        Saving = SaveAfter(Saving);
+        return Saving;
     }
 
     /// <summary>Saves the change that was rejected.</summary>
-    public Task ForceSave() => Refused is { } mine ? Change(mine) : Saving;
+    public Task ForceSave()
+    {
+        if (Refused is null)
+        {
+            return Saving;
+        }
+
+        return Change(Refused);
+    }
 
     private async Task SaveAfter(Task before)
     {
@@ -57,13 +66,17 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
         Saves++;
     }
 
-    private void ApplySaveResult(SetDraft sent, SetDraft now, SetDraft? refused)
+    private void ApplySaveResult(SetDraft sent, SetDraft stored, SetDraft? refused)
     {
         // Titles are stored trimmed. Keep the spaces here, because the user may still be typing.
-        var theirs = now.Title == sent.Title.Trim() ? now with { Title = sent.Title } : now;
-        IsMerged |= !SetMerge.AreEqual(theirs, sent);
+        var theirs = stored.Title == sent.Title.Trim() ? stored with { Title = sent.Title } : stored;
+        if (!SetMerge.AreEqual(theirs, sent))
+        {
+            IsMerged = true;
+        }
+
         Refused = refused;
-        _basis = now;
+        _basis = stored;
         Draft = SetMerge.Compute(sent, Draft, theirs).Draft;
     }
 }

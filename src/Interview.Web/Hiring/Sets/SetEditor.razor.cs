@@ -88,12 +88,26 @@ public sealed partial class SetEditor
 
     private bool NeedsApproval => RequiresApproval && !_isPublished;
 
-    private string VersionStatus => _latest switch
+    private bool CanPublishAgain => _isPublished && HasDraws;
+
+    private bool ShowsExclusionGroups => HasDraws || !Draft.Apart.IsEmpty;
+
+    private bool IsLastSaveAccepted => _editing is { Problem: null, Refused: null };
+
+    private bool HasSaveWarning => _retries.IsSlow || !IsLastSaveAccepted;
+
+    private string VersionStatus
     {
-        null => "Not published yet.",
-        _ when _isPublished => $"Version {_latest} is published.",
-        _ => $"Changed since version {_latest}.",
-    };
+        get
+        {
+            if (_latest is null)
+            {
+                return "Not published yet.";
+            }
+
+            return _isPublished ? $"Version {_latest} is published." : $"Changed since version {_latest}.";
+        }
+    }
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
@@ -105,16 +119,24 @@ public sealed partial class SetEditor
         _labels = new SetPartLabels(Bank, items, team);
         var published = items.Where(item => item.State == ItemState.Published).Select(item => item.Question);
         _own = [.. published, .. Bank.ListReserved(team)];
-        if (await Retry(() => Sets.Find(_user, TeamId, Set)) is { } set)
+        var set = await Retry(() => Sets.Find(_user, TeamId, Set));
+        if (set is null)
         {
-            _editing = new SetEditSession(
-                new SetDraft(set.Title, set.Draft.Sections.IsEmpty ? WithSection(set.Draft) : set.Draft),
-                (basis, changed) => Retry(() => Sets.Merge(_user, TeamId, Set, basis, changed)));
-            _latest = set.Versions.LastOrDefault()?.Number;
-            await LoadPublishedVersion();
-            _check = await Retry(() => Sets.Check(_user, TeamId, Set));
+            return;
         }
+
+        var definition = set.Draft.Sections.IsEmpty ? WithSection(set.Draft) : set.Draft;
+        _editing = new SetEditSession(
+            new SetDraft(set.Title, definition),
+            (basis, changed) => Retry(() => Sets.Merge(_user, TeamId, Set, basis, changed)));
+        _latest = set.Versions.LastOrDefault()?.Number;
+        await LoadPublishedVersion();
+        _check = await Retry(() => Sets.Check(_user, TeamId, Set));
     }
+
+    /// <summary>Lists the faults that belong to no single section.</summary>
+    private static IEnumerable<SetFault> ListSetFaults(SetCheck check) =>
+        check.Faults.Where(fault => fault.Section is null);
 
     private static SetDefinition WithSection(SetDefinition set)
     {
@@ -135,16 +157,19 @@ public sealed partial class SetEditor
     private async Task PickForSection(int index)
     {
         await _editing.Saving;
-        if (Draft.Sections.ElementAtOrDefault(index) is not { } section)
+        var section = Draft.Sections.ElementAtOrDefault(index);
+        if (section is null)
         {
             return;
         }
 
-        await Pick(new PickerRequest($"Add questions to {section.Title}", question => !IsInSet(question.Id), ids =>
+        await Pick(new PickerRequest($"Add questions to {section.Title}", question => !IsInSet(question.Id), Add));
+
+        SetDefinition Add(ImmutableArray<string> ids)
         {
             var parts = section.Parts.AddRange(ids.Select(SetPart (id) => new FixedPart(id)));
             return Draft with { Sections = Draft.Sections.SetItem(index, section with { Parts = parts }) };
-        }));
+        }
     }
 
     private async Task PickForGroup(int index)
@@ -155,17 +180,25 @@ public sealed partial class SetEditor
         await Pick(new PickerRequest(
             "Keep questions apart",
             question => Draft.MayAsk(question) && !grouped.Contains(question.Id),
-            ids => Draft with
+            Add));
+
+        SetDefinition Add(ImmutableArray<string> ids)
+        {
+            if (index >= groups.Length)
             {
-                Apart = index < groups.Length ? groups.SetItem(index, groups[index].AddRange(ids)) : groups.Add(ids),
-            }));
+                return Draft with { Apart = groups.Add(ids) };
+            }
+
+            return Draft with { Apart = groups.SetItem(index, groups[index].AddRange(ids)) };
+        }
     }
 
     private async Task Pick(PickerRequest request)
     {
+        // Ignore the second half of a double click.
         if (_isPicking)
         {
-            return; // the second half of a double click
+            return;
         }
 
         _isPicking = true;
@@ -177,7 +210,7 @@ public sealed partial class SetEditor
         }
 
         await Change(request.Apply(ids));
-        if (_editing is { Problem: null, Refused: null })
+        if (IsLastSaveAccepted)
         {
             Snackbar.Add($"Added {PluralText.Format(ids.Length, "question", "questions")}.", Severity.Success);
         }
@@ -191,16 +224,26 @@ public sealed partial class SetEditor
     private Task Move((int Place, int Step) move) =>
         Change(Draft with { Sections = Draft.Sections.MoveItem(move.Place, move.Step) });
 
-    private Task Remove(int place) => Task.WhenAll(
-        Draft.Sections.Length == 1 ? _add.FocusAsync().AsTask() : Task.CompletedTask,
-        Change(Draft with { Sections = Draft.Sections.RemoveAt(place) }));
+    private Task Remove(int place)
+    {
+        var focusing = Task.CompletedTask;
+        if (Draft.Sections.Length == 1)
+        {
+            // No neighboring section is left to take the focus.
+            focusing = _add.FocusAsync().AsTask();
+        }
+
+        var saving = Change(Draft with { Sections = Draft.Sections.RemoveAt(place) });
+        return Task.WhenAll(focusing, saving);
+    }
 
     private Task Rename(string? title) =>
         RefreshAfterSave(_editing.Change(_editing.Draft with { Title = title ?? "" }));
 
     private Task Change(SetDefinition draft)
     {
-        _removedFrom = CountElements(draft) < CountElements(Draft) ? Draft : null;
+        var isRemoval = CountElements(draft) < CountElements(Draft);
+        _removedFrom = isRemoval ? Draft : null;
         return RefreshAfterSave(_editing.Change(_editing.Draft with { Definition = draft }));
     }
 
@@ -211,9 +254,10 @@ public sealed partial class SetEditor
         await saving;
         if (!SetMerge.AreEqual(own, Draft))
         {
+            // An undo would also take back the other user's changes.
             _removedFrom = null;
         }
- // an undo would take back theirs, too
+
         _check = await Retry(() => Sets.Check(_user, TeamId, Set)) ?? _check;
         await LoadPublishedVersion();
     }
@@ -223,13 +267,24 @@ public sealed partial class SetEditor
     {
         _isPublished = _latest is { } latest
             && await Retry(() => Sets.Compare(_user, TeamId, Set, latest, to: null)) is [];
-        var assessments = _isPublished ? await Retry(() => Assessments.ListForTeam(_user, TeamId)) : null;
+        _inviteUrl = await FindInviteUrl();
+    }
+
+    private async Task<string> FindInviteUrl()
+    {
+        var startUrl = $"/teams/{TeamId}/start?set={Set}";
+        if (!_isPublished)
+        {
+            return startUrl;
+        }
+
+        var assessments = await Retry(() => Assessments.ListForTeam(_user, TeamId));
         var open = assessments?.FirstOrDefault(assessment =>
             assessment.Set == Set && assessment.Version == _latest && assessment.Terms.ClosesAt > Time.GetUtcNow());
-        _inviteUrl = open is null
-            ? $"/teams/{TeamId}/start?set={Set}"
-            : $"/teams/{TeamId}/assessments/{open.Id}/invite";
+        return open is null ? startUrl : $"/teams/{TeamId}/assessments/{open.Id}/invite";
     }
+
+    private Task AskForApprovalOrInvite() => NeedsApproval ? Publish() : Invite();
 
     private async Task Invite()
     {

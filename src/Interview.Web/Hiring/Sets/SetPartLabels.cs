@@ -41,7 +41,9 @@ public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamItem> items
     private static string DescribeMissing(string id) =>
         QuestionIds.IsReserved(id) ? "A reserved question" : "A deleted question";
 
-    private static string FormatLevels(DrawnPart draw) =>
-        LevelLabels.GetInlineLabel(draw.From)
-            + (draw.From == draw.To ? "" : $" to {LevelLabels.GetInlineLabel(draw.To)}");
+    private static string FormatLevels(DrawnPart draw)
+    {
+        var lowest = LevelLabels.GetInlineLabel(draw.From);
+        return draw.From == draw.To ? lowest : $"{lowest} to {LevelLabels.GetInlineLabel(draw.To)}";
+    }
 }

@@ -20,9 +20,19 @@ internal static class SetQuestionLabels
     /// <summary>Formats a question's own points and minutes, to follow other text.</summary>
     public static string GetPointsAndMinutes(Question question)
     {
-        var unit = question.Points is 1 ? "point" : "points";
-        return (question.Points is { } points ? $" · {Numbers.Format(points)} {unit}" : "")
-            + (question.SuggestedMinutes is { } minutes ? $" · {minutes} min" : "");
+        var text = "";
+        if (question.Points is { } points)
+        {
+            var unit = points is 1 ? "point" : "points";
+            text += $" · {Numbers.Format(points)} {unit}";
+        }
+
+        if (question.SuggestedMinutes is { } minutes)
+        {
+            text += $" · {minutes} min";
+        }
+
+        return text;
     }
 
     public static string GetVisibility(QuestionVisibility visibility) => visibility switch

@@ -49,6 +49,8 @@ public sealed partial class SetReviewForm
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync() => _review = await Reviews.Find(User, TeamId, Set);
 
+    private static bool HasActivity(SetReview review) => review.IsInReview || !review.Events.IsEmpty;
+
     /// <summary>The steps that the viewer can take, most likely first.</summary>
     private static ImmutableArray<ItemStep> ListSteps(SetReview review) => review switch
     {

@@ -16,8 +16,13 @@ internal sealed class SetTrial(QuestionSets sets, QuizSessions sessions)
     /// <summary>Starts a trial of a set's draft. Returns its URL, or null if the draft has errors.</summary>
     public async Task<string?> Start(Guid user, Guid team, Guid set)
     {
-        if (await sets.Find(user, team, set) is not { } found
-            || await sets.Draw(user, team, set) is not { } sections)
+        var found = await sets.Find(user, team, set);
+        if (found is null)
+        {
+            return null;
+        }
+
+        if (await sets.Draw(user, team, set) is not { } sections)
         {
             return null;
         }

@@ -29,16 +29,25 @@ internal static class ItemButtons
     }
 
     /// <summary>The available steps in a team that doesn't require approval.</summary>
-    public static ImmutableArray<ItemStep> ListStepsWithoutApproval(TeamItem item, TeamRole role) => item.State switch
+    public static ImmutableArray<ItemStep> ListStepsWithoutApproval(TeamItem item, TeamRole role)
     {
-        _ when !role.Allows(TeamRight.Review) => [],
-        _ when !role.Allows(TeamRight.Curate) => [ItemStep.Commented],
-        ItemState.Published => [ItemStep.Commented, ItemStep.Retired],
-        _ => [ItemStep.Published, ItemStep.Commented],
-    };
+        if (!role.Allows(TeamRight.Review))
+        {
+            return [];
+        }
+
+        if (!role.Allows(TeamRight.Curate))
+        {
+            return [ItemStep.Commented];
+        }
+
+        return item.State == ItemState.Published
+            ? [ItemStep.Commented, ItemStep.Retired]
+            : [ItemStep.Published, ItemStep.Commented];
+    }
 
     private static bool IsWrittenBy(TeamItem item, string? email) => item.Events.Any(itemEvent =>
         itemEvent.Step == ItemStep.Written
-            && itemEvent.ContentHash == item.Question.ContentHash
-            && itemEvent.By == email);
+        && itemEvent.ContentHash == item.Question.ContentHash
+        && itemEvent.By == email);
 }

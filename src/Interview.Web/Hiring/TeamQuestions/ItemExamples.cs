@@ -9,27 +9,36 @@ namespace Interview.Web.Hiring.TeamQuestions;
 /// <summary>Starter questions for the editor: the bank's shortest question of each kind.</summary>
 internal static class ItemExamples
 {
+    private const string SingleChoiceLabel = "One answer";
+
     /// <summary>The examples and what each demonstrates.</summary>
     public static ImmutableArray<(string Shows, string Text)> List(QuestionBank bank)
     {
-        var plain = bank.Questions.Where(
-            question => question is { Family: null, Check: null, Run: null } or DrillQuestion);
-        return
-        [
-            ("One answer", ItemText.Example),
-            .. FindShortest("One answer, proved by a simulation", bank.Questions.Where(question =>
-                question is SingleChoiceQuestion { Run.Options.IsEmpty: false, Family: null })),
-            .. FindShortest("Different numbers for each candidate", bank.Questions.Where(question =>
-                question.Family is not null)),
-            .. plain.GroupBy(question => QuestionKinds.Get(question).Label, StringComparer.Ordinal)
+        var simulated = bank.Questions.Where(
+            question => question is SingleChoiceQuestion { Run.Options.IsEmpty: false, Family: null });
+        var withVariants = bank.Questions.Where(question => question.Family is not null);
+        var otherKinds = bank.Questions
+            .Where(question => question is { Family: null, Check: null, Run: null } or DrillQuestion)
+            .GroupBy(question => QuestionKinds.Get(question).Label, StringComparer.Ordinal)
             .OrderBy(kind => kind.Key, StringComparer.Ordinal)
-                .Where(kind => kind.Key != "One answer").SelectMany(kind => FindShortest(kind.Key, kind)),
-        ];
-    }
+            .Where(kind => kind.Key != SingleChoiceLabel);
 
-    private static IEnumerable<(string Shows, string Text)> FindShortest(
-        string shows, IEnumerable<Question> questions) =>
-        questions.MinBy(question => question.Source.Length) is { } shortest
-            ? [(shows, ItemText.WithoutId(shortest.Source))]
-            : [];
+        List<(string Shows, string Text)> examples = [(SingleChoiceLabel, ItemText.Example)];
+        AddShortest("One answer, proved by a simulation", simulated);
+        AddShortest("Different numbers for each candidate", withVariants);
+        foreach (var kind in otherKinds)
+        {
+            AddShortest(kind.Key, kind);
+        }
+
+        return [.. examples];
+
+        void AddShortest(string shows, IEnumerable<Question> questions)
+        {
+            if (questions.MinBy(question => question.Source.Length) is { } shortest)
+            {
+                examples.Add((shows, ItemText.WithoutId(shortest.Source)));
+            }
+        }
+    }
 }

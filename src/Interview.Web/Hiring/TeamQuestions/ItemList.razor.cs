@@ -43,8 +43,9 @@ public sealed partial class ItemList(
     protected override async Task OnInitializedAsync()
     {
         _team = await teams.Find(User, TeamId);
-        _rows = [.. (await items.ListForTeam(User, TeamId) ?? [])
-            .OrderBy(item => (item.State != ItemState.InReview, item.State == ItemState.Retired))
+        var teamItems = await items.ListForTeam(User, TeamId) ?? [];
+        _rows = [.. teamItems
+            .OrderBy(item => GetSortOrder(item.State))
             .Select(item => new GridRow(item.Question) { State = item.State })];
 
         // A question's history tells who can approve it.
@@ -56,6 +57,16 @@ public sealed partial class ItemList(
             }
         }
     }
+
+    private static int GetSortOrder(ItemState state) => state switch
+    {
+        ItemState.InReview => 0,
+        ItemState.Retired => 2,
+        _ => 1,
+    };
+
+    private string? FindApprovalNote(GridRow row) =>
+        row.State == ItemState.InReview ? _approvals.GetValueOrDefault(row) : null;
 
     private bool CanRestore(IReadOnlyList<GridRow> rows) =>
         !RequiresApproval && rows.Count > 0 && rows.All(row => row.State == ItemState.Retired);
@@ -114,8 +125,9 @@ public sealed partial class ItemList(
         var outcome = await Retries.Run(write);
         _team = await Retries.Run(() => teams.Find(User, TeamId));
         var current = await Retries.Run(() => items.ListForTeam(User, TeamId)) ?? [];
-        foreach (var (row, item) in _rows.Join(
-            current, row => row.Question.Id, item => item.Question.Id, ValueTuple.Create, StringComparer.Ordinal))
+        var matches = _rows.Join(
+            current, row => row.Question.Id, item => item.Question.Id, ValueTuple.Create, StringComparer.Ordinal);
+        foreach (var (row, item) in matches)
         {
             row.Question = item.Question;
             row.State = item.State;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Members;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;
 
@@ -37,10 +38,22 @@ public sealed partial class ItemPage
     private bool IsEditing =>
         Slug is null || $"{Context.Request.Path}".TrimEnd('/').EndsWith("/edit", StringComparison.OrdinalIgnoreCase);
 
+    private bool IsItemMissing => Slug is not null && _item is null;
+
+    private bool ShowsEditor => IsEditing && Role.Allows(TeamRight.Curate) && !IsItemMissing;
+
+    private TeamItem? ViewedItem => IsEditing ? null : _item;
+
     /// <inheritdoc/>
     protected override async Task LoadData()
     {
-        if (Slug is null || await Items.Find(User, Id, ItemIds.ToId(Slug)) is not { } item)
+        if (Slug is null)
+        {
+            return;
+        }
+
+        var item = await Items.Find(User, Id, ItemIds.ToId(Slug));
+        if (item is null)
         {
             return;
         }
@@ -52,6 +65,9 @@ public sealed partial class ItemPage
     }
 
     private static bool IsForward(ItemStep step) => step is ItemStep.SentToReview or ItemStep.Published;
+
+    private bool CanInviteReviewer(TeamItem item, Organization team) =>
+        item.State == ItemState.InReview && team.ReviewsQuestions && Role.Allows(TeamRight.Manage);
 
     private ImmutableArray<ItemStep> ListSteps(TeamItem item) => Team is { ReviewsQuestions: true }
         ? ItemButtons.ListSteps(item, Role, Email)

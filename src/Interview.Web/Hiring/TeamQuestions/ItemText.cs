@@ -49,8 +49,12 @@ internal static class ItemText
     public static string WithoutId(string source)
     {
         const string Start = FrontMatterStart + IdKey;
-        return source.StartsWith(Start, StringComparison.Ordinal)
-            ? FrontMatterStart + source[(source.IndexOf('\n', Start.Length) + 1)..]
-            : source;
+        if (!source.StartsWith(Start, StringComparison.Ordinal))
+        {
+            return source;
+        }
+
+        var idLineEnd = source.IndexOf('\n', Start.Length);
+        return FrontMatterStart + source[(idLineEnd + 1)..];
     }
 }

@@ -24,14 +24,15 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
         try
         {
             var written = bank.Restore(id, source);
-            var read = own.Parse(id, source);
-            if (read.Question is { } question)
+            var parsed = own.Parse(id, source);
+            if (parsed.Question is not { } question)
             {
-                return new ItemValidationResult(
-                    question, FindProblem(question), VerifyClaims(question, VerifyClaims(written.Check)));
+                return new ItemValidationResult(null, $"{parsed.Problem} {parsed.Advice}".TrimEnd(), []);
             }
 
-            return new ItemValidationResult(null, $"{read.Problem} {read.Advice}".TrimEnd(), []);
+            var problem = FindProblem(question);
+            var checkClaims = VerifyCheck(written.Check);
+            return new ItemValidationResult(question, problem, VerifyClaims(question, checkClaims));
         }
         catch (UnreadableQuestionException e)
         {
@@ -95,14 +96,15 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
         return claims.Add(new ItemClaim("Confirmed: the simulator can grade this drill.", Holds: true));
     }
 
-    private static ImmutableArray<ItemClaim> VerifyClaims(Check? check)
+    private static ImmutableArray<ItemClaim> VerifyCheck(Check? check)
     {
         if (check is null)
         {
             return [];
         }
 
-        if (ScenarioCatalog.Find(check.Scenario) is not { } scenario)
+        var scenario = ScenarioCatalog.Find(check.Scenario);
+        if (scenario is null)
         {
             return [new ItemClaim($"There is no scenario “{check.Scenario}” to check this with.", Holds: false)];
         }
@@ -117,12 +119,15 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
         return [.. check.Expect.Select(claim => EvaluateClaim(run, claim.Key, claim.Value))];
     }
 
-    private static ItemClaim EvaluateClaim(ScenarioRun run, string name, string expected) =>
-        run.Find(name)?.Value switch
+    private static ItemClaim EvaluateClaim(ScenarioRun run, string name, string expected)
+    {
+        if (run.Find(name)?.Value is not { } value)
         {
-            null => new ItemClaim($"The simulation doesn't compute “{name}”.", Holds: false),
-            var value when value.IsSaidBy(expected) =>
-                new ItemClaim($"Confirmed: “{name}” is {value.Text}.", Holds: true),
-            var value => new ItemClaim($"You expect “{name}” to be {expected}, but it's {value.Text}.", Holds: false),
-        };
+            return new ItemClaim($"The simulation doesn't compute “{name}”.", Holds: false);
+        }
+
+        return value.IsSaidBy(expected)
+            ? new ItemClaim($"Confirmed: “{name}” is {value.Text}.", Holds: true)
+            : new ItemClaim($"You expect “{name}” to be {expected}, but it's {value.Text}.", Holds: false);
+    }
 }

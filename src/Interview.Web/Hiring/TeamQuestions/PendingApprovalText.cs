@@ -14,9 +14,13 @@ internal static class PendingApprovalText
     /// </summary>
     public static string? Describe(TeamItem item, Organization team)
     {
-        if (!team.ReviewsQuestions
-            || item.State != ItemState.InReview
-            || item.Events.LastOrDefault(itemEvent => itemEvent.Step == ItemStep.SentToReview) is not { } asked)
+        if (!team.ReviewsQuestions || item.State != ItemState.InReview)
+        {
+            return null;
+        }
+
+        var request = item.Events.LastOrDefault(itemEvent => itemEvent.Step == ItemStep.SentToReview);
+        if (request is null)
         {
             return null;
         }
@@ -25,11 +29,14 @@ internal static class PendingApprovalText
             .Where(member => ItemButtons.ListSteps(item, member.Role, member.Email).Contains(ItemStep.Published))
             .Select(member => member.Email ?? TeamRoleLabels.FormatWithArticle(member.Role))
             .ToList();
-        return $"Waiting since {TimeText.FormatDate(TimeText.ToLocalDate(asked.At))}. " + approvers.Count switch
-        {
-            0 => "It needs a second person, and no one else in your team can approve it yet.",
-            <= MaxNames => $"{string.Join(" or ", approvers)} can approve it.",
-            var count => $"{count} colleagues can approve it.",
-        };
+        var since = TimeText.FormatDate(TimeText.ToLocalDate(request.At));
+        return $"Waiting since {since}. {DescribeApprovers(approvers)}";
     }
+
+    private static string DescribeApprovers(List<string> approvers) => approvers.Count switch
+    {
+        0 => "It needs a second person, and no one else in your team can approve it yet.",
+        <= MaxNames => $"{string.Join(" or ", approvers)} can approve it.",
+        var count => $"{count} colleagues can approve it.",
+    };
 }

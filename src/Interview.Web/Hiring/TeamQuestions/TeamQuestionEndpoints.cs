@@ -26,12 +26,20 @@ internal static class TeamQuestionEndpoints
         var id = ItemIds.ToId(slug);
         var url = $"/teams/{organization}/items/{Uri.EscapeDataString(slug)}";
         var outdated = await keys.List(user, organization, context.RequestAborted);
-        if (outdated?.FirstOrDefault(key => key.Question.Id == id) is not { } found)
+        if (outdated is null)
         {
-            return outdated is null ? TypedResults.NotFound() : TypedResults.LocalRedirect(url);
+            return TypedResults.NotFound();
         }
 
-        if (Rewrite(found) is not { } text || reader.Parse(id, text).Question is not { } question)
+        var found = outdated.FirstOrDefault(key => key.Question.Id == id);
+        if (found is null)
+        {
+            return TypedResults.LocalRedirect(url);
+        }
+
+        var text = Rewrite(found);
+        var question = text is null ? null : reader.Parse(id, text).Question;
+        if (question is null)
         {
             return TypedResults.LocalRedirect($"{url}/edit");
         }
@@ -59,7 +67,8 @@ internal static class TeamQuestionEndpoints
         {
             if (option.IsCorrect != key.CorrectOptions.Contains(index))
             {
-                option.Note = ""; // it argued for the old key
+                // The feedback argued for the old key.
+                option.Note = "";
             }
         }
 

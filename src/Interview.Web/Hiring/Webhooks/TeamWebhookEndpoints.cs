@@ -22,13 +22,19 @@ internal static class TeamWebhookEndpoints
         DeliveryQueue queue,
         HttpContext context)
     {
-        if (!Guid.TryParse(webhook, out var id)
-            || await webhooks.Test(context.GetMemberId(), organization, id) is not { } test)
+        if (!Guid.TryParse(webhook, out var id))
         {
             return TypedResults.NotFound();
         }
 
-        await queue.RecordOutcome(test.Id, await client.Send(test, CancellationToken.None) with { IsGone = true });
+        var test = await webhooks.Test(context.GetMemberId(), organization, id);
+        if (test is null)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var outcome = await client.Send(test, CancellationToken.None);
+        await queue.RecordOutcome(test.Id, outcome with { IsGone = true });
         return TypedResults.LocalRedirect($"/teams/{organization}/integrations?test={test.Id}#webhooks");
     }
 

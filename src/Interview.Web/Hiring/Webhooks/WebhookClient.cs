@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.Webhooks;
 internal sealed class WebhookClient : IDisposable
 {
     private const int TimeoutSeconds = 15;
-    private const int MaxBodyBytes = 1 << 20;
+    private const int MaxBodyBytes = 1024 * 1024;
 
     private readonly WebhookUrlPolicy _addresses;
     private readonly TimeProvider _time;
@@ -54,17 +54,18 @@ internal sealed class WebhookClient : IDisposable
 
         try
         {
-            var until = refusal is null
+            var completion = refusal is null
                 ? HttpCompletionOption.ResponseHeadersRead
                 : HttpCompletionOption.ResponseContentRead;
-            using var answer = await _client.SendAsync(request, until, cancel);
-            if (answer.IsSuccessStatusCode && refusal is not null
-                && refusal(Encoding.UTF8.GetString(await answer.Content.ReadAsByteArrayAsync(cancel))) is { } refused)
+            using var response = await _client.SendAsync(request, completion, cancel);
+            if (!response.IsSuccessStatusCode || refusal is null)
             {
-                return new DeliveryOutcome(HasArrived: false, refused);
+                return ToOutcome(response);
             }
 
-            return ToOutcome(answer);
+            var body = Encoding.UTF8.GetString(await response.Content.ReadAsByteArrayAsync(cancel));
+            var error = refusal(body);
+            return error is null ? ToOutcome(response) : new DeliveryOutcome(HasArrived: false, error);
         }
         catch (HttpRequestException)
         {
@@ -78,13 +79,13 @@ internal sealed class WebhookClient : IDisposable
 
     public void Dispose() => _client.Dispose();
 
-    private DeliveryOutcome ToOutcome(HttpResponseMessage answer)
+    private DeliveryOutcome ToOutcome(HttpResponseMessage response)
     {
-        var later = answer.Headers.RetryAfter;
-        return new DeliveryOutcome(answer.IsSuccessStatusCode, $"Answered {(int)answer.StatusCode}")
+        var retryAfter = response.Headers.RetryAfter;
+        return new DeliveryOutcome(response.IsSuccessStatusCode, $"Answered {(int)response.StatusCode}")
         {
-            IsGone = answer.StatusCode == HttpStatusCode.Gone,
-            RetryAfter = later?.Delta ?? (later?.Date - _time.GetUtcNow()) ?? TimeSpan.Zero,
+            IsGone = response.StatusCode == HttpStatusCode.Gone,
+            RetryAfter = retryAfter?.Delta ?? (retryAfter?.Date - _time.GetUtcNow()) ?? TimeSpan.Zero,
         };
     }
 

@@ -34,20 +34,21 @@ internal sealed class WebhookUrlPolicy(bool allowsPrivate)
     /// <summary>Parses a URL that a member entered. Returns null if nothing can be sent to it.</summary>
     public Uri? Parse(string? text)
     {
-        if (Uri.TryCreate(text?.Trim(), UriKind.Absolute, out var address)
-            && (address.Scheme == Uri.UriSchemeHttps || (allowsPrivate && address.Scheme == Uri.UriSchemeHttp))
-            && address.UserInfo.Length == 0)
+        if (!Uri.TryCreate(text?.Trim(), UriKind.Absolute, out var address))
         {
-            return address;
+            return null;
         }
 
-        return null;
+        var isAllowedScheme =
+            address.Scheme == Uri.UriSchemeHttps || (allowsPrivate && address.Scheme == Uri.UriSchemeHttp);
+        return isAllowedScheme && address.UserInfo.Length == 0 ? address : null;
     }
 
     /// <summary>Determines whether webhooks may be sent to an IP address.</summary>
     public bool Allows(IPAddress server)
     {
-        var address = server.IsIPv4MappedToIPv6 || Nat64.Contains(server) ? server.MapToIPv4() : server;
+        var embedsIPv4 = server.IsIPv4MappedToIPv6 || Nat64.Contains(server);
+        var address = embedsIPv4 ? server.MapToIPv4() : server;
         return allowsPrivate || !PrivateNetworks.Any(network => network.Contains(address));
     }
 }

@@ -29,7 +29,8 @@ internal sealed partial class AiClient(AiSettings? settings, TimeProvider time, 
     /// <summary>The first request includes the load time, so it takes a second one to measure the latency.</summary>
     public async Task WarmUp(ChatRequest request, CancellationToken cancel)
     {
-        if (await SendTurn(request, cancel) is not null && Status.Latency is null)
+        var reply = await SendTurn(request, cancel);
+        if (reply is not null && Status.Latency is null)
         {
             await Measure(request, cancel);
         }

@@ -17,11 +17,19 @@ internal sealed partial class AiReviewer(AiClient endpoint, AiRateLimiter limits
     /// <summary>Returns the model's findings that the transcript supports, or null if there are none.</summary>
     public async Task<ModelReview?> Review(Round round, HttpContext visitor, CancellationToken cancel)
     {
-        var answer = limits.Allow(visitor, AiRequestKind.Review)
-            ? await endpoint.RequestReview(ReviewPrompt.Build(round), cancel)
-            : null;
-        var review = answer is null ? null : new AiReviewParser(round).Parse(answer);
-        if (answer is not null && review is null)
+        if (!limits.Allow(visitor, AiRequestKind.Review))
+        {
+            return null;
+        }
+
+        var answer = await endpoint.RequestReview(ReviewPrompt.Build(round), cancel);
+        if (answer is null)
+        {
+            return null;
+        }
+
+        var review = new AiReviewParser(round).Parse(answer);
+        if (review is null)
         {
             LogUnusable(answer.Length);
         }

@@ -56,11 +56,17 @@ internal sealed record AiStatus
     {
         Error = result.Error,
         IsContextExceeded = result.IsContextExceeded,
-        OversizedPromptWords = result switch
-        {
-            { IsContextExceeded: true } when promptWords < (OversizedPromptWords ?? RequiredPromptWords) => promptWords,
-            { Error: null } when promptWords >= OversizedPromptWords => null,
-            _ => OversizedPromptWords,
-        },
+        OversizedPromptWords = ComputeOversizedPromptWords(result, promptWords),
     };
+
+    private int? ComputeOversizedPromptWords(ChatResult result, int promptWords)
+    {
+        if (result.IsContextExceeded && promptWords < (OversizedPromptWords ?? RequiredPromptWords))
+        {
+            return promptWords;
+        }
+
+        var isResolved = result.Error is null && promptWords >= OversizedPromptWords;
+        return isResolved ? null : OversizedPromptWords;
+    }
 }

@@ -39,8 +39,16 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     public string Title => Session.KnowsTask ? Exercise.Title : "Coding mock";
 
     /// <summary>Returns a session's coding round, or null if it's another kind of interview.</summary>
-    public static CodingRound? Of(MockSession? session, QuestionBank bank) =>
-        session is not null && bank.FindExercise(session) is { } exercise ? new(session, exercise) : null;
+    public static CodingRound? Of(MockSession? session, QuestionBank bank)
+    {
+        if (session is null)
+        {
+            return null;
+        }
+
+        var exercise = bank.FindExercise(session);
+        return exercise is null ? null : new CodingRound(session, exercise);
+    }
 
     /// <summary>The time on the round's clock when an event occurred.</summary>
     public TimeSpan GetElapsedTime(MockEvent mockEvent)
@@ -50,10 +58,12 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     }
 
     /// <summary>Formats the time, such as <c>12:05</c>, and says if it was over the limit.</summary>
-    public string FormatElapsedTime(MockEvent mockEvent) => GetElapsedTime(mockEvent) is var time
-        && time.TotalMinutes > Session.Minutes
-        ? $"{(int)time.TotalMinutes}:{time.Seconds:00}, over time"
-        : $"{(int)time.TotalMinutes}:{time.Seconds:00}";
+    public string FormatElapsedTime(MockEvent mockEvent)
+    {
+        var time = GetElapsedTime(mockEvent);
+        var text = $"{(int)time.TotalMinutes}:{time.Seconds:00}";
+        return time.TotalMinutes > Session.Minutes ? $"{text}, over time" : text;
+    }
 
     /// <summary>The events for a coding round's button. Empty if the click came too late.</summary>
     internal IEnumerable<NewMockEvent> CreateEvents(string? act, string words) => act switch

@@ -29,9 +29,12 @@ internal static class CodingRoundEndpoints
     }
 
     /// <summary>The next exercise, for a second round.</summary>
-    public static string GetNextExercise(CodeQuestion exercise, QuestionBank bank) =>
-        bank.Exercises.SkipWhile(other => other.Id != exercise.Id).Skip(1).Concat(bank.Exercises)
-            .FirstOrDefault(exercise).Id;
+    public static string GetNextExercise(CodeQuestion exercise, QuestionBank bank)
+    {
+        var later = bank.Exercises.SkipWhile(other => other.Id != exercise.Id).Skip(1);
+        var next = later.FirstOrDefault() ?? bank.Exercises.FirstOrDefault() ?? exercise;
+        return next.Id;
+    }
 
     private static async Task<IResult> Start(
         [FromForm(Name = "exercise")] string? name,
@@ -47,7 +50,8 @@ internal static class CodingRoundEndpoints
         HttpContext context)
     {
         var named = bank.FindExercise(name ?? "");
-        if (named is null && (name is { Length: > 0 } || bank.Exercises.IsEmpty))
+        var canPickOne = string.IsNullOrEmpty(name) && !bank.Exercises.IsEmpty;
+        if (named is null && !canPickOne)
         {
             return TypedResults.NotFound();
         }
@@ -62,11 +66,18 @@ internal static class CodingRoundEndpoints
 
     /// <summary>Picks an exercise that's new to the learner and fits their level and the time available.</summary>
     private static CodeQuestion PickExercise(
-        QuestionBank bank, IReadOnlyDictionary<string, ExerciseStatus> tried, InterviewLevel level, int minutes) =>
-        bank.Exercises.MinBy(exercise => (
-            tried.GetValueOrDefault(exercise.Id)?.IsSolved,
-            exercise.Level > DifficultyLevels.GetMax(level) || exercise.Minutes >= minutes,
-            Random.Shared.Next()))!;
+        QuestionBank bank, IReadOnlyDictionary<string, ExerciseStatus> tried, InterviewLevel level, int minutes)
+    {
+        // An exercise that was never tried has no status, so it sorts before the unsolved and the solved ones.
+        return bank.Exercises
+            .OrderBy(exercise => tried.GetValueOrDefault(exercise.Id)?.IsSolved)
+            .ThenBy(IsTooHardOrLong)
+            .ThenBy(_ => Random.Shared.Next())
+            .First();
+
+        bool IsTooHardOrLong(CodeQuestion exercise) =>
+            exercise.Level > DifficultyLevels.GetMax(level) || exercise.Minutes >= minutes;
+    }
 
     private static async Task<IResult> Run(
         Guid id,
@@ -77,8 +88,13 @@ internal static class CodingRoundEndpoints
         CodingRounds rounds,
         HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user
-            || await sessions.Find(user, id, context.RequestAborted) is not { Role: MockRole.Candidate })
+        if (context.User.GetVisitorId() is not { } user)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var session = await sessions.Find(user, id, context.RequestAborted);
+        if (session is not { Role: MockRole.Candidate })
         {
             return TypedResults.NotFound();
         }
@@ -86,8 +102,9 @@ internal static class CodingRoundEndpoints
         // If a script has already saved the code, this version number is stale.
         var text = (code ?? "").Replace("\r\n", "\n", StringComparison.Ordinal);
         await documents.Write(user, id, MockDocument.Code, text, FormText.ParseInt(number));
-        return await rounds.Submit(user, id, text, context.RequestAborted) is { } problem
-            ? TypedResults.Text(problem, statusCode: StatusCodes.Status422UnprocessableEntity)
-            : TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id));
+        var problem = await rounds.Submit(user, id, text, context.RequestAborted);
+        return problem is null
+            ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id))
+            : TypedResults.Text(problem, statusCode: StatusCodes.Status422UnprocessableEntity);
     }
 }

@@ -22,7 +22,7 @@ internal sealed partial class MatchmakingService(
         await upkeep.Advance(cancel);
         await matchmaker.Match(cancel);
         await upkeep.SendNotifications(
-            letter => options.SendsEmails ? PartnerEmails.Build(letter, site.Address!) : null, cancel);
+            notification => options.SendsEmails ? PartnerEmails.Build(notification, site.Address!) : null, cancel);
         outbox.Signal();
     }
 

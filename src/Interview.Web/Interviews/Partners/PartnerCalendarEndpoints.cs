@@ -21,22 +21,27 @@ internal static class PartnerCalendarEndpoints
         routes.MapGet("/partners/{id:guid}/calendar.ics", DownloadMatch);
     }
 
-    private static async Task<IResult> GetFeed(
-        string key, PartnerProfiles profiles, SiteUrl site, HttpContext context) =>
-        await profiles.FindCalendar(key, context.RequestAborted) is { } matches
-            ? BuildCalendarFile(matches, site, context, isSubscribed: true)
-            : TypedResults.NotFound();
+    private static async Task<IResult> GetFeed(string key, PartnerProfiles profiles, SiteUrl site, HttpContext context)
+    {
+        if (await profiles.FindCalendar(key, context.RequestAborted) is not { } matches)
+        {
+            return TypedResults.NotFound();
+        }
+
+        return BuildCalendarFile(matches, site, context, isSubscribed: true);
+    }
 
     private static async Task<IResult> DownloadMatch(
         Guid id, PartnerProfiles profiles, SiteUrl site, HttpContext context)
     {
-        if ((await profiles.GetHome(context.User.GetVisitorId(), context.RequestAborted)).Matches
-            .FirstOrDefault(match => match.Id == id && match.State == MatchState.Agreed) is { } match)
+        var home = await profiles.GetHome(context.User.GetVisitorId(), context.RequestAborted);
+        var booked = home.Matches.FirstOrDefault(match => match.Id == id && match.State == MatchState.Agreed);
+        if (booked is null)
         {
-            return BuildCalendarFile([match], site, context, isSubscribed: false);
+            return TypedResults.NotFound();
         }
 
-        return TypedResults.NotFound();
+        return BuildCalendarFile([booked], site, context, isSubscribed: false);
     }
 
     private static ContentHttpResult BuildCalendarFile(
@@ -50,10 +55,12 @@ internal static class PartnerCalendarEndpoints
             calendar.AddProperty("X-PUBLISHED-TTL", "PT1H");
         }
 
-        calendar.Events.AddRange(
-            matches.Select(
-                match => ToCalendarEvent(
-                    match, new Uri(site.ToAbsolute(MatchEndpoints.GetUrl(match.Id), context.Request)))));
+        foreach (var match in matches)
+        {
+            var page = new Uri(site.ToAbsolute(MatchEndpoints.GetUrl(match.Id), context.Request));
+            calendar.Events.Add(ToCalendarEvent(match, page));
+        }
+
         context.Response.Headers.CacheControl = "private, no-cache";
         return TypedResults.Text(new CalendarSerializer().SerializeToString(calendar), "text/calendar; charset=utf-8");
     }

@@ -10,22 +10,23 @@ namespace Interview.Web.Interviews.Partners;
 /// <summary>The emails about a match. They name no one.</summary>
 internal static class PartnerEmails
 {
-    public static Email Build(MatchNotification letter, Uri site)
+    public static Email Build(MatchNotification notification, Uri site)
     {
-        var zone = TimeZones.Find(letter.TimeZone) ?? TimeZoneInfo.Utc;
-        var start = TimeZoneInfo.ConvertTime(letter.Match.Time.Start, zone);
+        var zone = TimeZones.Find(notification.TimeZone) ?? TimeZoneInfo.Utc;
+        var start = TimeZoneInfo.ConvertTime(notification.Match.Time.Start, zone);
         var when = start.ToString("dddd 'at' h:mm tt", CultureInfo.InvariantCulture);
-        var (subject, text, button) = GetContent(letter, when);
-        var match = new Uri(site, MatchEndpoints.GetUrl(letter.Match.Id));
+        var (subject, text, button) = GetContent(notification, when);
+        var match = new Uri(site, MatchEndpoints.GetUrl(notification.Match.Id));
         var home = new Uri(site, "/partners");
         var day = start.ToString("MMMM d", CultureInfo.InvariantCulture);
+        var zoneName = PartnerLabels.FormatTimeZone(notification.TimeZone);
         return new Email(
-            letter.Email,
+            notification.Email,
             $"{subject} ({EmailLayout.SiteName})",
             $"""
             {text}
 
-            {day}, {PartnerLabels.FormatTimeZone(letter.TimeZone)}. {PartnerLabels.FormatDuration(letter.Match.Time)}.
+            {day}, {zoneName}. {PartnerLabels.FormatDuration(notification.Match.Time)}.
 
             {match}
 
@@ -38,27 +39,40 @@ internal static class PartnerEmails
         };
     }
 
-    private static (string Subject, string Text, string Button) GetContent(MatchNotification letter, string when) =>
-        (letter.News, Who: PartnerLabels.DescribeEngineer(letter.PartnerLevel)) switch
+    private static (string Subject, string Text, string Button) GetContent(
+        MatchNotification notification, string when) => notification.News switch
         {
-            (MatchEmailKind.Proposed, _) when letter.Match.Moves > 0 => (
-                $"Can you do {when} instead?",
-                "Your partner can't make the earlier time, so that one is off. They suggest this one.",
-                "Answer"),
-            (MatchEmailKind.Proposed, var who) when letter.Match.Kind == MatchOrigin.Asked =>
-                ($"Could you practice on {when}?", $"{who} is free on {when}. Could you make it?", "Answer"),
-            (MatchEmailKind.Proposed, var who) =>
-                ($"A partner for {when}", $"{who} is also free on {when}. Are you in?", "Answer"),
-            (MatchEmailKind.Agreed, _) => (
+            MatchEmailKind.Proposed => GetProposalContent(notification, when),
+            MatchEmailKind.Agreed => (
                 $"You're on for {when}",
                 "You both said yes. The room opens 10 minutes early.",
                 "See the plan, and add it to your calendar"),
-            (MatchEmailKind.StillGood, _) => (
+            MatchEmailKind.StillGood => (
                 $"Still good for {when}?",
-                letter.MustConfirm
+                notification.MustConfirm
                     ? "Confirm at least two hours before the start, or we'll cancel it."
                     : "Let your partner know that you're coming.",
                 "Confirm or cancel"),
             _ => ($"Canceled: {when}", "Your mock interview is off. Sorry about that.", "See what's next"),
         };
+
+    private static (string Subject, string Text, string Button) GetProposalContent(
+        MatchNotification notification, string when)
+    {
+        if (notification.Match.Moves > 0)
+        {
+            return (
+                $"Can you do {when} instead?",
+                "Your partner can't make the earlier time, so that one is off. They suggest this one.",
+                "Answer");
+        }
+
+        var who = PartnerLabels.DescribeEngineer(notification.PartnerLevel);
+        if (notification.Match.Kind == MatchOrigin.Asked)
+        {
+            return ($"Could you practice on {when}?", $"{who} is free on {when}. Could you make it?", "Answer");
+        }
+
+        return ($"A partner for {when}", $"{who} is also free on {when}. Are you in?", "Answer");
+    }
 }

@@ -39,8 +39,17 @@ internal static class PartnerLabels
     };
 
     /// <summary>Formats a time zone ID for display, such as "New York time".</summary>
-    public static string FormatTimeZone(string name) =>
-        name.Split('/') is [_, .., not "UTC" and var place] ? $"{place.Replace('_', ' ')} time" : "UTC";
+    public static string FormatTimeZone(string name)
+    {
+        var parts = name.Split('/');
+        var place = parts[^1];
+        if (parts.Length == 1 || place == "UTC")
+        {
+            return "UTC";
+        }
+
+        return $"{place.Replace('_', ' ')} time";
+    }
 
     /// <summary>The partner's name within a sentence.</summary>
     public static string GetPartnerName(this MatchView match) => match.Partner.Name ?? "your partner";

@@ -21,29 +21,39 @@ internal sealed record PartnerSettings(PartnerScope Scope, string? MeetingLink)
         }
 
         var link = configuration["Site:MeetingLink"] is { Length: > 0 } pattern ? pattern : null;
-        if (link is null || IsValidTemplate(link))
+        if (link is not null && !IsValidTemplate(link))
         {
-            return new PartnerSettings(scope, link);
+            throw new SettingException(
+                $"Site:MeetingLink is \"{link}\"; it should look like https://meet.example.org/{RoomPlaceholder}.");
         }
 
-        throw new SettingException(
-            $"Site:MeetingLink is \"{link}\"; it should look like https://meet.example.org/{RoomPlaceholder}.");
+        return new PartnerSettings(scope, link);
     }
 
     /// <summary>A match's meeting URL: the link that either partner pasted, or else their own room.</summary>
     public Uri? GetMeetingUrl(MatchView match)
     {
-        if ((match.Link
-                ?? (match.CallKey is { } key ? MeetingLink?.Replace(RoomPlaceholder, key, StringComparison.Ordinal) : null))
-            is { } link)
+        if (match.Link is not null)
         {
-            return new Uri(link);
+            return new Uri(match.Link);
         }
 
-        return null;
+        if (match.CallKey is null || MeetingLink is null)
+        {
+            return null;
+        }
+
+        return new Uri(MeetingLink.Replace(RoomPlaceholder, match.CallKey, StringComparison.Ordinal));
     }
 
-    private static bool IsValidTemplate(string link) => link.Contains(RoomPlaceholder, StringComparison.Ordinal)
-        && Uri.TryCreate(link.Replace(RoomPlaceholder, "room", StringComparison.Ordinal), UriKind.Absolute, out var uri)
-        && uri.Scheme is "http" or "https";
+    private static bool IsValidTemplate(string link)
+    {
+        if (!link.Contains(RoomPlaceholder, StringComparison.Ordinal))
+        {
+            return false;
+        }
+
+        var example = link.Replace(RoomPlaceholder, "room", StringComparison.Ordinal);
+        return Uri.TryCreate(example, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https";
+    }
 }

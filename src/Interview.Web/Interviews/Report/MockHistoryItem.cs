@@ -19,8 +19,7 @@ public sealed record MockHistoryItem(MockSummary Session, MockInterview Mock, Ta
     internal RoundResult? Result { get; init; }
 
     /// <summary>The fraction of rubric points met, from 0 to 1, or null until most are graded.</summary>
-    public double? Share =>
-        Marked.Count * 2 > Mock.Stages.Sum(stage => stage.Rubric.Length) ? Marked.Share : null;
+    public double? Share => IsMostlyGraded ? Marked.Share : null;
 
     /// <summary>The interview's title, which hides the task from the candidate until the clock starts.</summary>
     public string Title => Session switch
@@ -40,6 +39,8 @@ public sealed record MockHistoryItem(MockSummary Session, MockInterview Mock, Ta
         _ => $"{ReportVerdict.FormatScore(Marked)} graded points",
     };
 
+    private bool IsMostlyGraded => Marked.Count * 2 > Mock.Stages.Sum(stage => stage.Rubric.Length);
+
     /// <summary>Builds a history, skipping coding rounds.</summary>
     /// <param name="sessions">The interviews in their order.</param>
     /// <param name="marks">The grading events, by interview ID.</param>
@@ -49,8 +50,16 @@ public sealed record MockHistoryItem(MockSummary Session, MockInterview Mock, Ta
         .. from session in sessions
            let mock = bank.FindMock(session)
            where mock is not null
-           select new ReviewLog(marks[session.Id]).Result is { } result
-               ? new MockHistoryItem(session, mock, new Tally(result.OutOf, result.Points)) { Result = result }
-               : new MockHistoryItem(session, mock, MockGrades.Of(marks[session.Id]).ComputeScore(mock)),
+           select Create(session, mock, marks[session.Id]),
     ];
+
+    private static MockHistoryItem Create(MockSummary session, MockInterview mock, IEnumerable<MockEvent> marks)
+    {
+        if (new ReviewLog(marks).Result is { } result)
+        {
+            return new MockHistoryItem(session, mock, new Tally(result.OutOf, result.Points)) { Result = result };
+        }
+
+        return new MockHistoryItem(session, mock, MockGrades.Of(marks).ComputeScore(mock));
+    }
 }

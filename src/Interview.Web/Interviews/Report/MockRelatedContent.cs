@@ -19,12 +19,19 @@ internal static class MockRelatedContent
         .Take(MaxQuestions);
 
     /// <summary>Lists the distinct scenarios in a mock's curveballs, each with the settings of its first use.</summary>
-    public static IEnumerable<(string Title, string Address)> ListScenarios(MockInterview mock) =>
-        from run in mock.Stages.SelectMany(stage => stage.Prompts).Select(prompt => prompt.Run).OfType<string>()
-            .DistinctBy(run => run.Split('?')[0], StringComparer.Ordinal)
-        let scenario = ScenarioCatalog.Find(run.Split('?')[0])
-        where scenario is not null
-        select (scenario.Title, $"/scenarios/{run}");
+    public static IEnumerable<(string Title, string Address)> ListScenarios(MockInterview mock)
+    {
+        var runs = mock.Stages.SelectMany(stage => stage.Prompts).Select(prompt => prompt.Run).OfType<string>();
+        foreach (var run in runs.DistinctBy(GetScenarioName, StringComparer.Ordinal))
+        {
+            if (ScenarioCatalog.Find(GetScenarioName(run)) is { } scenario)
+            {
+                yield return (scenario.Title, $"/scenarios/{run}");
+            }
+        }
+
+        static string GetScenarioName(string run) => run.Split('?')[0];
+    }
 
     /// <summary>Returns the slugs of the modules that contain a mock's topics.</summary>
     public static IEnumerable<string> ListModules(MockInterview mock) =>

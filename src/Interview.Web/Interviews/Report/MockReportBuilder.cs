@@ -8,6 +8,7 @@ using Interview.Mocks.Runs;
 using Interview.Mocks.Verdicts;
 using Interview.Mocks.Whiteboards;
 using Interview.Questions;
+using Interview.Questions.Mocks;
 
 namespace Interview.Web.Interviews.Report;
 
@@ -19,8 +20,14 @@ internal sealed class MockReportBuilder(
     /// <param name="session">The session, with only the details that the viewer may see.</param>
     public async Task<MockReport?> Build(MockSession? session, CancellationToken cancel)
     {
-        var papers = session is null ? null : await documents.Load(session, cancel: cancel);
-        if (session is null || Round.Of(bank, session, papers) is not { } round)
+        if (session is null)
+        {
+            return null;
+        }
+
+        var texts = await documents.Load(session, cancel: cancel);
+        var round = Round.Of(bank, session, texts);
+        if (round is null)
         {
             return null;
         }
@@ -29,23 +36,25 @@ internal sealed class MockReportBuilder(
         var turns = round.Lines.Where(line => line.Cue is { Move: not (CueKind.Open or CueKind.Stage) })
             .GroupBy(line => line.Event.At)
             .ToList();
-        var analysis = analyses.Get(session, papers!);
-        return BuildGradedReport(round, analysis, papers!) with
+        var modelTurnCount = turns.Count(turn => turn.Any(line => line.Cue!.Lead == TurnSource.Model));
+        var analysis = analyses.Get(session, texts);
+        return BuildGradedReport(round, analysis, texts) with
         {
             Verdict = session.IsStarted && RoundGrader.CanGrade(session) ? analysis.GetVerdict(round) : null,
             Round = round,
             Analysis = analysis,
             IsInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock),
-            MissingParts =
-            [
-                .. from part in round.Mock.Diagram.Parts.Index()
-                   where ConfirmedDesign.ListMissingBoxes(round).Any(box => box.Name == part.Item.Name)
-                   select part.Index,
-            ],
+            MissingParts = [.. ListMissingParts(round)],
             BoardQuestion = BoardRules.Ask(round) is { } asked ? Cue.Parse(asked.Text).Words : null,
-            LedByModel = (turns.Count(turn => turn.Any(line => line.Cue!.Lead == TurnSource.Model)), turns.Count),
+            LedByModel = (modelTurnCount, turns.Count),
         };
     }
+
+    /// <summary>Lists the indexes of the diagram's parts that the candidate's drawing lacks.</summary>
+    private static IEnumerable<int> ListMissingParts(Round round) =>
+        from part in round.Mock.Diagram.Parts.Index()
+        where ConfirmedDesign.ListMissingBoxes(round).Any(box => box.Name == part.Item.Name)
+        select part.Index;
 
     private MockReport BuildGradedReport(
         Round round, RoundAnalysis analysis, IReadOnlyDictionary<MockDocument, DocumentText> documents)
@@ -56,21 +65,16 @@ internal sealed class MockReportBuilder(
         var suggestions = RoundGrader.CanGrade(session) ? null : analysis.GetSuggestions(round);
         var events = GroupByStage(session.Events);
         var marks = MockGrades.Of(session.Events);
-        return new MockReport(
-            mock,
-            session,
-            times.Total,
-            [
-                .. mock.Stages.Select((stage, number) => new ReportedStage(
-                    stage,
-                    session.Events.FirstOrDefault(mockEvent => mockEvent.Stage == number)?.At,
-                    times.Stages.GetValueOrDefault(number),
-                    StageDurations.GetPlanned(mock, session, stage),
-                    [.. stage.Rubric.Select((text, place) => BuildPoint(new MockPlace(number, place), text))],
-                    [.. ListCurveballs(round, number)],
-                    [.. ListBrokenClaims(events[number])])),
-            ],
-            documents);
+        return new MockReport(mock, session, times.Total, [.. mock.Stages.Select(BuildStage)], documents);
+
+        ReportedStage BuildStage(MockStage stage, int number) => new(
+            stage,
+            session.Events.FirstOrDefault(mockEvent => mockEvent.Stage == number)?.At,
+            times.Stages.GetValueOrDefault(number),
+            StageDurations.GetPlanned(mock, session, stage),
+            [.. stage.Rubric.Select((text, place) => BuildPoint(new MockPlace(number, place), text))],
+            [.. ListCurveballs(round, number)],
+            [.. ListBrokenClaims(events[number])]);
 
         ReportedPoint BuildPoint(MockPlace place, RichText text) => new(
             place,
@@ -84,34 +88,69 @@ internal sealed class MockReportBuilder(
     private static ILookup<int, MockEvent> GroupByStage(ImmutableArray<MockEvent> events)
     {
         var stage = 0;
-        return events.ToLookup(mockEvent => stage = mockEvent.Stage ?? stage);
+        List<(int Stage, MockEvent Event)> staged = [];
+        foreach (var mockEvent in events)
+        {
+            if (mockEvent.Stage is { } entered)
+            {
+                stage = entered;
+            }
+
+            staged.Add((stage, mockEvent));
+        }
+
+        return staged.ToLookup(entry => entry.Stage, entry => entry.Event);
     }
 
     /// <summary>A curveball belongs to its own stage even if it's thrown during another.</summary>
-    private IEnumerable<ThrownCurveball> ListCurveballs(Round round, int stage) =>
-        from prompt in round.Mock.Stages[stage].Prompts.Index()
-        where stage == round.LastStage
-        let place = new MockPlace(stage, prompt.Index)
-        let words = string.Join('\n', ListPredictions(round, prompt.Index))
-        where (words.Length > 0 && (round.HasEarlierRules || !round.Session.IsAlone))
-            || round.Session.Has(MockEventKind.Answered, place)
-        let isRepaired = round.IsLegacy ? runs.IsFixed(round.Mock, round.Session, place) : null
-        select new ThrownCurveball(prompt.Item, words, isRepaired)
+    private IEnumerable<ThrownCurveball> ListCurveballs(Round round, int stage)
+    {
+        if (stage != round.LastStage)
         {
-            Fix = FixChoice.ListForCurveball(round, prompt.Index).FirstOrDefault(),
-        };
+            yield break;
+        }
 
-    private static IEnumerable<string> ListPredictions(Round round, int curveball) =>
-        from line in round.Lines
-        where !line.IsRemark
-        where (line.IsCandidates && line.RepliesTo?.Cue == new Cue(CueKind.Curveball, curveball))
-            || (line.Event.Kind == MockEventKind.Predicted
-                && MockPlace.Read(line.Event.Text.Split(' ')[0]) == new MockPlace(round.LastStage, curveball))
-        select line.Words;
+        foreach (var (index, prompt) in round.Mock.Stages[stage].Prompts.Index())
+        {
+            var place = new MockPlace(stage, index);
+            var words = string.Join('\n', ListPredictions(round, index));
+            var hasShownPrediction = words.Length > 0 && (round.HasEarlierRules || !round.Session.IsAlone);
+            if (!hasShownPrediction && !round.Session.Has(MockEventKind.Answered, place))
+            {
+                continue;
+            }
 
-    private IEnumerable<BrokenClaim> ListBrokenClaims(IEnumerable<MockEvent> events) => events
-        .Select(
-            mockEvent => mockEvent.Kind == MockEventKind.Claimed ? DesignClaimResult.Parse(bank, mockEvent.Text) : null)
-        .Select(claimed => claimed is { Run: { } run } ? new BrokenClaim(claimed.Claim.Says, run) : null)
-        .OfType<BrokenClaim>();
+            var isRepaired = round.IsLegacy ? runs.IsFixed(round.Mock, round.Session, place) : null;
+            yield return new ThrownCurveball(prompt, words, isRepaired)
+            {
+                Fix = FixChoice.ListForCurveball(round, index).FirstOrDefault(),
+            };
+        }
+    }
+
+    private static IEnumerable<string> ListPredictions(Round round, int curveball)
+    {
+        return round.Lines
+            .Where(line => !line.IsRemark && (IsReply(line) || IsPrediction(line)))
+            .Select(line => line.Words);
+
+        bool IsReply(TranscriptLine line) =>
+            line.IsCandidates && line.RepliesTo?.Cue == new Cue(CueKind.Curveball, curveball);
+
+        bool IsPrediction(TranscriptLine line) =>
+            line.Event.Kind == MockEventKind.Predicted
+            && MockPlace.Read(line.Event.Text.Split(' ')[0]) == new MockPlace(round.LastStage, curveball);
+    }
+
+    private IEnumerable<BrokenClaim> ListBrokenClaims(IEnumerable<MockEvent> events)
+    {
+        foreach (var mockEvent in events.Where(mockEvent => mockEvent.Kind == MockEventKind.Claimed))
+        {
+            var result = DesignClaimResult.Parse(bank, mockEvent.Text);
+            if (result?.Run is { } run)
+            {
+                yield return new BrokenClaim(result.Claim.Says, run);
+            }
+        }
+    }
 }

@@ -34,22 +34,29 @@ internal static class MockReportEndpoints
     private static async Task<IResult> GradePoint(
         Guid id,
         [FromForm(Name = "point")] string? place,
-        [FromForm(Name = "mark")] string? word,
+        [FromForm(Name = "mark")] string? grade,
         QuestionBank bank,
         MockSessions sessions,
         HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user
-            || await sessions.Find(user, id, context.RequestAborted) is not { } session
-            || bank.FindMock(session) is not { } mock
-            || MockPlace.Read(place ?? "") is not { } point
-            || mock.FindPoint(point) is null
-            || !MockGrades.IsValidGrade(word ?? ""))
+        if (context.User.GetVisitorId() is not { } user)
         {
             return TypedResults.NotFound();
         }
 
-        var mark = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {word}");
+        var session = await sessions.Find(user, id, context.RequestAborted);
+        if (session is null || bank.FindMock(session) is not { } mock)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var point = MockPlace.Read(place ?? "");
+        if (point is null || mock.FindPoint(point) is null || !MockGrades.IsValidGrade(grade ?? ""))
+        {
+            return TypedResults.NotFound();
+        }
+
+        var mark = new NewMockEvent(session.Role, MockEventKind.Marked, $"{point} {grade}");
         var outcome = await sessions.Add(user, id, _ => [mark]);
         return outcome == MockOutcome.Succeeded
             ? TypedResults.LocalRedirect($"{GetUrl(id)}#{StageIds.GetSlug(mock.Stages[point.Stage])}")
@@ -59,9 +66,13 @@ internal static class MockReportEndpoints
     private static async Task<IResult> Share(
         Guid id, [FromForm] string? shared, MockSessions sessions, MockShareLinks links, HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user
-            || await sessions.Find(user, id, context.RequestAborted)
-                is not { Role: MockRole.Candidate, ShowsReport: true })
+        if (context.User.GetVisitorId() is not { } user)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var session = await sessions.Find(user, id, context.RequestAborted);
+        if (session is not { Role: MockRole.Candidate, ShowsReport: true })
         {
             return TypedResults.NotFound();
         }

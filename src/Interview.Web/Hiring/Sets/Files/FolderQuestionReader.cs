@@ -28,36 +28,42 @@ internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<st
     public void ReadFile(string path, string text)
     {
         text = text.TrimStart();
-        var written = QuestionFileText.GetId(text);
-        var id = known.Contains(written) && _taken.Add(written) ? written : AllocateId();
+        var id = ClaimId(QuestionFileText.GetId(text));
         _linked[path] = id;
-        var read = text.Length > ItemText.MaxLength
-            ? new QuestionParseResult(null, $"A question can have up to {ItemText.MaxLength:N0} characters.")
-            : own.Parse(id, QuestionFileText.WithId(id, text));
-        if (read.Question is { } question)
+        var result = Parse(id, text);
+        if (result.Question is { } question)
         {
             _questions.Add(question);
         }
         else
         {
-            _problems.Add($"{path}: {read.Problem} {read.Advice}".TrimEnd());
+            _problems.Add($"{path}: {result.Problem} {result.Advice}".TrimEnd());
         }
     }
 
     /// <summary>Returns the set with this team's IDs for its questions.</summary>
-    public SetDefinition ResolveIds(SetDefinition set) => new(
-        [
-            .. set.Sections.Select(section => section with
-            {
-                Parts =
-                [
-                    .. section.Parts.Select(part => part is FixedPart fixedPart
-                        ? new FixedPart(ResolveId(fixedPart.Question))
-                        : part),
-                ],
-            }),
-        ],
-        [.. set.Apart.Select(group => group.Select(ResolveId).ToImmutableArray())]);
+    public SetDefinition ResolveIds(SetDefinition set)
+    {
+        var sections = set.Sections.Select(ResolveSection).ToImmutableArray();
+        var groups = set.Apart.Select(group => group.Select(ResolveId).ToImmutableArray()).ToImmutableArray();
+        return new SetDefinition(sections, groups);
+    }
+
+    private QuestionParseResult Parse(string id, string text)
+    {
+        if (text.Length > ItemText.MaxLength)
+        {
+            return new QuestionParseResult(null, $"A question can have up to {ItemText.MaxLength:N0} characters.");
+        }
+
+        return own.Parse(id, QuestionFileText.WithId(id, text));
+    }
+
+    private SetSection ResolveSection(SetSection section) =>
+        section with { Parts = [.. section.Parts.Select(ResolvePart)] };
+
+    private SetPart ResolvePart(SetPart part) =>
+        part is FixedPart fixedPart ? new FixedPart(ResolveId(fixedPart.Question)) : part;
 
     private string ResolveId(string question)
     {
@@ -76,6 +82,22 @@ internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<st
         return question;
     }
 
+    /// <summary>A file keeps its ID if the team has that question and no earlier file has claimed it.</summary>
+    private string ClaimId(string writtenId)
+    {
+        if (!known.Contains(writtenId))
+        {
+            return AllocateId();
+        }
+
+        var isFirstClaim = _taken.Add(writtenId);
+        return isFirstClaim ? writtenId : AllocateId();
+    }
+
     /// <summary>IDs that are allocated together keep their order.</summary>
-    private string AllocateId() => (_ids ??= new(own.NewIds().Take(SetFolders.MaxQuestions))).Dequeue();
+    private string AllocateId()
+    {
+        _ids ??= new Queue<string>(own.NewIds().Take(SetFolders.MaxQuestions));
+        return _ids.Dequeue();
+    }
 }

@@ -10,12 +10,19 @@ internal static partial class QuestionFileText
     public static string GetId(string text) => IdRegex().Match(GetFrontMatter(text)).Groups["id"].Value;
 
     /// <summary>Returns a question file's text with its ID replaced.</summary>
-    public static string WithId(string id, string text) =>
-        ItemText.WithId(
-            id, IdRegex().Replace(GetFrontMatter(text), "", count: 1) + text[GetFrontMatter(text).Length..]);
+    public static string WithId(string id, string text)
+    {
+        var frontMatter = GetFrontMatter(text);
+        var rest = text[frontMatter.Length..];
+        var frontMatterWithoutId = IdRegex().Replace(frontMatter, "", count: 1);
+        return ItemText.WithId(id, frontMatterWithoutId + rest);
+    }
 
-    private static string GetFrontMatter(string text) =>
-        text.IndexOf("\n---", StringComparison.Ordinal) is > 0 and var end ? text[..(end + 1)] : "";
+    private static string GetFrontMatter(string text)
+    {
+        var end = text.IndexOf("\n---", StringComparison.Ordinal);
+        return end > 0 ? text[..(end + 1)] : "";
+    }
 
     [GeneratedRegex(
         "^id:[ \t]*(?<id>[^ \t\n]*)[ \t]*\n",

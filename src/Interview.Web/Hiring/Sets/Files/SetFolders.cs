@@ -38,8 +38,14 @@ internal sealed class SetFolders(
     /// </summary>
     public async Task<byte[]?> Export(Guid user, Guid team, Guid set, CancellationToken cancel)
     {
-        if (await sets.Find(user, team, set, cancel) is not { } found
-            || await items.ListForTeam(user, team, cancel) is not { } all)
+        var found = await sets.Find(user, team, set, cancel);
+        if (found is null)
+        {
+            return null;
+        }
+
+        var all = await items.ListForTeam(user, team, cancel);
+        if (all is null)
         {
             return null;
         }
@@ -47,8 +53,7 @@ internal sealed class SetFolders(
         var text = new SetMarkdown(set, found.Title, found.Draft).Serialize(new SetPartLabels(bank, all));
         var questions = all
             .Select(item => item.Question)
-            .Where(question => found.Draft.MayAsk(question)
-                || found.Draft.Apart.Any(group => group.Contains(question.Id, StringComparer.Ordinal)))
+            .Where(question => found.Draft.MayAsk(question) || IsInExclusionGroup(found.Draft, question))
             .Select(question => KeyValuePair.Create(SetMarkdown.GetPath(question.Id), question.Source));
         using var zip = new MemoryStream();
         MarkdownFolder.Write(questions.Prepend(KeyValuePair.Create(SetMarkdown.FileName, text)), zip);
@@ -58,28 +63,33 @@ internal sealed class SetFolders(
     /// <summary>Saves a folder's set and questions. Saves nothing if any file can't be read.</summary>
     public async Task<FolderImportResult> Import(Guid user, Guid team, byte[] zip, CancellationToken cancel)
     {
-        if (await items.ListForTeam(user, team, cancel) is not { } known)
+        var known = await items.ListForTeam(user, team, cancel);
+        if (known is null)
         {
             return FolderImportResult.Fail("You can't change the question sets of this team.");
         }
 
         var ids = known.Select(item => item.Question.Id).ToImmutableHashSet(StringComparer.Ordinal);
-        var (read, problems) = await ParseQueued($"{user}", zip, ids, cancel);
-        if (read is null)
+        var (parsed, problems) = await ParseQueued($"{user}", zip, ids, cancel);
+        if (parsed is null)
         {
             return new FolderImportResult(null, problems);
         }
 
-        if (await proofs.DescribeFaults(user, read.Questions, cancel) is { IsEmpty: false } faults)
+        var faults = await proofs.DescribeFaults(user, parsed.Questions, cancel);
+        if (!faults.IsEmpty)
         {
             return new FolderImportResult(null, faults);
         }
 
-        var saved = await imports.Save(user, team, read, cancel);
+        var saved = await imports.Save(user, team, parsed, cancel);
         return saved.Succeeded
             ? new FolderImportResult(saved.Value, [])
             : FolderImportResult.Fail($"Not saved. {TeamRefusals.DescribeForTeam(saved.Outcome)}");
     }
+
+    private static bool IsInExclusionGroup(SetDefinition set, Question question) =>
+        set.Apart.Any(group => group.Contains(question.Id, StringComparer.Ordinal));
 
     private async Task<(ImportedSet? Set, ImmutableArray<string> Problems)> ParseQueued(
         string user, byte[] zip, ImmutableHashSet<string> known, CancellationToken cancel)
@@ -127,21 +137,35 @@ internal sealed class SetFolders(
         }
 
         var (set, problem) = SetMarkdownParser.Parse(files[SetMarkdown.FileName]);
-        var questions = new FolderQuestionReader(own, known);
-
-        // The first file with an ID gets it, so a question's own file goes before any copy of it.
-        foreach (var (path, text) in texts.OrderByDescending(file => IsOriginal(file.Key, file.Value)))
+        var reader = ReadQuestions(texts, known, cancel);
+        if (set is null)
         {
-            cancel.ThrowIfCancellationRequested();
-            questions.ReadFile(path, text);
+            return (null, [problem!, .. reader.Problems]);
         }
 
-        var draft = set is null ? SetDefinition.Empty : questions.ResolveIds(set.Set);
-        var problems = problem is null ? questions.Problems : questions.Problems.Insert(0, problem);
-        var read = set is null || !problems.IsEmpty
-            ? null
-            : new ImportedSet(set.Id, set.Title, draft, questions.Questions);
-        return (read, problems);
+        var draft = reader.ResolveIds(set.Set);
+        var problems = reader.Problems;
+        if (!problems.IsEmpty)
+        {
+            return (null, problems);
+        }
+
+        return (new ImportedSet(set.Id, set.Title, draft, reader.Questions), []);
+    }
+
+    private FolderQuestionReader ReadQuestions(
+        List<KeyValuePair<string, string>> files, ImmutableHashSet<string> known, CancellationToken cancel)
+    {
+        var reader = new FolderQuestionReader(own, known);
+
+        // The first file with an ID gets it, so a question's own file goes before any copy of it.
+        foreach (var (path, text) in files.OrderByDescending(file => IsOriginal(file.Key, file.Value)))
+        {
+            cancel.ThrowIfCancellationRequested();
+            reader.ReadFile(path, text);
+        }
+
+        return reader;
 
         bool IsOriginal(string path, string text)
         {

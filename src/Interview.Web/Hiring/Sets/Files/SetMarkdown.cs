@@ -63,13 +63,26 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
         FixedPart { Question: var id } => id,
         DrawnPart { ReservedPool: { } pool } draw =>
             string.Create(CultureInfo.InvariantCulture, $"Draw {draw.Count}: reserved/{pool}"),
-        DrawnPart draw => string.Create(
-            CultureInfo.InvariantCulture,
-            $"Draw {draw.Count}: {draw.Topic}, level {draw.From} to {draw.To}")
-            + (draw.Kind is { } kind ? $", {kind}" : "")
-            + (draw.TakesPublic ? ", public answers too" : ""),
+        DrawnPart draw => FormatTopicDraw(draw),
         _ => "",
     };
+
+    private static string FormatTopicDraw(DrawnPart draw)
+    {
+        var text = string.Create(
+            CultureInfo.InvariantCulture, $"Draw {draw.Count}: {draw.Topic}, level {draw.From} to {draw.To}");
+        if (draw.Kind is not null)
+        {
+            text += $", {draw.Kind}";
+        }
+
+        if (draw.TakesPublic)
+        {
+            text += ", public answers too";
+        }
+
+        return text;
+    }
 
     private static string Escape(string text) =>
         SpecialCharRegex().Replace(text.ReplaceLineEndings(" "), @"\$0").Trim();

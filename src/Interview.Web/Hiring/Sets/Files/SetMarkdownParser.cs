@@ -25,22 +25,22 @@ internal sealed partial class SetMarkdownParser
     /// <summary>Returns the set, or the first invalid line and the reason.</summary>
     public static (SetMarkdown? Set, string? Problem) Parse(string text)
     {
-        var reader = new SetMarkdownParser();
+        var parser = new SetMarkdownParser();
         foreach (var (place, line) in text.Split('\n').Index())
         {
-            if (reader.ParseLine(line.Trim()) is { } problem)
+            if (parser.ParseLine(line.Trim()) is { } problem)
             {
                 return (null, $"{SetMarkdown.FileName}, line {place + 1}: {problem}");
             }
         }
 
-        if (reader._title is { } title)
+        if (parser._title is null)
         {
-            return (new SetMarkdown(
-                reader._id, title, new SetDefinition([.. reader._sections], [.. reader._exclusionGroups])), null);
+            return (null, $"{SetMarkdown.FileName}: The title is missing. Write it as “# Title”.");
         }
 
-        return (null, $"{SetMarkdown.FileName}: The title is missing. Write it as “# Title”.");
+        var definition = new SetDefinition([.. parser._sections], [.. parser._exclusionGroups]);
+        return (new SetMarkdown(parser._id, parser._title, definition), null);
     }
 
     /// <summary>Parses a line and returns an error message, if any.</summary>
@@ -101,11 +101,11 @@ internal sealed partial class SetMarkdownParser
 
     private string? ParseSectionSettings(string line)
     {
-        var read = SettingsRegex().Match(line);
-        if (_sections.Count == 0
-            || !int.TryParse(read.Groups["minutes"].ValueSpan, CultureInfo.InvariantCulture, out var minutes)
-            || !double.TryParse(read.Groups["points"].ValueSpan, CultureInfo.InvariantCulture, out var points)
-            || !double.IsFinite(points))
+        var settings = SettingsRegex().Match(line).Groups;
+        var hasMinutes = int.TryParse(settings["minutes"].ValueSpan, CultureInfo.InvariantCulture, out var minutes);
+        var hasPoints = double.TryParse(settings["points"].ValueSpan, CultureInfo.InvariantCulture, out var points)
+            && double.IsFinite(points);
+        if (_sections.Count == 0 || !hasMinutes || !hasPoints)
         {
             return "This can't be read. Below the title of a section, write “30 minutes, 2 points each”.";
         }
@@ -114,7 +114,7 @@ internal sealed partial class SetMarkdownParser
         {
             Minutes = minutes,
             Points = points,
-            IsShuffled = read.Groups["shuffled"].Success,
+            IsShuffled = settings["shuffled"].Success,
         };
         return null;
     }
@@ -122,9 +122,9 @@ internal sealed partial class SetMarkdownParser
     private string? ParseItem(string item)
     {
         var draw = DrawRegex().Match(item);
-        var question = LinkRegex().Match(item) is { Success: true } link ? link.Groups["question"].Value : item;
-        if (!draw.Success
-            && (!IdRegex().IsMatch(question) || question.EndsWith(SetMarkdown.FileExtension, StringComparison.Ordinal)))
+        var link = LinkRegex().Match(item);
+        var question = link.Success ? link.Groups["question"].Value : item;
+        if (!draw.Success && !IsQuestionId(question))
         {
             return item.TrimEnd(')').EndsWith(SetMarkdown.FileExtension, StringComparison.OrdinalIgnoreCase)
                 ? SetMarkdown.NewQuestionHint
@@ -142,11 +142,14 @@ internal sealed partial class SetMarkdownParser
             return "Begin a section first, such as “## Basics”.";
         }
 
-        var parts = _sections[^1].Parts;
-        _sections[^1] =
-            _sections[^1] with { Parts = parts.Add(draw.Success ? ParseDraw(draw) : new FixedPart(question)) };
+        SetPart part = draw.Success ? ParseDraw(draw) : new FixedPart(question);
+        var section = _sections[^1];
+        _sections[^1] = section with { Parts = section.Parts.Add(part) };
         return null;
     }
+
+    private static bool IsQuestionId(string text) =>
+        IdRegex().IsMatch(text) && !text.EndsWith(SetMarkdown.FileExtension, StringComparison.Ordinal);
 
     private static DrawnPart ParseDraw(Match draw)
     {
@@ -155,12 +158,13 @@ internal sealed partial class SetMarkdownParser
             return DrawnPart.FromReserved(ParseNumber("count"), pool.Value);
         }
 
+        var kind = draw.Groups["kind"];
         return new DrawnPart(
             ParseNumber("count"),
             draw.Groups["topic"].Value,
             ParseNumber("from"),
             ParseNumber("to"),
-            draw.Groups["kind"] is { Success: true } kind ? kind.Value : null)
+            kind.Success ? kind.Value : null)
         {
             TakesPublic = draw.Groups["public"].Success,
         };

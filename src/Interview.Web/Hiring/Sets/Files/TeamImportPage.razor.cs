@@ -45,7 +45,8 @@ public sealed partial class TeamImportPage
     /// <inheritdoc/>
     protected override Task LoadData()
     {
-        if (PreviewId is { } id && Importer.FindPreview(User, id) is { } preview && preview.File.Team == Id)
+        var preview = PreviewId is { } id ? Importer.FindPreview(User, id) : null;
+        if (preview is not null && preview.File.Team == Id)
         {
             _preview = preview;
         }
@@ -68,6 +69,9 @@ public sealed partial class TeamImportPage
         var (added, updated) => $"{Numbers.Pluralize(added, "question")} imported, {updated} updated",
     };
 
+    private static string? DescribeUnchanged(int count) =>
+        count > 0 ? $"Your team already had {count} of these questions." : null;
+
     private static string DescribeUndo(int retiredCount)
     {
         if (retiredCount == 0)
@@ -75,8 +79,9 @@ public sealed partial class TeamImportPage
             return "Your team's questions are as they were before it.";
         }
 
+        var pronoun = retiredCount == 1 ? "it" : "them";
         return $"{Numbers.Pluralize(retiredCount, "new question")} had already been used, so we retired "
-            + $"{(retiredCount == 1 ? "it" : "them")}. Your other questions are as they were before the import.";
+            + $"{pronoun}. Your other questions are as they were before the import.";
     }
 
     private async Task<bool> TryImportSet(byte[] file)
@@ -86,8 +91,9 @@ public sealed partial class TeamImportPage
             return false;
         }
 
-        (var set, _setProblems) = await Folders.Import(User, Id, file, Context.RequestAborted);
-        if (set is not null)
+        var result = await Folders.Import(User, Id, file, Context.RequestAborted);
+        _setProblems = result.Problems;
+        if (result.Set is { } set)
         {
             Navigation.NavigateTo($"{TeamUrl}/sets/{set}");
         }
@@ -97,9 +103,10 @@ public sealed partial class TeamImportPage
 
     private async Task<string?> Save()
     {
-        if (await Proofs.DescribeFaults(User, _preview!.Questions, Context.RequestAborted) is [var problem, ..])
+        var faults = await Proofs.DescribeFaults(User, _preview!.Questions, Context.RequestAborted);
+        if (!faults.IsEmpty)
         {
-            return $"Nothing was imported. {problem}";
+            return $"Nothing was imported. {faults[0]}";
         }
 
         var edits = _preview.ListEdits(Parser);
@@ -116,7 +123,8 @@ public sealed partial class TeamImportPage
             return $"Nothing was imported. {TeamRefusals.DescribeForTeam(result.Outcome)}";
         }
 
-        Show(new SavedImport([.. edits.Zip(import.Ids, (edit, id) => edit.Question with { Id = id })], import));
+        var savedQuestions = edits.Zip(import.Ids, (edit, id) => edit.Question with { Id = id });
+        Show(new SavedImport([.. savedQuestions], import));
         return null;
     }
 
@@ -128,8 +136,8 @@ public sealed partial class TeamImportPage
 
     private async Task RefreshOutdatedRows(ImportPreview preview)
     {
-        var current = (await Items.ListForTeam(User, Id) ?? []).ToDictionary(
-            item => item.Question.Id, StringComparer.Ordinal);
+        var items = await Items.ListForTeam(User, Id) ?? [];
+        var current = items.ToDictionary(item => item.Question.Id, StringComparer.Ordinal);
         foreach (var row in preview.Rows.Where(row => row.State is null))
         {
             if (row.Existing is not { } existing)
@@ -142,8 +150,8 @@ public sealed partial class TeamImportPage
             {
                 row.Match = null;
                 row.Unmatch();
-                new ImportMatcher(Parser, item is null ? [] : [item], preview.ColumnParts)
-                    .Match([row], Context.RequestAborted);
+                var matcher = new ImportMatcher(Parser, item is null ? [] : [item], preview.ColumnParts);
+                matcher.Match([row], Context.RequestAborted);
             }
         }
     }

@@ -30,13 +30,17 @@ internal sealed class QuestionCatalog
     {
         var words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var keywords = words.Where(word => All.Any(question => HasKeyword(question, word))).ToList();
-        var byKeyword = SearchText(string.Join(' ', words.Except(keywords, StringComparer.Ordinal)))
+        var otherWords = string.Join(' ', words.Except(keywords, StringComparer.Ordinal));
+        var byKeyword = SearchText(otherWords)
             .Where(question => keywords.TrueForAll(word => HasKeyword(question, word)));
 
         // In "status code", the keyword is meant literally.
-        return byKeyword.Union(All.Where(question => keywords.Count > 0
-            && $"{question.Title} {question.Prompt.Plain}".Contains(text, StringComparison.OrdinalIgnoreCase)));
+        var byPhrase = All.Where(question => keywords.Count > 0 && ContainsPhrase(question, text));
+        return byKeyword.Union(byPhrase);
     }
+
+    private static bool ContainsPhrase(Question question, string phrase) =>
+        $"{question.Title} {question.Prompt.Plain}".Contains(phrase, StringComparison.OrdinalIgnoreCase);
 
     private static bool HasKeyword(Question question, string word) => word.ToLowerInvariant() switch
     {

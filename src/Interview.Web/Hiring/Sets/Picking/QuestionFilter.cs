@@ -42,16 +42,28 @@ internal sealed class QuestionFilter(QuestionBank bank)
     ];
 
     public bool Matches(Question question) =>
-        (Topic.Length == 0 || MatchesTopic(question))
-        && (Level.Length == 0 || Level == $"{question.Level}")
-        && (Kind.Length == 0 || Kind == SetQuestionLabels.GetKind(question))
+        MatchesTopic(question)
+        && MatchesLevel(question)
+        && MatchesKind(question)
         && MatchesVisibility(question.GetVisibility());
 
     private static IEnumerable<SelectOption> ToOptions(IEnumerable<string> names) => names
         .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).Select(name => new SelectOption(name, name));
 
-    private bool MatchesTopic(Question question) => Topic == question.GetTopicForTeam()
-        || (bank.FindTopic(question.Topic) is { } topic && (Topic == topic.Slug || Topic == topic.Module.Slug));
+    private bool MatchesTopic(Question question)
+    {
+        if (Topic.Length == 0 || Topic == question.GetTopicForTeam())
+        {
+            return true;
+        }
+
+        var topic = bank.FindTopic(question.Topic);
+        return topic is not null && (Topic == topic.Slug || Topic == topic.Module.Slug);
+    }
+
+    private bool MatchesLevel(Question question) => Level.Length == 0 || Level == $"{question.Level}";
+
+    private bool MatchesKind(Question question) => Kind.Length == 0 || Kind == SetQuestionLabels.GetKind(question);
 
     private bool MatchesVisibility(QuestionVisibility visibility) => Visibility switch
     {

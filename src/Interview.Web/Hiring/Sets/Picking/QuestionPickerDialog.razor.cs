@@ -40,6 +40,9 @@ public sealed partial class QuestionPickerDialog(QuestionBank bank, IScrollManag
 
     private ImmutableArray<string> SelectedIds => [.. _selected.Select(question => question.Id)];
 
+    private string? SelectionLabel =>
+        _selected.Count == 0 ? null : PluralText.Format(_selected.Count, "question", "questions");
+
     private List<Question> PageQuestions => [.. _matches.Skip(_page * PageSize).Take(PageSize)];
 
     private bool IsPageSelected
@@ -55,7 +58,8 @@ public sealed partial class QuestionPickerDialog(QuestionBank bank, IScrollManag
         var parameters = new DialogParameters { [nameof(Request)] = request, [nameof(Own)] = own };
         var options = new DialogOptions { MaxWidth = MaxWidth.Large, FullWidth = true };
         var dialog = await dialogs.ShowAsync<QuestionPickerDialog>(request.Title, parameters, options);
-        return await dialog.Result is { Data: ImmutableArray<string> ids } ? ids : [];
+        var result = await dialog.Result;
+        return result is { Data: ImmutableArray<string> ids } ? ids : [];
     }
 
     /// <inheritdoc/>

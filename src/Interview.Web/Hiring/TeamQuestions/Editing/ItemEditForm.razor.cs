@@ -94,10 +94,10 @@ public sealed partial class ItemEditForm
             return;
         }
 
-        var read = Own.Parse(_id, ItemText.WithId(_id, QuestionFormParser.Normalize(_text)));
-        if (read.Question is not { } question)
+        var parsed = Own.Parse(_id, ItemText.WithId(_id, QuestionFormParser.Normalize(_text)));
+        if (parsed.Question is not { } question)
         {
-            _problem = $"Not saved. {read.Problem} {read.Advice}";
+            _problem = $"Not saved. {parsed.Problem} {parsed.Advice}";
             return;
         }
 
@@ -118,7 +118,13 @@ public sealed partial class ItemEditForm
     /// <summary>Updates the text from the form tab, if that was used. Returns what to fix, if anything.</summary>
     private string? ApplyFormFields()
     {
-        if (Editor != "form" || QuestionFormParser.Parse(_text) is not { } form)
+        if (Editor != "form")
+        {
+            return null;
+        }
+
+        var form = QuestionFormParser.Parse(_text);
+        if (form is null)
         {
             return null;
         }
@@ -174,7 +180,11 @@ public sealed partial class ItemEditForm
 
         var current = (await Items.Find(User, Team.Id, _id))?.Question;
         _theirs = current is null ? null : ItemText.WithoutId(current.Source);
-        _basis = current?.ContentHash ?? _basis;
+        if (current is not null)
+        {
+            _basis = current.ContentHash;
+        }
+
         return ConflictMessage;
     }
 

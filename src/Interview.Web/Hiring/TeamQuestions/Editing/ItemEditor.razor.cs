@@ -53,7 +53,7 @@ public sealed partial class ItemEditor
     public string? CancelUrl { get; set; }
 
     [Inject]
-    private ItemValidator Lint { get; set; } = null!;
+    private ItemValidator Validator { get; set; } = null!;
 
     [Inject]
     private QuestionBank Bank { get; set; } = null!;
@@ -69,7 +69,9 @@ public sealed partial class ItemEditor
 
     private string CurrentText => _form is { IsEdited: true } ? _form.ToMarkdown() : _text;
 
-    private string? MissingInput => _tab == FormTab || _text.Length == 0 ? _form?.FindMissingInput() : null;
+    private bool ShowsMissingInput => _tab == FormTab || _text.Length == 0;
+
+    private string? MissingInput => ShowsMissingInput ? _form?.FindMissingInput() : null;
 
     /// <inheritdoc/>
     protected override Task OnInitializedAsync()
@@ -144,10 +146,10 @@ public sealed partial class ItemEditor
         var change = ++_changes;
         var text = QuestionFormParser.Normalize(CurrentText);
         var showsLines = _tab == MarkdownTab && FrontMatter.Split(_text).Keys is not null;
-        var reading = await Schedule(() => change == _changes ? Lint.Validate(QuestionId, text) : _validation);
+        var result = await Schedule(() => change == _changes ? Validator.Validate(QuestionId, text) : _validation);
         if (change == _changes)
         {
-            _validation = showsLines ? reading : reading.WithoutLineNumber();
+            _validation = showsLines ? result : result.WithoutLineNumber();
         }
     }
 

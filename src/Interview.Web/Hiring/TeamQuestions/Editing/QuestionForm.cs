@@ -82,18 +82,24 @@ public sealed class QuestionForm
 
     internal bool HasOptions => Kind is SingleChoice or MultipleChoice;
 
+    private bool NeedsFixedOrder => KeepsOrder || (IsEdited && RefersToPositions);
+
     /// <summary>What the author has to fill in next, if anything.</summary>
-    internal string? FindMissingInput() => Kind switch
+    internal string? FindMissingInput()
     {
-        _ when string.IsNullOrWhiteSpace(Prompt) => "Write the question.",
-        _ when HasOptions && Options.Count(option => option.HasText) < 2 => "Write at least two options.",
-        _ when HasOptions && !Options.Any(option => option.HasText && option.IsCorrect) => "Select the correct option.",
-        SingleChoice when Options.Count(option => option.HasText && option.IsCorrect) > 1 =>
-            "Select only one correct option.",
-        Numeric when string.IsNullOrWhiteSpace(Number) => "Enter the correct number.",
-        TrueFalse when Truth.Length == 0 => "Choose whether the statement is true or false.",
-        _ => null,
-    };
+        if (string.IsNullOrWhiteSpace(Prompt))
+        {
+            return "Write the question.";
+        }
+
+        return Kind switch
+        {
+            SingleChoice or MultipleChoice => FindOptionProblem(),
+            Numeric when string.IsNullOrWhiteSpace(Number) => "Enter the correct number.",
+            TrueFalse when Truth.Length == 0 => "Choose whether the statement is true or false.",
+            _ => null,
+        };
+    }
 
     internal void SetCorrectOptions(IReadOnlyCollection<int> indexes)
     {
@@ -142,23 +148,29 @@ public sealed class QuestionForm
     internal string ToMarkdown()
     {
         // With the same bullet, a list at the end of the prompt would merge with the options.
-        var lastBlock = Prompt.Split('\n').LastOrDefault(line => line is [not ' ', ..]);
-        var bullet = lastBlock is ['-', ' ', ..] ? '*' : '-';
+        var lastUnindentedLine = Prompt.Split('\n').LastOrDefault(line => line.Length > 0 && line[0] != ' ');
+        var bullet = lastUnindentedLine is ['-', ' ', ..] ? '*' : '-';
         var options = Options.Where(option => option.HasContent)
             .Select(option => option.ToMarkdown(option.IsCorrect ? $"{bullet} [x]" : $"{bullet} [ ]"));
         var points = Rubric.Where(point => point.HasText).Select(point => point.ToMarkdown("-"));
-        string[] blocks =
-        [
-            Prompt.TrimEnd(),
-            HasOptions ? string.Join('\n', options) : "",
-            Kind == Open ? FormatSection("Model answer", ModelAnswer) : "",
-            Kind == Open ? FormatSection("Rubric", string.Join('\n', points)) : "",
-            FormatSection("Why", Explanation),
-            FormatSection(Sections.FollowUps, FormatList(FollowUps)),
-            FormatSection(Sections.RedFlags, FormatList(RedFlags)),
-            .. OtherSections,
-        ];
-        return $"{BuildFrontMatter()}\n{string.Join("\n\n", blocks.Where(block => block.Length > 0))}\n";
+        List<string> blocks = [Prompt.TrimEnd()];
+        if (HasOptions)
+        {
+            blocks.Add(string.Join('\n', options));
+        }
+
+        if (Kind == Open)
+        {
+            blocks.Add(FormatSection("Model answer", ModelAnswer));
+            blocks.Add(FormatSection("Rubric", string.Join('\n', points)));
+        }
+
+        blocks.Add(FormatSection("Why", Explanation));
+        blocks.Add(FormatSection(Sections.FollowUps, FormatList(FollowUps)));
+        blocks.Add(FormatSection(Sections.RedFlags, FormatList(RedFlags)));
+        blocks.AddRange(OtherSections);
+        var body = string.Join("\n\n", blocks.Where(block => block.Length > 0));
+        return $"{BuildFrontMatter()}\n{body}\n";
     }
 
     private static ImmutableArray<QuestionFormRow> CreateRows(int count) =>
@@ -167,11 +179,35 @@ public sealed class QuestionForm
     private static string FormatSection(string heading, string text) =>
         string.IsNullOrWhiteSpace(text) ? "" : $"## {heading}\n\n{text.TrimEnd()}";
 
-    /// <summary>Makes each line a list item, unless it already is one or continues one.</summary>
-    private static string FormatList(string text) => string.Join('\n', text.Trim().Split('\n').Select(line =>
-        line is "" or [' ', ' ', ..] || ListSyntax.BulletRegex().IsMatch(line)
-            ? line
-            : new QuestionFormRow { Text = line }.ToMarkdown("-")));
+    private static string FormatList(string text) => string.Join('\n', text.Trim().Split('\n').Select(ToListItem));
+
+    /// <summary>Makes a line a list item, unless it already is one or continues one.</summary>
+    private static string ToListItem(string line)
+    {
+        var continuesItem = line.Length == 0 || line.StartsWith("  ", StringComparison.Ordinal);
+        if (continuesItem || ListSyntax.BulletRegex().IsMatch(line))
+        {
+            return line;
+        }
+
+        return new QuestionFormRow { Text = line }.ToMarkdown("-");
+    }
+
+    private string? FindOptionProblem()
+    {
+        if (Options.Count(option => option.HasText) < 2)
+        {
+            return "Write at least two options.";
+        }
+
+        var correctCount = Options.Count(option => option.HasText && option.IsCorrect);
+        if (correctCount == 0)
+        {
+            return "Select the correct option.";
+        }
+
+        return Kind == SingleChoice && correctCount > 1 ? "Select only one correct option." : null;
+    }
 
     private FrontMatter BuildFrontMatter()
     {
@@ -185,13 +221,15 @@ public sealed class QuestionForm
         keys.Set(QuestionReader.TeamTopic, TeamTopic);
         keys.Set(QuestionReader.Points, Points);
         keys.Set(QuestionReader.Minutes, Minutes);
-        keys.Set(QuestionReader.KeepOrder, HasOptions && (KeepsOrder || (IsEdited && RefersToPositions)) ? "true" : "");
+        keys.Set(QuestionReader.KeepOrder, HasOptions && NeedsFixedOrder ? "true" : "");
         return keys;
     }
 
     private string DeriveTitle()
     {
-        var words = Prompt.Trim().TrimStart('#').Split('\n')[0].Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        return string.Join(' ', words.Take(MaxDerivedTitleWords)) + (words.Length > MaxDerivedTitleWords ? "…" : "");
+        var firstLine = Prompt.Trim().TrimStart('#').Split('\n')[0];
+        var words = firstLine.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var title = string.Join(' ', words.Take(MaxDerivedTitleWords));
+        return words.Length > MaxDerivedTitleWords ? $"{title}…" : title;
     }
 }

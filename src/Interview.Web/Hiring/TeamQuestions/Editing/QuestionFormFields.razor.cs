@@ -45,7 +45,10 @@ public sealed partial class QuestionFormFields(QuestionBank bank)
     {
         _optionCount = Math.Max(_optionCount, CountUsedRows(Form.Options));
         _pointCount = Math.Max(_pointCount, CountUsedRows(Form.Rubric));
-        _showsFeedback |= Form.Options.Any(option => option.Note.Length > 0);
+        if (Form.Options.Any(option => option.Note.Length > 0))
+        {
+            _showsFeedback = true;
+        }
     }
 
     private static int CountUsedRows(ImmutableArray<QuestionFormRow> rows) =>

@@ -18,7 +18,8 @@ internal static partial class QuestionFormParser
     /// <summary>Adds missing front matter, and quotes a title that needs it. Other text stays as it is.</summary>
     public static string Normalize(string text)
     {
-        if (FrontMatter.Split(text) is not ({ } keys, var body))
+        var (keys, body) = FrontMatter.Split(text);
+        if (keys is null)
         {
             return Parse(text)?.ToMarkdown() ?? text;
         }
@@ -32,11 +33,17 @@ internal static partial class QuestionFormParser
     {
         var (keys, body) = FrontMatter.Split(text);
         var isUnclosed = keys is null && body.StartsWith("---", StringComparison.Ordinal);
-        if (isUnclosed || text.Length > 2 * ItemText.MaxLength || SplitBlocks(body) is not { } blocks)
+        if (isUnclosed || text.Length > 2 * ItemText.MaxLength)
         {
             return null;
         }
 
+        var blocks = SplitBlocks(body);
+        return blocks is null ? null : ReadForm(keys, blocks);
+    }
+
+    private static QuestionForm? ReadForm(FrontMatter? keys, List<SourceBlock> blocks)
+    {
         var form = new QuestionForm { Keys = keys ?? new FrontMatter([]) };
         if (keys is null && blocks is [{ Node: HeadingBlock } title, ..])
         {
@@ -58,7 +65,13 @@ internal static partial class QuestionFormParser
         }
 
         form.Prompt = Join(prompt);
-        return !form.HasOptions || ReadRows(options, form.Options) ? form : null;
+        if (!form.HasOptions)
+        {
+            return form;
+        }
+
+        var optionsFit = ReadRows(options, form.Options);
+        return optionsFit ? form : null;
     }
 
     private static MarkdownPipeline CreatePipeline()
@@ -91,13 +104,14 @@ internal static partial class QuestionFormParser
         form.KeepsOrder = bool.TryParse(form.Keys.Get(QuestionReader.KeepOrder), out var keepsOrder) && keepsOrder;
         var answer = form.Keys.Get("answer");
         form.Number = form.Kind == QuestionForm.Numeric ? answer : "";
-        form.Truth = form.Kind == QuestionForm.TrueFalse && answer is "true" or "false" ? answer : "";
+        var isBoolean = answer is "true" or "false";
+        form.Truth = form.Kind == QuestionForm.TrueFalse && isBoolean ? answer : "";
 
         var hasFieldsForAnswer =
             form.Kind == QuestionForm.Numeric || (answer == form.Truth && form.Tolerance.Length == 0);
-        return hasFieldsForAnswer
-            && form.Level is [>= '1' and <= '5']
-            && QuestionForm.Kinds.Any(kind => kind.Value == form.Kind);
+        var isKnownLevel = form.Level is "1" or "2" or "3" or "4" or "5";
+        var isKnownKind = QuestionForm.Kinds.Any(kind => kind.Value == form.Kind);
+        return hasFieldsForAnswer && isKnownLevel && isKnownKind;
 
         string Get(string key, string fallback) => form.Keys.Get(key) is { Length: > 0 } value ? value : fallback;
     }
@@ -124,7 +138,7 @@ internal static partial class QuestionFormParser
                 case "Rubric" when content.Count == 0:
                     break;
                 case "Rubric" when form.Kind == QuestionForm.Open && !form.Rubric.Any(point => point.HasContent):
-                    if (content is not [{ Node: ListBlock } list] || !ReadRows(SplitItems(list), form.Rubric))
+                    if (!ReadRubric(form, content))
                     {
                         return false;
                     }
@@ -139,14 +153,25 @@ internal static partial class QuestionFormParser
         return true;
     }
 
+    private static bool ReadRubric(QuestionForm form, List<SourceBlock> content)
+    {
+        if (content is not [{ Node: ListBlock } list])
+        {
+            return false;
+        }
+
+        return ReadRows(SplitItems(list), form.Rubric);
+    }
+
+    /// <summary>Fills the rows from a list's items. Returns false if there are more items than rows.</summary>
     private static bool ReadRows(List<SourceBlock> items, ImmutableArray<QuestionFormRow> rows)
     {
         foreach (var (item, row) in items.Zip(rows))
         {
             var marker = ListMarker.Match(item.Lines[0]);
             var indent = marker.Groups["bullet"].Length;
-            var lines = item.Lines.Skip(1).Select(line => Unindent(line, indent))
-                .Prepend(item.Lines[0][marker.Length..]).ToList();
+            var firstLine = item.Lines[0][marker.Length..];
+            List<string> lines = [firstLine, .. item.Lines.Skip(1).Select(line => Unindent(line, indent))];
             var noteStart = item.Node is ListItemBlock { Count: > 1, LastChild: QuoteBlock quote }
                 ? quote.Line - item.Node.Line
                 : lines.Count;
@@ -171,7 +196,8 @@ internal static partial class QuestionFormParser
         }
         catch (ArgumentException)
         {
-            return null; // nested too deeply, which the validator reports
+            // The text is nested too deeply, which the validator reports.
+            return null;
         }
     }
 
@@ -197,8 +223,11 @@ internal static partial class QuestionFormParser
 
     private static string GetHeading(SourceBlock heading) => heading.Lines[0].TrimStart('#', ' ').TrimEnd();
 
-    private static string Unindent(string line, int width) =>
-        line[Math.Min(width, line.Length - line.TrimStart(' ').Length)..];
+    private static string Unindent(string line, int width)
+    {
+        var indent = line.Length - line.TrimStart(' ').Length;
+        return line[Math.Min(width, indent)..];
+    }
 
     private static string Unquote(string line) => line.TrimStart() is ['>', .. var rest] ? Unindent(rest, 1) : line;
 

@@ -30,14 +30,15 @@ internal sealed partial class QuestionFormRow
     /// <summary>Returns a list's line as it was typed, if typing that gives the same line.</summary>
     public static string ToTypedLine(string line)
     {
-        var typed = line is ['-', ' ', .. var text] ? EscapeRegex.Replace(text, "${character}") : line;
-        return $"- {Escape(typed)}" == line && !ListSyntax.BulletRegex().IsMatch(typed) ? typed : line;
+        var typed = line is ['-', ' ', .. var text] ? Unescape(text) : line;
+        var givesSameLine = $"- {Escape(typed)}" == line && !ListSyntax.BulletRegex().IsMatch(typed);
+        return givesSameLine ? typed : line;
     }
 
     public void Load(string markdown)
     {
         var rendered = RichText.OfMarkdown(markdown);
-        var unescaped = EscapeRegex.Replace(markdown, "${character}");
+        var unescaped = Unescape(markdown);
         var plain = Escape(unescaped) == markdown ? unescaped : rendered?.Plain ?? "";
         _hasFormatting = RichText.OfMarkdown(Escape(plain)) != rendered;
         Text = _hasFormatting ? markdown : plain;
@@ -50,9 +51,18 @@ internal sealed partial class QuestionFormRow
         // A code block can't start on the line of a checkbox.
         var separator = Text.TrimStart().StartsWith("```", StringComparison.Ordinal) ? "\n  " : " ";
         var edited = _hasFormatting ? Text.Trim() : Escape(Text.Trim());
-        var item = marker + separator + (Text == _loaded.Text ? _loaded.Markdown : edited).ReplaceLineEndings("\n  ");
-        return string.IsNullOrWhiteSpace(Note) ? item : $"{item}\n  > {Note.Trim().ReplaceLineEndings("\n  > ")}";
+        var markdown = Text == _loaded.Text ? _loaded.Markdown : edited;
+        var item = marker + separator + markdown.ReplaceLineEndings("\n  ");
+        if (string.IsNullOrWhiteSpace(Note))
+        {
+            return item;
+        }
+
+        var quote = Note.Trim().ReplaceLineEndings("\n  > ");
+        return $"{item}\n  > {quote}";
     }
+
+    private static string Unescape(string markdown) => EscapeRegex.Replace(markdown, "${character}");
 
     private static string Escape(string text)
     {
@@ -63,7 +73,8 @@ internal sealed partial class QuestionFormRow
         }
         catch (UnreadableException)
         {
-            return text; // too long, which the validator reports
+            // The text is too long, which the validator reports.
+            return text;
         }
     }
 }

@@ -33,7 +33,8 @@ internal sealed partial class AiInterviewer(
     public async Task<NewMockEvent[]> Decide(Round round, NewMockEvent[] events, CancellationToken cancel)
     {
         var proposal = new TurnProposal(round, events);
-        if (!IsOn || proposal.Occasion is null || IsCircuitOpen(round) || !limits.Allow(Visitor))
+        var wantsModel = IsOn && proposal.Occasion is not null && !IsCircuitOpen(round);
+        if (!wantsModel || !limits.Allow(Visitor))
         {
             return events;
         }
@@ -76,13 +77,14 @@ internal sealed partial class AiInterviewer(
     private static NewMockEvent[] WithSource(NewMockEvent[] events, TurnSource lead)
     {
         var first = Array.FindIndex(events, mockEvent => mockEvent.Kind == MockEventKind.Remarked);
-        return
-        [
-            .. events.Select((mockEvent, place) =>
-                place == first && Cue.Parse(mockEvent.Text) is var (cue, words)
-                    ? (cue with { Lead = lead }).Say(words)
-                    : mockEvent),
-        ];
+        NewMockEvent[] marked = [.. events];
+        if (first >= 0)
+        {
+            var (cue, words) = Cue.Parse(events[first].Text);
+            marked[first] = (cue with { Lead = lead }).Say(words);
+        }
+
+        return marked;
     }
 
     [LoggerMessage(LogLevel.Warning, "The AI interviewer's answer {Fault}, so the rule-based interviewer replied.")]

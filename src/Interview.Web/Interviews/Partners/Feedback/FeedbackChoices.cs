@@ -10,6 +10,7 @@ namespace Interview.Web.Interviews.Partners.Feedback;
 internal sealed class FeedbackChoices
 {
     private const int MinStrengths = 4;
+    private const int MinGeneralStrengths = 2;
 
     private static readonly string[] GeneralStrengths =
         ["Thinks out loud.", "Explains trade-offs clearly.", "Takes hints well.", "Keeps track of time."];
@@ -19,21 +20,24 @@ internal sealed class FeedbackChoices
     public FeedbackChoices(Round round)
     {
         var marks = MockGrades.Of(round.Session.Events);
-        var heard =
-            round.Script.Points.ToLookup(
-                point => marks.GetGrade(MockRole.Interviewer, RuleFindings.GetPosition(point)) == true);
+        var byGrade = round.Script.Points.ToLookup(
+            point => marks.GetGrade(MockRole.Interviewer, RuleFindings.GetPosition(point)));
+        var met = byGrade[true].ToList();
+        var missed = byGrade[false].ToList();
+        var ungraded = byGrade[null].ToList();
+        var generalCount = Math.Max(MinGeneralStrengths, MinStrengths - met.Count);
         _round = round;
-        Strengths =
-        [
-            .. heard[true].Select(point => point.Text),
-            .. GeneralStrengths.Take(Math.Max(2, MinStrengths - heard[true].Count())),
-        ];
+        Strengths = [.. met.Select(point => point.Text), .. GeneralStrengths.Take(generalCount)];
 
         // If no point was missed, suggest one that wasn't reached. A candidate who made them all can still go deeper.
-        var missed =
-            heard[false].Where(point => marks.GetGrade(MockRole.Interviewer, RuleFindings.GetPosition(point)) == false);
-        IEnumerable<RubricPoint>[] choices = [missed, heard[false], heard[true]];
-        Changes = [.. choices.FirstOrDefault(points => points.Any()) ?? []];
+        if (missed.Count > 0)
+        {
+            Changes = missed;
+        }
+        else
+        {
+            Changes = ungraded.Count > 0 ? ungraded : met;
+        }
     }
 
     public IReadOnlyList<string> Strengths { get; }
@@ -50,18 +54,18 @@ internal sealed class FeedbackChoices
     /// <summary>The feedback in a form, or null if it includes an option that isn't offered.</summary>
     public PartnerFeedback? Parse(HireCall? hire, string[] strengths, string? change, string words)
     {
-        if (hire is not null
-            && strengths.All(Strengths.Contains)
-            && Changes.FirstOrDefault(point => $"{RuleFindings.GetPosition(point)}" == change) is { } point)
+        if (hire is null || !strengths.All(Strengths.Contains))
         {
-            return new PartnerFeedback(
-            hire.Value,
-            [.. strengths],
-            point.Text,
-            point.Read ?? StageIds.GetQuestionId(_round.Mock, _round.Mock.Stages[point.Stage]),
-            words);
+            return null;
         }
 
-        return null;
+        var point = Changes.FirstOrDefault(offered => $"{RuleFindings.GetPosition(offered)}" == change);
+        if (point is null)
+        {
+            return null;
+        }
+
+        var reading = point.Read ?? StageIds.GetQuestionId(_round.Mock, _round.Mock.Stages[point.Stage]);
+        return new PartnerFeedback(hire.Value, [.. strengths], point.Text, reading, words);
     }
 }

@@ -49,19 +49,32 @@ public sealed partial class FeedbackPage
     protected override async Task OnInitializedAsync()
     {
         var user = Context.User.GetVisitorId();
-        _match = user is null ? null : await Matches.Find(user.Value, Id, Context.RequestAborted);
-        _choices = _match?.RoundToRate is { } id
-            && await Sessions.Find(user, id, Context.RequestAborted) is { } session
-            && Round.Of(Bank, session) is { } round
-                ? new FeedbackChoices(round)
-                : null;
+        if (user is null)
+        {
+            return;
+        }
+
+        _match = await Matches.Find(user.Value, Id, Context.RequestAborted);
+        if (_match?.RoundToRate is not { } roundId)
+        {
+            return;
+        }
+
+        var session = await Sessions.Find(user, roundId, Context.RequestAborted);
+        if (session is not null && Round.Of(Bank, session) is { } round)
+        {
+            _choices = new FeedbackChoices(round);
+        }
     }
+
+    private bool IsPicked(string strength) => Strong?.Contains(strength, StringComparer.Ordinal) == true;
 
     private async Task Send()
     {
         var user = Context.User.GetVisitorId()!.Value;
         var words = FormText.NormalizeLines(Words);
-        if (_choices!.Parse(FormText.ParseEnum<HireCall>(Hire), Strong ?? [], Change, words) is not { } feedback)
+        var feedback = _choices!.Parse(FormText.ParseEnum<HireCall>(Hire), Strong ?? [], Change, words);
+        if (feedback is null)
         {
             _problem = MatchRefusals.Describe(MatchOutcome.FeedbackIncomplete);
             return;

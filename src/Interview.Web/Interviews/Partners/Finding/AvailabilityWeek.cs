@@ -26,23 +26,18 @@ internal sealed class AvailabilityWeek
         Days = [.. Enumerable.Range(0, 7).Select(first.AddDays)];
         _hours = Days.SelectMany(_ => Enumerable.Range(0, 24), (day, hour) => (day, hour))
             .ToDictionary(place => place, place => CreateHour(place.day.ToDateTime(new(place.hour, 0))));
-        Hours =
-        [
-            .. Enumerable.Range(0, 24).Where(hour => showsNight || hour is >= FirstHour and <= LastHour
-                || Days.Any(day => this[day, hour].IsMarked)),
-        ];
+        Hours = [.. Enumerable.Range(0, 24).Where(hour => showsNight || IsDaytime(hour) || IsMarkedOnAnyDay(hour))];
 
         AvailabilityHour CreateHour(DateTime hour)
         {
-            if (FreeTime.Of([hour], zone).Periods is [var time, ..] && time.Start >= earliest)
+            if (FreeTime.Of([hour], zone).Periods is not [var time, ..] || time.Start < earliest)
             {
-                return new AvailabilityHour(
-                    MarkedHours.FormatHour(hour),
-                    marked.Contains(time),
-                    home.Others.Count(other => other.Any(free => free.Start <= time.Start && time.End <= free.End)));
+                return new AvailabilityHour(Name: null, IsMarked: false, Others: 0);
             }
 
-            return new AvailabilityHour(Name: null, IsMarked: false, Others: 0);
+            var others = home.Others.Count(
+                other => other.Any(free => free.Start <= time.Start && time.End <= free.End));
+            return new AvailabilityHour(MarkedHours.FormatHour(hour), marked.Contains(time), others);
         }
     }
 
@@ -57,12 +52,21 @@ internal sealed class AvailabilityWeek
     public AvailabilityHour this[DateOnly day, int hour] => _hours[(day, hour)];
 
     /// <summary>The visitor's time zone, or else the one in which they last set their availability.</summary>
-    public static string GetTimeZone(PartnerHome home) =>
-        VisitorLocale.TimeZone?.Id is { } id
-        && (TimeZoneInfo.TryConvertWindowsIdToIanaId(id, out var name) ? name : id) is var known
-        && TimeZones.Find(known) is not null
-            ? known
-            : home.TimeZone;
+    public static string GetTimeZone(PartnerHome home)
+    {
+        var id = VisitorLocale.TimeZone?.Id;
+        if (id is null)
+        {
+            return home.TimeZone;
+        }
+
+        var name = TimeZoneInfo.TryConvertWindowsIdToIanaId(id, out var ianaId) ? ianaId : id;
+        return TimeZones.Find(name) is null ? home.TimeZone : name;
+    }
+
+    private static bool IsDaytime(int hour) => hour is >= FirstHour and <= LastHour;
+
+    private bool IsMarkedOnAnyDay(int hour) => Days.Any(day => this[day, hour].IsMarked);
 }
 
 /// <summary>An hour of the week.</summary>

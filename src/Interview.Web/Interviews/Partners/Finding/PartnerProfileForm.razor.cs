@@ -61,19 +61,37 @@ public sealed partial class PartnerProfileForm
     private static IEnumerable<SelectOption> Levels =>
         Enum.GetValues<InterviewLevel>().Select(level => new SelectOption($"{level}", LevelLabels.GetLabel(level)));
 
+    private static IEnumerable<Languages> AllLanguages =>
+        Enum.GetValues<Languages>().Where(language => language != Languages.None);
+
+    private static IEnumerable<SelectOption> LanguageOptions =>
+        AllLanguages.Select(language => new SelectOption($"{language}", $"{language}"));
+
+    private string[] SelectedLanguages =>
+        [.. AllLanguages.Where(language => _shown.Languages.HasFlag(language)).Select(language => $"{language}")];
+
     private IEnumerable<SelectOption> Tasks => MockRanking.ListInRehearsalOrder(Bank).Where(mock => mock.IsDesign)
         .Select(mock => new SelectOption(mock.Slug, mock.Title)).Prepend(new("", "Surprise me"));
 
     private Guid User => Context.User.GetVisitorId()!.Value;
 
     /// <inheritdoc/>
-    protected override async Task OnInitializedAsync() =>
-        _shown = Profile ?? new PartnerProfile("", (await Settings.Get(User)).Level ?? InterviewLevel.Senior);
+    protected override async Task OnInitializedAsync() => _shown = Profile ?? await CreateProfile();
+
+    private async Task<PartnerProfile> CreateProfile()
+    {
+        var settings = await Settings.Get(User);
+        return new PartnerProfile("", settings.Level ?? InterviewLevel.Senior);
+    }
 
     private async Task Save()
     {
-        var spoken = (Spoken ?? []).Select(FormText.ParseEnum<Languages>).OfType<Languages>()
-            .Aggregate(Languages.None, (all, languages) => all | languages);
+        var spoken = Languages.None;
+        foreach (var name in Spoken ?? [])
+        {
+            spoken |= FormText.ParseEnum<Languages>(name) ?? Languages.None;
+        }
+
         var level = FormText.ParseEnum<InterviewLevel>(Level) ?? _shown.Level;
         _shown = new PartnerProfile(FormText.NormalizeLines(Name), level, spoken)
         {

@@ -24,51 +24,69 @@ internal static class PartnerQueueEndpoints
 
     /// <summary>Each opened page waits its own three minutes, starting at <c>since</c>.</summary>
     private static async Task<IResult> HandleHeartbeat(
-        [FromQuery] string? since, [FromForm] string? _, PartnerQueue line, TimeProvider time, HttpContext context)
+        [FromQuery] string? since, [FromForm] string? _, PartnerQueue queue, TimeProvider time, HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user)
         {
             return TypedResults.NotFound();
         }
 
-        var place = await line.JoinOrRenew(user);
-        if (place is null)
+        var status = await queue.JoinOrRenew(user);
+        if (status is null)
         {
             return TypedResults.NotFound();
         }
 
-        var waited = time.GetUtcNow() - PartnerSearchEndpoints.ParseUnixTime(since) ?? TimeSpan.Zero;
-        var seconds = (int)Math.Ceiling((QueueMatching.MaxWait - waited).TotalSeconds);
+        var waited = (time.GetUtcNow() - PartnerSearchEndpoints.ParseUnixTime(since)) ?? TimeSpan.Zero;
+        var secondsLeft = (int)Math.Ceiling((QueueMatching.MaxWait - waited).TotalSeconds);
         return TypedResults.Ok(new HeartbeatResponse
         {
-            Go = place.Match is { } match ? MatchEndpoints.GetUrl(match) : null,
-            Send = seconds <= 0 && place.WantsToAnswer ? "with-app" : null,
+            Go = status.Match is { } match ? MatchEndpoints.GetUrl(match) : null,
+            Send = secondsLeft <= 0 && status.WantsToAnswer ? "with-app" : null,
             Texts = new Dictionary<string, string>(StringComparer.Ordinal)
             {
-                ["line-who"] = place.Others switch
-                {
-                    0 => "No one else is here yet",
-                    1 => "One person at another level is here",
-                    var count => $"{count} people at other levels are here",
-                },
-                ["line-reach"] = place.Reach switch
-                {
-                    0 => $"We're looking for a {LevelLabels.GetInlineLabel(place.Level)} engineer.",
-                    1 => "We're looking one level up and down, too.",
-                    _ => "We're looking at all levels.",
-                },
-                ["line-left"] = !place.WantsToAnswer ? "Wait as long as you like."
-                    : seconds > 60 ? $"In {(seconds + 59) / 60} minutes, the app interviews you."
-                    : "In under a minute, the app interviews you.",
+                ["line-who"] = DescribeOthers(status),
+                ["line-reach"] = DescribeReach(status),
+                ["line-left"] = DescribeTimeLeft(status, secondsLeft),
             },
         });
     }
 
-    private static async Task<IResult> Leave([FromForm] string? _, PartnerQueue line, HttpContext context)
+    private static string DescribeOthers(PartnerQueueStatus status) => status.Others switch
+    {
+        0 => "No one else is here yet",
+        1 => "One person at another level is here",
+        var count => $"{count} people at other levels are here",
+    };
+
+    private static string DescribeReach(PartnerQueueStatus status) => status.Reach switch
+    {
+        0 => $"We're looking for a {LevelLabels.GetInlineLabel(status.Level)} engineer.",
+        1 => "We're looking one level up and down, too.",
+        _ => "We're looking at all levels.",
+    };
+
+    private static string DescribeTimeLeft(PartnerQueueStatus status, int seconds)
+    {
+        if (!status.WantsToAnswer)
+        {
+            return "Wait as long as you like.";
+        }
+
+        if (seconds <= 60)
+        {
+            return "In under a minute, the app interviews you.";
+        }
+
+        var minutesRoundedUp = (seconds + 59) / 60;
+        return $"In {minutesRoundedUp} minutes, the app interviews you.";
+    }
+
+    private static async Task<IResult> Leave([FromForm] string? _, PartnerQueue queue, HttpContext context)
     {
         if (context.User.GetVisitorId() is { } user)
         {
-            await line.Leave(user);
+            await queue.Leave(user);
         }
 
         return TypedResults.LocalRedirect(PartnerSearchEndpoints.HomeUrl);
@@ -85,17 +103,24 @@ internal static class PartnerQueueEndpoints
         QuestionBank bank,
         HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user || (await profiles.GetHome(user)).Profile is not { } profile)
+        if (context.User.GetVisitorId() is not { } user)
         {
             return TypedResults.NotFound();
         }
 
-        var done =
-            (await summaries.ListForUser(user)).Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
-        var ranked = MockRanking.ListInRehearsalOrder(bank)
-            .OrderBy(interview => interview.Slug != profile.Wish)
-            .ThenBy(interview => done.Contains(interview.Slug));
-        if (ranked.FirstOrDefault() is not { } mock)
+        var home = await profiles.GetHome(user);
+        if (home.Profile is not { } profile)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var rounds = await summaries.ListForUser(user);
+        var done = rounds.Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
+        var mocks = MockRanking.ListInRehearsalOrder(bank).ToList();
+        var mock = mocks.Find(interview => interview.Slug == profile.Wish)
+            ?? mocks.Find(interview => !done.Contains(interview.Slug))
+            ?? mocks.FirstOrDefault();
+        if (mock is null)
         {
             return TypedResults.NotFound();
         }

@@ -50,11 +50,9 @@ internal static class PartnerSearchEndpoints
             return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(HomeUrl, outcome));
         }
 
-        if (act?.Split(' ') is [var time, var name]
-            && ParseUnixTime(time) is { } start
-            && FormText.ParseEnum<InterviewLevel>(name) is { } level)
+        if (ParseOfferKey(act) is { } offer)
         {
-            var match = await matchmaker.StartSearch(user, (start, level));
+            var match = await matchmaker.StartSearch(user, offer);
             return TypedResults.LocalRedirect(match is { } id ? MatchEndpoints.GetUrl(id) : $"{HomeUrl}?taken=yes");
         }
 
@@ -68,6 +66,23 @@ internal static class PartnerSearchEndpoints
         }
 
         return TypedResults.LocalRedirect(HomeUrl);
+    }
+
+    private static (DateTimeOffset Start, InterviewLevel Level)? ParseOfferKey(string? key)
+    {
+        if (key?.Split(' ') is not [var time, var levelName])
+        {
+            return null;
+        }
+
+        var start = ParseUnixTime(time);
+        var level = FormText.ParseEnum<InterviewLevel>(levelName);
+        if (start is null || level is null)
+        {
+            return null;
+        }
+
+        return (start.Value, level.Value);
     }
 
     private static async Task<IResult> RotateCalendarKey(

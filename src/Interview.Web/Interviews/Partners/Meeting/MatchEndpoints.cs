@@ -48,14 +48,18 @@ internal static class MatchEndpoints
             return TypedResults.NotFound();
         }
 
-        var designs = MockRanking.ListInRehearsalOrder(bank).ToList();
-        designs.RemoveAll(mock => !mock.IsDesign && designs[0].IsDesign);
-        if (designs.Count == 0)
+        var mocks = MockRanking.ListInRehearsalOrder(bank).ToList();
+        if (mocks.Exists(mock => mock.IsDesign))
+        {
+            mocks.RemoveAll(mock => !mock.IsDesign);
+        }
+
+        if (mocks.Count == 0)
         {
             return TypedResults.LocalRedirect(GetUrl(id));
         }
 
-        var outcome = await matches.Accept(user, id, designs.ConvertAll(mock => mock.Slug), value == "short");
+        var outcome = await matches.Accept(user, id, mocks.ConvertAll(mock => mock.Slug), value == "short");
         if (outcome == MatchOutcome.Succeeded && await matches.Find(user, id) is { Kind: MatchOrigin.Now })
         {
             return TypedResults.LocalRedirect(await rooms.EnterAndGetUrl(user, id));
@@ -79,14 +83,19 @@ internal static class MatchEndpoints
                 await matches.Reschedule(user, id, start),
             "time" => MatchOutcome.TimeUnavailable,
             "note" when FormText.ParseEnum<PartnerNote>(value) is { } note => await matches.SendNote(user, id, note),
-            "link" =>
-                await matches.SetLink(user, id, FormText.NormalizeLines(value) is { Length: > 0 } link ? link : null),
+            "link" => await matches.SetLink(user, id, ParseLink(value)),
             "excuse" when FormText.ParseEnum<NoShowReason>(value) is { } excuse =>
                 await matches.ExplainNoShow(user, id, excuse),
             "never" => await matches.SetBlocked(user, id, value == "yes"),
             _ => MatchOutcome.InvalidChoice,
         };
         return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(GetUrl(id), outcome));
+    }
+
+    private static string? ParseLink(string? value)
+    {
+        var link = FormText.NormalizeLines(value);
+        return link.Length > 0 ? link : null;
     }
 
     private static async Task<IResult> Enter(Guid id, [FromForm] string? _, MatchRooms rooms, HttpContext context)
@@ -124,20 +133,43 @@ internal static class MatchEndpoints
             await rooms.Leave(user, id);
         }
 
-        return TypedResults.LocalRedirect((value, await matches.Find(user, id)) switch
+        var match = await matches.Find(user, id);
+        var url = value switch
         {
-            ("now", _) => PartnerQueueEndpoints.Url,
-            ("app", { OwnRound: { } round }) => RoomEndpoints.GetUrl(round),
-            ("app", { OwnMock: { } mock } match) =>
-                RoomEndpoints.GetUrl(await sessions.StartSolo(user, mock, match.OwnLevel, match.Time.Minutes)),
+            "now" => PartnerQueueEndpoints.Url,
+            "app" when match is not null => await ContinueWithApp(user, match, sessions) ?? GetUrl(id),
             _ => GetUrl(id),
-        });
+        };
+        return TypedResults.LocalRedirect(url);
+    }
+
+    /// <summary>Returns the URL of the user's own round, starting it if needed, or null if they have none.</summary>
+    private static async Task<string?> ContinueWithApp(Guid user, MatchView match, MockSessions sessions)
+    {
+        if (match.OwnRound is { } round)
+        {
+            return RoomEndpoints.GetUrl(round);
+        }
+
+        if (match.OwnMock is null)
+        {
+            return null;
+        }
+
+        var started = await sessions.StartSolo(user, match.OwnMock, match.OwnLevel, match.Time.Minutes);
+        return RoomEndpoints.GetUrl(started);
     }
 
     private static async Task<IResult> HandleHeartbeat(
         Guid id, [FromForm] string? _, Matches matches, MatchRooms rooms, HttpContext context)
     {
-        if (context.User.GetVisitorId() is not { } user || await matches.Find(user, id) is not { } match)
+        if (context.User.GetVisitorId() is not { } user)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var match = await matches.Find(user, id);
+        if (match is null)
         {
             return TypedResults.NotFound();
         }

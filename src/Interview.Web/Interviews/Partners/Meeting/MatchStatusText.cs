@@ -22,9 +22,7 @@ internal sealed record MatchStatusText(string Lead, string Title, string Text)
     {
         var when = TimeText.FormatWeekdayTime(match.Time.Start);
         var who = PartnerLabels.DescribeEngineer(match.Partner.Level);
-        var facts = $"{PartnerLabels.FormatDuration(match.Time)}, in {PartnerLabels.Describe(match.Partner.Languages)}."
-            + (match.Time.Rounds == 2 ? " " : match.AsksFirst ? " You interview them. " : " They interview you. ")
-            + PartnerLabels.DescribeExperience(match.Partner);
+        var facts = DescribeFacts(match);
         return match switch
         {
             { Kind: MatchOrigin.Now, HasAgreed: true } => new("Right now", "Waiting for their answer", facts),
@@ -40,6 +38,19 @@ internal sealed record MatchStatusText(string Lead, string Title, string Text)
                 new($"{who} needs a partner on {FormatDay(match)}", $"Can you do {when}?", facts),
             _ => new($"{who} is also free on {FormatDay(match)}", $"{when}?", facts),
         };
+    }
+
+    private static string DescribeFacts(MatchView match)
+    {
+        var languages = PartnerLabels.Describe(match.Partner.Languages);
+        List<string> sentences = [$"{PartnerLabels.FormatDuration(match.Time)}, in {languages}."];
+        if (match.Time.Rounds != 2)
+        {
+            sentences.Add(match.AsksFirst ? "You interview them." : "They interview you.");
+        }
+
+        sentences.Add(PartnerLabels.DescribeExperience(match.Partner));
+        return string.Join(' ', sentences);
     }
 
     private static MatchStatusText DescribeAgreed(MatchView match) => match switch
@@ -65,13 +76,7 @@ internal sealed record MatchStatusText(string Lead, string Title, string Text)
             { HasReported: true } => (
                 "Thanks for telling us",
                 "The operator will read your report. You won't be matched with that account again."),
-            { State: MatchState.Held } => ("That's a wrap", match switch
-            {
-                { RoundToRate: not null } => $"One last thing: tell {match.GetPartnerName()} how it went.",
-                { Feedback: null, IsOwnRoundOver: true } =>
-                    $"You'll see the feedback here once {match.GetPartnerName()} has sent it.",
-                _ => $"You practiced with {match.GetPartnerName()}.",
-            }),
+            { State: MatchState.Held } => ("That's a wrap", DescribeHeld(match)),
             { State: MatchState.Left, HasEnded: true } => ("You left early", "It doesn't count as a miss."),
             { State: MatchState.Left } => ($"{match.GetCapitalizedName()} has left", "It doesn't count against you."),
             { State: MatchState.Missed, HasArrived: true } =>
@@ -90,4 +95,12 @@ internal sealed record MatchStatusText(string Lead, string Title, string Text)
         };
         return new MatchStatusText($"{FormatDay(match)}, {TimeText.FormatTime(match.Time.Start)}", title, text);
     }
+
+    private static string DescribeHeld(MatchView match) => match switch
+    {
+        { RoundToRate: not null } => $"One last thing: tell {match.GetPartnerName()} how it went.",
+        { Feedback: null, IsOwnRoundOver: true } =>
+            $"You'll see the feedback here once {match.GetPartnerName()} has sent it.",
+        _ => $"You practiced with {match.GetPartnerName()}.",
+    };
 }
