@@ -41,7 +41,8 @@ public sealed class IdleVisitors
         {
             await WorkItem.Run(_log, visitor, async () =>
             {
-                if (await _transactions.Run(db => TryDeleteIdle(db, visitor, since), cancel))
+                var wasDeleted = await _transactions.Run(db => TryDeleteIdle(db, visitor, since), cancel);
+                if (wasDeleted)
                 {
                     deleted++;
                 }

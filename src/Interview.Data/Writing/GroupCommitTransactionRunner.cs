@@ -29,7 +29,7 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
         _open = open;
 
         // The writer is shared, so it must not capture the execution context of the first request.
-        using var apart = ExecutionContext.SuppressFlow();
+        using var suppressedFlow = ExecutionContext.SuppressFlow();
         _writer = Task.Run(CommitGroups);
     }
 
@@ -103,7 +103,8 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
     private InterviewDb Reopen()
     {
         _db?.Dispose();
-        return _db = _open();
+        _db = _open();
+        return _db;
     }
 
     private static async Task RunInSavepoint(QueuedWork work, InterviewDb db, IDbContextTransaction transaction)
@@ -132,7 +133,7 @@ internal sealed class GroupCommitTransactionRunner : ITransactionRunner, IHosted
         {
             await transaction.RollbackToSavepointAsync(Savepoint);
         }
-        catch (Exception gone) when (gone is DbException or InvalidOperationException)
+        catch (Exception rollbackError) when (rollbackError is DbException or InvalidOperationException)
         {
             // A "missing savepoint" error would hide the real cause, such as a full disk.
             ExceptionDispatchInfo.Throw(reason);

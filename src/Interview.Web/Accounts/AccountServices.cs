@@ -83,10 +83,7 @@ internal static class AccountServices
     private static IServiceCollection AddEmails(
         this IServiceCollection services, IConfiguration configuration, IHostEnvironment environment)
     {
-        var folder = configuration["Mail:Folder"] ?? (environment.IsDevelopment() ? "mails" : null);
-        IEmailTransport? delivery = EmailSettings.Read(configuration) is { } server ? new SmtpEmailTransport(server)
-            : folder is not null ? new FolderEmailTransport(configuration.ResolvePath(folder))
-            : null;
+        var delivery = CreateEmailTransport(configuration, environment);
         if (delivery is not null)
         {
             services.AddSingleton(delivery);
@@ -100,6 +97,18 @@ internal static class AccountServices
             .AddSingleton<EmailOutbox>()
             .AddHostedService<EmailDeliveryService>()
             .AddScoped<AccountEmails>();
+    }
+
+    private static IEmailTransport? CreateEmailTransport(IConfiguration configuration, IHostEnvironment environment)
+    {
+        if (EmailSettings.Read(configuration) is { } server)
+        {
+            return new SmtpEmailTransport(server);
+        }
+
+        var defaultFolder = environment.IsDevelopment() ? "mails" : null;
+        var folder = configuration["Mail:Folder"] ?? defaultFolder;
+        return folder is null ? null : new FolderEmailTransport(configuration.ResolvePath(folder));
     }
 
     private static void ConfigureIdentity(IdentityOptions identity)

@@ -12,15 +12,24 @@ internal static class UserLabels
     /// <summary>Lists a user's sign-in methods, such as <c>Password, authenticator app, GitHub</c>.</summary>
     public static string DescribeSignInMethods(UserSummary user)
     {
-        string?[] methods =
-        [
-            user.Account.PasswordHash is null ? null : "password",
-            user.Passkeys switch { 0 => null, 1 => "passkey", var count => $"{count} passkeys" },
-            .. user.Providers.Order(StringComparer.Ordinal),
-            user.Account.TwoFactorEnabled ? "authenticator app" : null,
-        ];
-        return string.Join(", ", methods.OfType<string>()) is [var first, .. var rest]
-            ? char.ToUpperInvariant(first) + rest
-            : "No way to sign in yet";
+        var methods = new List<string>();
+        if (user.Account.PasswordHash is not null)
+        {
+            methods.Add("password");
+        }
+
+        if (user.Passkeys > 0)
+        {
+            methods.Add(user.Passkeys == 1 ? "passkey" : $"{user.Passkeys} passkeys");
+        }
+
+        methods.AddRange(user.Providers.Order(StringComparer.Ordinal));
+        if (user.Account.TwoFactorEnabled)
+        {
+            methods.Add("authenticator app");
+        }
+
+        var text = string.Join(", ", methods);
+        return text.Length == 0 ? "No way to sign in yet" : char.ToUpperInvariant(text[0]) + text[1..];
     }
 }

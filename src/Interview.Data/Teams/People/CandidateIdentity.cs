@@ -28,7 +28,9 @@ internal static class CandidateIdentity
             var people = found.Select(record => record.PersonId).OfType<Guid>().ToList();
             var linked = work.Db.CandidateLinks.Where(link => people.Contains(link.PersonId));
             var merged = QueryNamed(work).Where(row => linked.Any(link => link.CandidateId == row.Id));
-            found = [.. found.Union(await LoadByEmail(work, emails)).Union(await Load(work, merged))];
+            var foundByEmail = await LoadByEmail(work, emails);
+            var foundByMerge = await Load(work, merged);
+            found = [.. found.Union(foundByEmail).Union(foundByMerge)];
         }
 
         return [.. candidates.Union(found.Select(record => record.Id))];
@@ -37,12 +39,14 @@ internal static class CandidateIdentity
     /// <summary>Lists the IDs of all records of the person who has an email address.</summary>
     public static async Task<List<Guid>> ListRecords(TeamContext work, string email)
     {
-        if (ToKey(email) is not { } key)
+        var key = ToKey(email);
+        if (key is null)
         {
             return [];
         }
 
-        return await ListRecords(work, (await LoadByEmail(work, [key])).ConvertAll(record => record.Id));
+        var records = await LoadByEmail(work, [key]);
+        return await ListRecords(work, records.ConvertAll(record => record.Id));
     }
 
     /// <summary>Groups records by person.</summary>
@@ -57,19 +61,24 @@ internal static class CandidateIdentity
             .ToDictionary(group => group.Key);
         var seen = new HashSet<Identity>();
         var people = new List<List<Guid>>();
-        foreach (var first in records.Where(seen.Add))
+        foreach (var first in records)
         {
+            if (!seen.Add(first))
+            {
+                continue;
+            }
+
             List<Identity> person = [first];
             for (var index = 0; index < person.Count; index++)
             {
                 if (person[index].Email is { } email && byEmail.Remove(email, out var sameEmail))
                 {
-                    person.AddRange(sameEmail.Where(seen.Add));
+                    AddUnseen(person, sameEmail, seen);
                 }
 
                 if (person[index].PersonId is { } id && byPerson.Remove(id, out var merged))
                 {
-                    person.AddRange(merged.Where(seen.Add));
+                    AddUnseen(person, merged, seen);
                 }
             }
 
@@ -98,6 +107,17 @@ internal static class CandidateIdentity
         if (await work.Db.CandidateLinks.AnyAsync(link => link.CandidateId == deleted))
         {
             await Link(work.Db, await ListRecords(work, deleted));
+        }
+    }
+
+    private static void AddUnseen(List<Identity> person, IEnumerable<Identity> records, HashSet<Identity> seen)
+    {
+        foreach (var record in records)
+        {
+            if (seen.Add(record))
+            {
+                person.Add(record);
+            }
         }
     }
 

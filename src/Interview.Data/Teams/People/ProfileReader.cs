@@ -40,11 +40,14 @@ internal sealed class ProfileReader(
     {
         var visible = person.Select(id => rows.GetValueOrDefault(id)).OfType<Row>().Where(IsVisible)
             .OrderByDescending(row => row.Record.Id)
-            .ToLookup(row => IsAnonymous(row.Record.Id), ToRecord);
-        var profiles = visible[true].Select(record => new CandidateProfile([record])).ToList();
-        if (visible.Contains(false))
+            .Select(ToRecord)
+            .ToList();
+        var anonymous = visible.FindAll(record => IsAnonymous(record.Id));
+        var identified = visible.FindAll(record => !IsAnonymous(record.Id));
+        var profiles = anonymous.ConvertAll(record => new CandidateProfile([record]));
+        if (identified.Count > 0)
         {
-            profiles.Add(new CandidateProfile([.. visible[false]]));
+            profiles.Add(new CandidateProfile([.. identified]));
         }
 
         return profiles;

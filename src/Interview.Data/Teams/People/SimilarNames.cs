@@ -23,8 +23,11 @@ internal sealed class SimilarNames(string name)
         foreach (var word in shorter.OrderByDescending(word => word.Length))
         {
             var index = unmatched.FindIndex(candidate => AreNearlyEqual(word, candidate));
-            hasWholeWord |= index >= 0;
-            if (index < 0)
+            if (index >= 0)
+            {
+                hasWholeWord = true;
+            }
+            else
             {
                 index = unmatched.FindIndex(candidate => IsInitial(word, candidate) || IsInitial(candidate, word));
             }

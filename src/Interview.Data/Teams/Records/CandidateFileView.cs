@@ -42,13 +42,12 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
         var isFree = !InUse.Contains(item.Question.Id) && (HasReserved || !QuestionIds.IsReserved(item.Question.Id));
         var isShown = isFree && HasQuestions;
         var isJudged = JudgedUntil is not null;
+        var showsScore = isShown || (isJudged && (isFree || item.TakesMarks));
         return new CandidateFileAnswer(item.Question.Title, DescribeResponse(item), savedAt, item.Took)
         {
             Uncounted = item.Uncounted?.Text ?? item.FailedCode,
             Question = isShown ? (item.Question.Prompt.Plain, item.Question.RightAnswer.Plain) : null,
-            Score = item.Score is { } score && (isShown || (isJudged && (isFree || item.TakesMarks)))
-                ? (score * item.Points, item.Points)
-                : null,
+            Score = showsScore && item.Score is { } score ? (score * item.Points, item.Points) : null,
             IsLeftOut = item.IsLeftOut,
             Marks = isJudged ? [.. item.Marks.Select(given => ToFiledGrade(given.Mark))] : [],
         };

@@ -45,6 +45,8 @@ public sealed class CandidateFiles
         {
             var records = await CandidateIdentity.ListRecords(work, candidate);
             var own = work.QueryTeamCandidates().Where(row => records.Contains(row.Id) && !row.IsColleague);
+
+            // The requested record sorts first, and becomes the main file.
             var rows = await own.OrderBy(row => row.Id != candidate).ThenBy(row => row.Id).ToListAsync(cancel);
             if (rows.Count == 0
                 || (await _written.ListBlindCandidates(work, own, cancel)).Count > 0
@@ -53,17 +55,13 @@ public sealed class CandidateFiles
                 return null;
             }
 
-            if (await LogDownload(user, organization, records, copy, cancel) != TeamOutcome.Succeeded)
+            var outcome = await LogDownload(user, organization, records, copy, cancel);
+            if (outcome != TeamOutcome.Succeeded)
             {
                 return null;
             }
 
-            var view = copy == FileCopy.Team
-                ? new CandidateFileView(NamesMembers: true, new HashSet<string>(StringComparer.Ordinal))
-                {
-                    HasReserved = true,
-                }
-                : await LoadCandidateView(work, cancel);
+            var view = copy == FileCopy.Team ? CreateTeamView() : await LoadCandidateView(work, cancel);
             var files = new List<CandidateFile>();
             foreach (var row in rows)
             {
@@ -133,6 +131,9 @@ public sealed class CandidateFiles
         InterviewDb db, CandidateRow row, CancellationToken cancel) => db.InterviewBoards
         .Where(board => db.LiveInterviews.Any(live => live.Id == board.InterviewId && live.CandidateId == row.Id))
         .ToDictionaryAsync(board => board.InterviewId, board => board.Drawing, cancel);
+
+    private static CandidateFileView CreateTeamView() =>
+        new(NamesMembers: true, new HashSet<string>(StringComparer.Ordinal)) { HasReserved = true };
 
     private static async Task<CandidateFileView> LoadCandidateView(TeamContext work, CancellationToken cancel) =>
         new(

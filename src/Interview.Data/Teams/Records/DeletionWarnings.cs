@@ -64,8 +64,9 @@ public sealed class DeletionWarnings
             await _transactions.Run(async work =>
             {
                 // If two servers race, only one updates the row.
-                if (await QueryUnwarned(work).Where(row => row.Id == warning.Assessment)
-                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionWarnedOf, warning.At)) == 1)
+                var updated = await QueryUnwarned(work).Where(row => row.Id == warning.Assessment)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionWarnedOf, warning.At));
+                if (updated == 1)
                 {
                     work.Emails.AddRange(
                         emails.Select(

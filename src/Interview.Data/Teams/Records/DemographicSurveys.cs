@@ -92,22 +92,19 @@ public sealed class DemographicSurveys
             var everyone = new GroupCount(
                 decisions.Count(decision => decision == Decision.Advance) + GetCount(DeletedCounter).Advanced,
                 decisions.Count(decision => decision == Decision.Decline) + GetCount(DeletedCounter).Declined);
-            return work.Now < found.Terms.ClosesAt ? [] : [.. GroupQuestion.All.Select(BuildTable).Where(IsShown)];
+            if (work.Now < found.Terms.ClosesAt)
+            {
+                return [];
+            }
 
-            GroupTable BuildTable(GroupQuestion question) => new(question,
-            [
-                .. AdverseImpact
-                    .Compute(everyone, question.Groups.ToDictionary(
-                        group => group, group => GetCount(question.GetCounterName(group)), StringComparer.Ordinal))
-                    .Select(impact => new GroupRate(
-                        impact.Group,
-                        impact.Answers,
-                        impact.Rate,
-                        impact.Ratio,
-                        impact.PValue,
-                        impact.IsBigGap,
-                        impact.MayBeChance)),
-            ]);
+            return [.. GroupQuestion.All.Select(BuildTable).Where(IsShown)];
+
+            GroupTable BuildTable(GroupQuestion question)
+            {
+                var groups = question.Groups.ToDictionary(
+                    group => group, group => GetCount(question.GetCounterName(group)), StringComparer.Ordinal);
+                return new GroupTable(question, ComputeRates(everyone, groups));
+            }
 
             GroupCount GetCount(string counter) => new(
                 counts.Find(row => row.Name == counter && row.IsAdvanced)?.Count ?? 0,
@@ -117,13 +114,25 @@ public sealed class DemographicSurveys
     /// <summary>Counts a deleted candidate's decision, because survey answers are weighted by all decisions.</summary>
     internal static Task CountDeleted(InterviewDb db, CandidateRow row)
     {
-        if (row is not { IsColleague: false, Decision: not Decision.Open })
+        if (row.IsColleague || row.Decision == Decision.Open)
         {
             return Task.CompletedTask;
         }
 
         return IncrementCounter(db, row.AssessmentId, row.Decision == Decision.Advance, DeletedCounter);
     }
+
+    private static ImmutableArray<GroupRate> ComputeRates(GroupCount everyone, Dictionary<string, GroupCount> groups) =>
+    [
+        .. AdverseImpact.Compute(everyone, groups).Select(impact => new GroupRate(
+            impact.Group,
+            impact.Answers,
+            impact.Rate,
+            impact.Ratio,
+            impact.PValue,
+            impact.IsBigGap,
+            impact.MayBeChance)),
+    ];
 
     private static bool IsShown(GroupTable table) => !table.Groups.IsEmpty;
 
@@ -140,9 +149,10 @@ public sealed class DemographicSurveys
         // Lock the assessment, so that concurrent first answers for a group don't both insert its row.
         await db.Assessments.Where(row => row.Id == assessment)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Version, row => row.Version));
-        if (await db.GroupCounts
+        var updated = await db.GroupCounts
             .Where(row => row.AssessmentId == assessment && row.IsAdvanced == isAdvanced && row.Name == name)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Count, row => row.Count + 1)) == 0)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Count, row => row.Count + 1));
+        if (updated == 0)
         {
             db.GroupCounts.Add(new() { AssessmentId = assessment, IsAdvanced = isAdvanced, Name = name, Count = 1 });
             await db.SaveChangesAsync();

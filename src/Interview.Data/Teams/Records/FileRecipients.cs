@@ -49,7 +49,8 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
                 return act.At >= firstInterviewAt;
             }
 
-            return (act.Subject != row.AssessmentId && act.Subject != team) || GetDisclosureEnd(act) >= endedAt;
+            var coversManyCandidates = act.Subject == row.AssessmentId || act.Subject == team;
+            return !coversManyCandidates || GetDisclosureEnd(act) >= endedAt;
         }
     }
 

@@ -48,7 +48,9 @@ public sealed class PointTables
             .Where(item => item.Score is not null)
             .GroupBy(item => item.Question.Id, StringComparer.Ordinal)
             .ToDictionary(
-                same => same.Key, same => same.Sum(it => it.Score!.Value * it.Points), StringComparer.Ordinal));
+                items => items.Key,
+                items => items.Sum(item => item.Score!.Value * item.Points),
+                StringComparer.Ordinal));
 }
 
 /// <summary>A table of points, with one row per candidate and one column per question.</summary>

@@ -20,8 +20,8 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
                 return Saved;
             }
 
-            if (Corrections.LastOrDefault(correction => !correction.IsLeftOut)
-                is { Entry.Key: { } key, Text: ChoiceQuestion choice })
+            var latest = Corrections.LastOrDefault(correction => !correction.IsLeftOut);
+            if (latest is { Entry.Key: { } key, Text: ChoiceQuestion choice })
             {
                 return ScoreByKey(AfterTextCorrections, [.. key.Select(place => choice.Options[place].Text.Plain)]);
             }
@@ -33,15 +33,32 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
     /// <summary>
     /// Whether the score is still affected by an earlier release misreading the answer or its options.
     /// </summary>
-    public bool IsMisscored => TextCorrections switch
+    public bool IsMisscored
     {
-        _ when Corrections is [.., { IsLeftOut: true }] => false,
-        [] => Reread is not null,
-        [.., { Entry.Same: null } byPlace] =>
-            !With(Correction.CreatePending(2, byPlace.Text, ImmutableDictionary<int, int>.Empty))
-                .AfterTextCorrections.Score.Equals(AfterTextCorrections.Score),
-        _ => false,
-    };
+        get
+        {
+            if (Corrections is [.., { IsLeftOut: true }])
+            {
+                return false;
+            }
+
+            var textCorrections = TextCorrections;
+            if (textCorrections.IsEmpty)
+            {
+                return Reread is not null;
+            }
+
+            var latest = textCorrections[^1];
+            var wasScoredByPosition = latest.Entry.Same is null;
+            if (!wasScoredByPosition)
+            {
+                return false;
+            }
+
+            var rescored = With(Correction.CreatePending(number: 2, latest.Text, ImmutableDictionary<int, int>.Empty));
+            return !rescored.AfterTextCorrections.Score.Equals(AfterTextCorrections.Score);
+        }
+    }
 
     private ImmutableArray<Correction> TextCorrections => Corrections.RemoveAll(correction => !correction.ChangesText);
 
@@ -49,7 +66,7 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
     {
         [] => Saved,
         [.., { Entry.Same: null } byPlace] => ScoreByPosition(byPlace.Text.Draw(Saved.Question.Seed)),
-        var texts => texts.Where(correction => correction.Entry.Same is not null).Aggregate(Intended, ApplyCorrection),
+        var texts => ApplyCorrections(texts),
     };
 
     private ScoredAnswer Intended =>
@@ -58,18 +75,30 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
     public AnswerScoring With(Correction correction) => this with { Corrections = Corrections.Add(correction) };
 
     /// <summary>Maps this answer to the corrected text. Null if that text has no matching variant.</summary>
-    public ResponseMapper? CreateMapper(
-        Correction correction) => correction.Text.DrawLike(Saved.Question) is { } variant
-        ? new ResponseMapper(Saved.Question, variant, correction.Entry.Same!)
-        : null;
+    public ResponseMapper? CreateMapper(Correction correction)
+    {
+        var variant = correction.Text.DrawLike(Saved.Question);
+        return variant is null ? null : new ResponseMapper(Saved.Question, variant, correction.Entry.Same!);
+    }
 
     /// <summary>Matches on the text of the chosen option.</summary>
-    private static ScoredAnswer ScoreByKey(
-        ScoredAnswer answer, HashSet<string> correct)
+    private static ScoredAnswer ScoreByKey(ScoredAnswer answer, HashSet<string> correct)
     {
-        if (answer.Response is { } response)
+        if (answer.Response is null)
         {
-            return answer with { Score = correct.Contains(answer.Question.Describe(response).Plain) ? 1 : 0 };
+            return answer;
+        }
+
+        var chosen = answer.Question.Describe(answer.Response).Plain;
+        return answer with { Score = correct.Contains(chosen) ? 1 : 0 };
+    }
+
+    private ScoredAnswer ApplyCorrections(ImmutableArray<Correction> corrections)
+    {
+        var answer = Intended;
+        foreach (var correction in corrections.Where(correction => correction.Entry.Same is not null))
+        {
+            answer = ApplyCorrection(answer, correction);
         }
 
         return answer;
@@ -83,20 +112,25 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
             return before;
         }
 
-        if ((Reread ?? Saved.Response) is not { } response)
+        var response = Reread ?? Saved.Response;
+        if (response is null)
         {
             return before with { Question = variant };
         }
 
-        return CreateMapper(correction)!.Map(response) is { } carried
-            ? new ScoredAnswer(variant, carried, variant.Mark(carried).Score)
-            : before;
+        var mapped = CreateMapper(correction)!.Map(response);
+        return mapped is null ? before : new ScoredAnswer(variant, mapped, variant.Mark(mapped).Score);
     }
 
-    private ScoredAnswer ScoreByPosition(Question variant) =>
-        Saved.Response is { } response && variant.Read(response).Response is { } readable
-            ? new ScoredAnswer(variant, response, variant.Mark(readable).Score)
-            : Saved with { Question = variant };
+    private ScoredAnswer ScoreByPosition(Question variant)
+    {
+        if (Saved.Response is null || variant.Read(Saved.Response).Response is not { } readable)
+        {
+            return Saved with { Question = variant };
+        }
+
+        return new ScoredAnswer(variant, Saved.Response, variant.Mark(readable).Score);
+    }
 }
 
 /// <summary>An answer with its score.</summary>

@@ -33,7 +33,16 @@ internal sealed record AnswersVersion(
     }
 
     /// <summary>Determines whether an answer, a verdict, or late text that needs a grade can still arrive.</summary>
-    public bool CanChange(GradedAttempt attempt, DateTimeOffset now) => attempt.Candidate is not null
-        && (now < EndedAt + LateWriteWindow
-            || attempt.Items.Any(item => item is { IsBeingJudged: true } or { Response: null, Rubric.IsEmpty: false }));
+    public bool CanChange(GradedAttempt attempt, DateTimeOffset now)
+    {
+        if (attempt.Candidate is null)
+        {
+            return false;
+        }
+
+        return now < EndedAt + LateWriteWindow || attempt.Items.Any(IsAwaitingVerdictOrText);
+    }
+
+    private static bool IsAwaitingVerdictOrText(AttemptItem item) =>
+        item.IsBeingJudged || (item.Response is null && !item.Rubric.IsEmpty);
 }

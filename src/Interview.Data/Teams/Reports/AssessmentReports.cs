@@ -29,9 +29,15 @@ public sealed class AssessmentReports
     public Task<AssessmentOverview?> GetOverview(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
-            await LoadScoreboard(work, assessment, cancel) is { } board
-                ? board.Overview with { HasSingleGrader = await Graders.HasSingleGrader(work) }
-                : null, cancel);
+        {
+            var board = await LoadScoreboard(work, assessment, cancel);
+            if (board is null)
+            {
+                return null;
+            }
+
+            return board.Overview with { HasSingleGrader = await Graders.HasSingleGrader(work) };
+        }, cancel);
 
     /// <summary>Returns an assessment's question statistics, with the questions that need attention first.</summary>
     /// <remarks>
@@ -49,8 +55,8 @@ public sealed class AssessmentReports
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
         {
-            if (await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel)
-                is not { SessionId: { } session, IsColleague: false } row)
+            var row = await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel);
+            if (row is not { SessionId: { } session, IsColleague: false })
             {
                 return null;
             }
@@ -72,7 +78,7 @@ public sealed class AssessmentReports
         TeamContext work, Scoreboard board, GradedAttempt attempt, CancellationToken cancel)
     {
         var id = attempt.Candidate!.Id;
-        var seen = board.RedactIfBlind(attempt);
+        var redacted = board.RedactIfBlind(attempt);
         var isBlind = board.IsBlind(attempt);
         var reviews = await work.Db.Reviews
             .Where(review => review.CandidateId == id)
@@ -91,17 +97,16 @@ public sealed class AssessmentReports
             .OrderBy(row => row.Id)
             .Select(row => new Evidence(row.At, row.Kind, row.Size))
             .ToListAsync(cancel);
+        var allReviews = reviews.Select(
+            review => new Review(review.By, RubricGrade.Deserialize(review.Row.Marks), review.Row.Comment));
         return new CandidateReport(
             board.Rank(attempt),
-            seen.Items,
-            AttemptScores.TallyByTopic(seen, topic => topic),
-            AttemptScores.TallyByLevel(seen),
+            redacted.Items,
+            AttemptScores.TallyByTopic(redacted, topic => topic),
+            AttemptScores.TallyByLevel(redacted),
             [.. evidence],
             isBlind,
-            isBlind
-                ? []
-                : [.. reviews.Select(item =>
-                    new Review(item.By, RubricGrade.Deserialize(item.Row.Marks), item.Row.Comment))])
+            isBlind ? [] : [.. allReviews])
         {
             Scale = board.Scale,
         };

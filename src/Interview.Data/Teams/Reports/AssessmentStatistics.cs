@@ -21,11 +21,10 @@ public sealed record AssessmentStatistics(TestStatistics Test, ImmutableArray<It
             .SelectMany(attempt => attempt.Items, (attempt, item) => (Paper: attempt, Item: item))
             .GroupBy(asked => asked.Item.ContentHash, StringComparer.Ordinal)
             .Select(same => ItemReport.Compute([.. same]));
+        var withAllCodeScored = attempts.FindAll(
+            attempt => !attempt.Items.Any(item => item is { Question: CodeQuestion, Score: null }));
         return new AssessmentStatistics(
-            CohortScores.ComputeStatistics(
-                slots,
-                attempts.FindAll(
-                    attempt => !attempt.Items.Any(item => item is { Question: CodeQuestion, Score: null }))),
+            CohortScores.ComputeStatistics(slots, withAllCodeScored),
             [
                 .. items
                     .OrderByDescending(item => item.CommonMistake is not null)

@@ -20,9 +20,7 @@ internal static class AttemptScores
             isNamed ? row.Name : null,
             attempt.Points,
             attempt.MaxPoints,
-            !attempt.IsScored && attempt.Tally.LikelyShare is { } share
-                ? (share.Low * attempt.MaxPoints, share.High * attempt.MaxPoints)
-                : null,
+            EstimateRange(attempt),
             isEven ? null : modules[0].Key,
             isEven ? null : modules[^1].Key,
             attempt.Metadata.Reviews.Length,
@@ -49,6 +47,16 @@ internal static class AttemptScores
     /// <summary>Returns the scores grouped by level, excluding ungraded answers.</summary>
     public static ImmutableArray<(int Key, Tally Tally)> TallyByLevel(GradedAttempt attempt) =>
         Tally.By(ListGraded(attempt), item => item.Question.Level, item => item.Score!.Value);
+
+    private static (double Low, double High)? EstimateRange(GradedAttempt attempt)
+    {
+        if (attempt.IsScored || attempt.Tally.LikelyShare is not { } share)
+        {
+            return null;
+        }
+
+        return (share.Low * attempt.MaxPoints, share.High * attempt.MaxPoints);
+    }
 
     private static IEnumerable<AttemptItem> ListGraded(GradedAttempt attempt) =>
         attempt.Items.Where(item => item is { Score: not null, IsLeftOut: false });

@@ -94,8 +94,8 @@ public sealed class CandidateDecisions
                 return null;
             }
 
-            var seesAll = (await _written.ListBlindCandidates(work, work.QueryCandidate(candidate), cancel)).Count == 0
-                && !await NeedsScorecard(work, [candidate]);
+            var ungraded = await _written.ListBlindCandidates(work, work.QueryCandidate(candidate), cancel);
+            var seesAll = ungraded.Count == 0 && !await NeedsScorecard(work, [candidate]);
             return await work.Db.Decisions
                 .Where(row => row.CandidateId == candidate && (seesAll || row.By == user))
                 .OrderByDescending(row => row.Id)

@@ -148,19 +148,23 @@ public sealed class CandidateMocks
     public Task<IReadOnlyList<CandidateMock>?> ListForAssessment(
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<CandidateMock>?>(user, organization, TeamRight.Read, async work =>
-            await work.QueryAssessment(assessment).AnyAsync(cancel)
-                ? await LoadInterviews(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment), cancel)
-                : null, cancel);
+        {
+            if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            return await LoadInterviews(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment), cancel);
+        }, cancel);
 
     /// <summary>Loads the candidates' interviews, oldest first, as the viewer is allowed to see them.</summary>
     internal async Task<IReadOnlyList<CandidateMock>> LoadInterviews(
         TeamContext work, IQueryable<CandidateRow> candidates, CancellationToken cancel)
     {
         var db = work.Db;
-        var user = work.User;
-        var seen = await QueryVisible(work, candidates, cancel);
+        var visible = await QueryVisible(work, candidates, cancel);
         var rows = await (
-            from interview in seen
+            from interview in visible
             join session in db.MockSessions on interview.SessionId equals session.Id
             join candidate in db.Candidates on interview.CandidateId equals candidate.Id
             join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
@@ -179,22 +183,15 @@ public sealed class CandidateMocks
         var events = await LoadEvents(db, ids, cancel);
         var closed = await TeamOffboarding.QueryRevokedRooms(db).Where(id => ids.Contains(id)).ToHashSetAsync(cancel);
         var snapshots = await MockSnapshots.Load(db, rows.Select(row => row.Session), cancel);
-        return rows.ConvertAll(row => new CandidateMock(
-            row.Interview.CandidateId,
-            MockSessionStore.ToSession(
-                row.Session,
-                MockRole.Candidate, // this role shows all papers but the private one
-                events[row.Session.Id],
-                closed.Contains(row.Session.Id),
-                row.Session.IsAssessed ? row.Host : null) with
-            {
-                Snapshot = snapshots.GetValueOrDefault(row.Session.Id),
-            },
-            row.By,
-            row.Interview.InterviewerId == user,
-            row.Interview.Notes)
+        return rows.ConvertAll(row =>
         {
-            OpenerMarks = Openers.ParseGrades(row.Interview.OpenerMarks),
+            var id = row.Session.Id;
+            var host = row.Session.IsAssessed ? row.Host : null;
+
+            // The candidate's role shows all papers but the private one.
+            var session = MockSessionStore.ToSession(
+                row.Session, MockRole.Candidate, events[id], closed.Contains(id), host);
+            return ToMock(work, row.Interview, session with { Snapshot = snapshots.GetValueOrDefault(id) }, row.By);
         });
     }
 
@@ -232,6 +229,13 @@ public sealed class CandidateMocks
             };
         return await hosts.SingleOrDefaultAsync(cancel);
     }
+
+    private static CandidateMock ToMock(
+        TeamContext work, CandidateInterviewRow interview, MockSession session, string? interviewer) =>
+        new(interview.CandidateId, session, interviewer, IsOwn: interview.InterviewerId == work.User, interview.Notes)
+        {
+            OpenerMarks = Openers.ParseGrades(interview.OpenerMarks),
+        };
 
     /// <summary>
     /// Loads the interviews' events with the interviewer's grades. Candidates' self-assessments don't count.

@@ -30,9 +30,10 @@ public sealed class CandidateResults
     public Task<CandidateResult?> Find(
         Guid user, Guid organization, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
-            await LoadResults(work, assessment, work.QueryCandidate(candidate), 1, cancel) is [var found]
-                ? found
-                : null, cancel);
+        {
+            var results = await LoadResults(work, assessment, work.QueryCandidate(candidate), size: 1, cancel);
+            return results is [var result] ? result : null;
+        }, cancel);
 
     private static CandidateResult BuildResult(Scoreboard board, GradedAttempt attempt, AttemptTime time)
     {

@@ -43,9 +43,14 @@ public sealed class CandidateReviews
             }
 
             var row = await work.QueryCandidate(candidate).SingleOrDefaultAsync();
-            if (row is not { SessionId: { } session })
+            if (row is null)
             {
-                return row is null ? TeamOutcome.NotFound : TeamOutcome.NotStarted;
+                return TeamOutcome.NotFound;
+            }
+
+            if (row.SessionId is not { } session)
+            {
+                return TeamOutcome.NotStarted;
             }
 
             await work.Db.LockSession(session);

@@ -10,6 +10,9 @@ namespace Interview.Data.Teams.Reports;
 internal sealed class Cohort
 {
     private const int MaxViews = 8;
+    private const long BytesPerCohort = 10_000;
+    private const long BytesPerAttempt = 3000;
+    private const long BytesPerItem = 400;
 
     private readonly ConcurrentDictionary<CohortViewKey, CohortView> _views = new();
     private readonly Dictionary<Guid, GradedAttempt> _bySession;
@@ -28,7 +31,7 @@ internal sealed class Cohort
             .. attempts.SelectMany(attempt => attempt.Metadata.Reviews, (_, review) => review.Reviewer)
                 .Union(estimates.Judges.Select(judge => judge.Member)),
         ];
-        EstimatedBytes = 10_000 + attempts.Sum(EstimateBytes);
+        EstimatedBytes = BytesPerCohort + attempts.Sum(EstimateBytes);
     }
 
     public IReadOnlyList<GradedAttempt> Attempts { get; }
@@ -63,8 +66,13 @@ internal sealed class Cohort
         return _views.GetOrAdd(key, _ => new CohortView());
     }
 
-    private static long EstimateBytes(GradedAttempt attempt) => 3000 + attempt.Items.Sum(item =>
-        400L + (sizeof(char) * ((item.Response?.Length ?? 0) + (item.FailedCode?.Length ?? 0))));
+    private static long EstimateBytes(GradedAttempt attempt) => BytesPerAttempt + attempt.Items.Sum(EstimateItemBytes);
+
+    private static long EstimateItemBytes(AttemptItem item)
+    {
+        var characters = (item.Response?.Length ?? 0) + (item.FailedCode?.Length ?? 0);
+        return BytesPerItem + (sizeof(char) * characters);
+    }
 }
 
 /// <summary>A cache key that's equal for users who see the same results.</summary>

@@ -28,9 +28,12 @@ internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
         var watched = cached?.Watched ?? [];
         var current = await AnswersVersion.List(work.Db, watched.ConvertAll(answers => answers.Session), cancel);
         var changed = watched.Except(current).Select(answers => answers.Session).ToHashSet();
-        var entry = cached?.Version == version && changed.Count == 0
-            ? cached
-            : await Refresh(work, assessment, version, cached, changed, cancel);
+        var entry = cached;
+        if (entry?.Version != version || changed.Count > 0)
+        {
+            entry = await Refresh(work, assessment, version, cached, changed, cancel);
+        }
+
         var stillWatched = entry.Watched.FindAll(answers =>
             entry.Cohort.Find(answers.Session) is { } attempt && answers.CanChange(attempt, work.Now));
         if (!ReferenceEquals(entry, cached) || stillWatched.Count < watched.Count)

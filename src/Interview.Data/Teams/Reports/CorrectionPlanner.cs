@@ -26,43 +26,86 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     public HashSet<Guid> DecidedEarlier { get; init; } = [];
 
     /// <summary>Returns the next correction, or null if the request doesn't amount to one.</summary>
-    public Correction? PlanNext(CorrectionRequest request, Question? today) => request switch
+    public Correction? PlanNext(CorrectionRequest request, Question? today)
     {
-        _ when Corrections is [.., { IsLeftOut: true }] => null,
-        { LeavesOut: true } =>
-            Stored.Slots.Length > 1 ? Correction.CreateExclusion(Corrections.Length + 1, GradingVersion) : null,
-        { Key: { } key } => PlanKeyChange(key),
-        _ => PlanTextChange(request, today),
-    };
+        if (Corrections is [.., { IsLeftOut: true }])
+        {
+            return null;
+        }
+
+        if (request.LeavesOut)
+        {
+            return Stored.Slots.Length > 1 ? Correction.CreateExclusion(Corrections.Length + 1, GradingVersion) : null;
+        }
+
+        return request.Key is null ? PlanTextChange(request, today) : PlanKeyChange(request.Key);
+    }
 
     public CorrectionPreview Preview(Correction correction) => BuildPreview(Corrections.Add(correction), correction);
 
     public CorrectionPreview PreviewUndo() => BuildPreview(Corrections[..^1], added: null);
 
+    private static ImmutableArray<RewordedPart> ListReworded(List<Comparison> comparisons, Correction textChange) =>
+    [
+        .. comparisons.SelectMany(comparison => comparison.Old?.CreateMapper(textChange)?.Reworded ?? [])
+            .DistinctBy(reworded => reworded.Part.Place)
+            .OrderBy(reworded => reworded.Part.Place),
+    ];
+
+    /// <summary>Lists the candidates whose answer doesn't fit the corrected text, and so keeps its score.</summary>
+    private static ImmutableArray<ScoreChange> ListUnmapped(List<Comparison> comparisons, Correction textChange) =>
+    [
+        .. comparisons
+            .Where(comparison => comparison.Old?.Saved.Response is not null && !comparison.Change.ChangesScore)
+            .Where(comparison => comparison.New!.Question.ContentHash != textChange.Text.ContentHash)
+            .Select(comparison => comparison.Change),
+    ];
+
+    /// <summary>Returns the saved answer, or null if it's missing, written, or code.</summary>
+    private static ScoredAnswer? FindAutoGradedAnswer(AttemptItem? item)
+    {
+        var saved = item?.Scoring.Saved;
+        return saved is { Response: not null, Question: not (OpenQuestion or CodeQuestion) } ? saved : null;
+    }
+
     private Correction? PlanKeyChange(IReadOnlySet<int> key)
     {
-        var now = Correction.FindAnswerKey(GradingVersion, Corrections);
-        if (now is not null
-            && key.Count > 0
-            && key.All(place => place >= 0 && place < GradingVersion.OptionCount)
-            && !key.SetEquals(now))
+        var currentKey = Correction.FindAnswerKey(GradingVersion, Corrections);
+        if (currentKey is null)
         {
-            return Correction.CreateKeyChange(Corrections.Length + 1, (ChoiceQuestion)GradingVersion, key);
+            return null;
         }
 
-        return null;
+        var isValid = key.Count > 0 && key.All(place => place >= 0 && place < GradingVersion.OptionCount);
+        if (!isValid || key.SetEquals(currentKey))
+        {
+            return null;
+        }
+
+        return Correction.CreateKeyChange(Corrections.Length + 1, (ChoiceQuestion)GradingVersion, key);
     }
 
     private Correction? PlanTextChange(CorrectionRequest request, Question? today)
     {
-        var text = request.CorrectedHash != GradingVersion.ContentHash
-            ? request.CorrectedHash == today?.ContentHash ? today : null
-            : Stored.Grade(drawsVariants: false).Exists(attempt => FindAnswer(attempt)?.Scoring.IsMisscored == true)
-                ? GradingVersion
-                : null;
-        return text is not (null or OpenQuestion or CodeQuestion) && text.Kind == Asked.Kind
-            ? Correction.CreatePending(Corrections.Length + 1, text, request.Same)
-            : null;
+        var text = FindCorrectedText(request, today);
+        if (text is null or OpenQuestion or CodeQuestion || text.Kind != Asked.Kind)
+        {
+            return null;
+        }
+
+        return Correction.CreatePending(Corrections.Length + 1, text, request.Same);
+    }
+
+    private Question? FindCorrectedText(CorrectionRequest request, Question? today)
+    {
+        if (request.CorrectedHash != GradingVersion.ContentHash)
+        {
+            return request.CorrectedHash == today?.ContentHash ? today : null;
+        }
+
+        var hasMisscoredAnswer = Stored.Grade(drawsVariants: false)
+            .Exists(attempt => FindAnswer(attempt)?.Scoring.IsMisscored == true);
+        return hasMisscoredAnswer ? GradingVersion : null;
     }
 
     private AttemptItem? FindAnswer(GradedAttempt attempt) =>
@@ -73,35 +116,31 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         var changed = Stored with { Corrections = Stored.Corrections.SetItem(Asked.ContentHash, corrections) };
         var before = Stored.Grade(drawsVariants: true);
         var after = changed.Grade(drawsVariants: true);
-        var was = new CohortScores(Stored, before, Estimates);
-        var will = new CohortScores(changed, after, Estimates);
-        var all = before.Zip(after)
+        var scoresBefore = new CohortScores(Stored, before, Estimates);
+        var scoresAfter = new CohortScores(changed, after, Estimates);
+        var comparisons = before.Zip(after)
             .Where(pair => pair.First is { Candidate: not null, IsTrial: false })
             .OrderBy(pair => pair.First.Candidate!.Number)
-            .Select(pair => (
+            .Select(pair => new Comparison(
                 Change: ComputeScoreChange(pair.First, pair.Second) with
                 {
-                    Groups = (was.FindGroup(pair.First), will.FindGroup(pair.Second)),
+                    Groups = (scoresBefore.FindGroup(pair.First), scoresAfter.FindGroup(pair.Second)),
                 },
                 Old: FindAnswer(pair.First)?.Scoring,
                 New: FindAnswer(pair.Second)))
             .ToList();
-        var text = added is { ChangesText: true } ? added : null;
+        var textChange = added is { ChangesText: true } ? added : null;
+        var changes = comparisons.Select(comparison => comparison.Change)
+            .Where(change => change.ChangesScore || change.ChangesGroup);
         return new CorrectionPreview(
             Asked.Title,
-            [
-                .. all.SelectMany(entry => (text is null ? null : entry.Old?.CreateMapper(text))?.Reworded ?? [])
-                    .DistinctBy(part => part.Part.Place).OrderBy(part => part.Part.Place),
-            ],
-            [.. all.Select(entry => entry.Change).Where(change => change.ChangesScore || change.ChangesGroup)],
-            [
-                .. all.Where(
-                    entry => text is not null && entry.Old?.Saved.Response is not null && !entry.Change.ChangesScore)
-                    .Where(entry => entry.New!.Question.ContentHash != text!.Text.ContentHash)
-                    .Select(entry => entry.Change),
-            ])
+            Reworded: textChange is null ? [] : ListReworded(comparisons, textChange),
+            Changes: [.. changes],
+            Kept: textChange is null ? [] : ListUnmapped(comparisons, textChange))
         {
-            Scales = (ScoreScale.Of(Stored.Slots, was, Estimates), ScoreScale.Of(changed.Slots, will, Estimates)),
+            Scales = (
+                Before: ScoreScale.Of(Stored.Slots, scoresBefore, Estimates),
+                After: ScoreScale.Of(changed.Slots, scoresAfter, Estimates)),
         };
     }
 
@@ -110,9 +149,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         var candidate = before.Candidate!;
         var old = FindAnswer(before);
         var changed = FindAnswer(after);
-        var saved = old?.Scoring.Saved is { Response: not null, Question: not (OpenQuestion or CodeQuestion) } given
-            ? given
-            : null;
+        var saved = FindAutoGradedAnswer(old);
         return new ScoreChange(
             candidate.Id,
             candidate.Name ?? $"Candidate {candidate.Number}",
@@ -128,4 +165,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
             KeepsDecision = candidate.Name is null || DecidedEarlier.Contains(candidate.Id),
         };
     }
+
+    /// <summary>A candidate's answer before and after a change to the corrections.</summary>
+    private sealed record Comparison(ScoreChange Change, AnswerScoring? Old, AttemptItem? New);
 }

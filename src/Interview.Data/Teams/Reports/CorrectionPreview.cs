@@ -32,6 +32,8 @@ public sealed record RewordedPart(QuestionPart Part, ImmutableArray<QuestionPart
 public sealed record ScoreChange(
     Guid Candidate, string Name, Decision Decision, string Answer, string? Meant, double Before, double After)
 {
+    private const double RoundingTolerance = 1e-9;
+
     /// <summary>The candidate's total points, before and after.</summary>
     public (double Before, double After) Totals { get; init; }
 
@@ -39,7 +41,7 @@ public sealed record ScoreChange(
     public (ScoreGroup? Before, ScoreGroup? After) Groups { get; init; }
 
     /// <summary>Whether the total changes by more than rounding.</summary>
-    public bool ChangesScore => Math.Abs(Totals.After - Totals.Before) > 1e-9;
+    public bool ChangesScore => Math.Abs(Totals.After - Totals.Before) > RoundingTolerance;
 
     /// <summary>Whether the candidate moves to a different score group.</summary>
     public bool ChangesGroup => Groups is ({ } before, { } after) && before != after;
@@ -50,8 +52,8 @@ public sealed record ScoreChange(
     /// <summary>Whether the change goes against the decision, and their new group doesn't confirm it.</summary>
     public bool ReopensDecision => !KeepsDecision && Decision switch
     {
-        Decision.Advance => Direction < 0 && Groups.After != ScoreGroup.Above,
-        Decision.Decline => Direction > 0 && Groups.After != ScoreGroup.Below,
+        Decision.Advance => GetDirection() < 0 && Groups.After != ScoreGroup.Above,
+        Decision.Decline => GetDirection() > 0 && Groups.After != ScoreGroup.Below,
         _ => false,
     };
 
@@ -62,10 +64,14 @@ public sealed record ScoreChange(
     internal double ShareChange { get; init; }
 
     /// <summary>Positive if the candidate is better off, and negative if they're worse off.</summary>
-    private int Direction => this switch
+    private int GetDirection()
     {
-        { ChangesScore: true, ShareChange: > 1e-9 or < -1e-9 } => Math.Sign(ShareChange),
-        { Groups: ({ } before, { } after) } => before - after,
-        _ => 0,
-    };
+        if (ChangesScore && Math.Abs(ShareChange) > RoundingTolerance)
+        {
+            return Math.Sign(ShareChange);
+        }
+
+        // The groups are declared from best to worst.
+        return Groups is ({ } before, { } after) ? before - after : 0;
+    }
 }

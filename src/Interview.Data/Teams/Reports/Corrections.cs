@@ -56,9 +56,14 @@ public sealed class Corrections
         CorrectionRequest correction,
         CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
-            await Plan(work, assessment, correction, cancel) is var (answers, next)
-                ? await HideDecisions(work, answers.Preview(next), cancel)
-                : null, cancel);
+        {
+            if (await Plan(work, assessment, correction, cancel) is not var (planner, next))
+            {
+                return null;
+            }
+
+            return await HideDecisions(work, planner.Preview(next), cancel);
+        }, cancel);
 
     /// <summary>
     /// Applies a correction, and reopens the decisions that it contradicts. A new text must be current, be of the same
@@ -78,13 +83,13 @@ public sealed class Corrections
                 return TeamOutcome.InvalidCorrectionReason;
             }
 
-            if (await Plan(reader, assessment, correction, cancel) is not var (answers, next))
+            if (await Plan(reader, assessment, correction, cancel) is not var (planner, next))
             {
                 return await RefuseIfVisible(reader, assessment, TeamOutcome.InvalidCorrection, cancel);
             }
 
-            var changes = answers.Preview(next).Changes;
-            return new Commit(work => SaveCorrection(work, answers, next, changes, reason.Trim()));
+            var changes = planner.Preview(next).Changes;
+            return new Commit(work => SaveCorrection(work, planner, next, changes, reason.Trim()));
         }, cancel);
 
     /// <summary>Previews undoing a correction, or returns null if it isn't the question's latest.</summary>
@@ -96,9 +101,15 @@ public sealed class Corrections
         int number,
         CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
-            await FindUndoable(work, assessment, contentHash, number, cancel) is { } answers
-                ? await HideDecisions(work, answers.PreviewUndo(), cancel)
-                : null, cancel);
+        {
+            var planner = await FindUndoable(work, assessment, contentHash, number, cancel);
+            if (planner is null)
+            {
+                return null;
+            }
+
+            return await HideDecisions(work, planner.PreviewUndo(), cancel);
+        }, cancel);
 
     /// <summary>
     /// Undoes a question's latest correction. Restores the decisions that it reopened, and reopens later decisions that
@@ -113,13 +124,13 @@ public sealed class Corrections
         CancellationToken cancel = default) =>
         PlanAndCommit(user, organization, assessment, async reader =>
         {
-            if (await FindUndoable(reader, assessment, contentHash, number, cancel) is not { } answers)
+            if (await FindUndoable(reader, assessment, contentHash, number, cancel) is not { } planner)
             {
                 return await RefuseIfVisible(reader, assessment, TeamOutcome.NotLatestCorrection, cancel);
             }
 
-            var changes = answers.PreviewUndo().Changes;
-            return new Commit(work => SaveUndo(work, answers, changes));
+            var changes = planner.PreviewUndo().Changes;
+            return new Commit(work => SaveUndo(work, planner, changes));
         }, cancel);
 
     /// <summary>Hides the decisions about those whom the member still has to score.</summary>
@@ -140,38 +151,38 @@ public sealed class Corrections
 
     private static async Task SaveCorrection(
         TeamContext work,
-        CorrectionPlanner answers,
+        CorrectionPlanner planner,
         Correction next,
         ImmutableArray<ScoreChange> changes,
         string reason)
     {
-        var assessment = answers.Stored.Assessment.Id;
+        var assessment = planner.Stored.Assessment.Id;
         var entry = next.Entry with { Reason = reason, DecisionId = Guid.CreateVersion7(work.Now) };
         await QuestionSnapshots.Save(work.Db, next.Text);
-        await ReplaceCorrections(work, assessment, answers.Asked, answers.Corrections.Add(next with { Entry = entry }));
-        var why = $"“{answers.Asked.Title}” was {(next.IsLeftOut ? "left out" : "re-scored")}: {reason}";
-        await ReopenedDecisions.Reopen(work, changes, entry.DecisionId, why);
+        await ReplaceCorrections(work, assessment, planner.Asked, planner.Corrections.Add(next with { Entry = entry }));
+        var explanation = $"“{planner.Asked.Title}” was {(next.IsLeftOut ? "left out" : "re-scored")}: {reason}";
+        await ReopenedDecisions.Reopen(work, changes, entry.DecisionId, explanation);
         await FinalResultPublisher.FlagAssessment(work, assessment);
         await work.WriteAuditEntry(
             next.IsLeftOut ? TeamAction.LeftOutQuestion : TeamAction.CorrectedQuestion,
             assessment,
-            new AuditDetails { Detail = answers.Asked.Title, Reason = reason, Affected = changes.Length });
+            new AuditDetails { Detail = planner.Asked.Title, Reason = reason, Affected = changes.Length });
     }
 
     private static async Task SaveUndo(
-        TeamContext work, CorrectionPlanner answers, ImmutableArray<ScoreChange> changes)
+        TeamContext work, CorrectionPlanner planner, ImmutableArray<ScoreChange> changes)
     {
-        var assessment = answers.Stored.Assessment.Id;
-        var last = answers.Corrections[^1];
-        var reason = $"{(last.IsLeftOut ? "Leaving out" : "Re-scoring")} “{answers.Asked.Title}” was undone.";
+        var assessment = planner.Stored.Assessment.Id;
+        var last = planner.Corrections[^1];
+        var reason = $"{(last.IsLeftOut ? "Leaving out" : "Re-scoring")} “{planner.Asked.Title}” was undone.";
         await ReopenedDecisions.Restore(work, assessment, last.Entry.DecisionId, reason);
         await ReopenedDecisions.Reopen(work, changes, Guid.CreateVersion7(work.Now), reason);
-        await ReplaceCorrections(work, assessment, answers.Asked, answers.Corrections[..^1]);
+        await ReplaceCorrections(work, assessment, planner.Asked, planner.Corrections[..^1]);
         await FinalResultPublisher.FlagAssessment(work, assessment);
         await work.WriteAuditEntry(
             TeamAction.UndidCorrection,
             assessment,
-            new AuditDetails { Detail = answers.Asked.Title, Affected = changes.Length });
+            new AuditDetails { Detail = planner.Asked.Title, Affected = changes.Length });
     }
 
     private static async Task ReplaceCorrections(
@@ -231,45 +242,53 @@ public sealed class Corrections
         return TeamOutcome.EditConflict;
     }
 
-    private async Task<(CorrectionPlanner Answers, Correction Next)?> Plan(
+    private async Task<(CorrectionPlanner Planner, Correction Next)?> Plan(
         TeamContext work, Guid assessment, CorrectionRequest request, CancellationToken cancel)
     {
-        if (await LoadAnswers(work, assessment, request.ContentHash, cancel) is not { Asked.Id: var id } answers)
+        var planner = await LoadPlanner(work, assessment, request.ContentHash, cancel);
+        if (planner is null)
         {
             return null;
         }
 
+        var id = planner.Asked.Id;
         var today = _bank.FindPublic(id)
             ?? (await _reserved.ListAllowed(work, _bank, cancel)).FirstOrDefault(question => question.Id == id)
             ?? (await _items.ListPublished(work, cancel)).Find(question => question.Id == id);
-        return answers.PlanNext(request, today) is { } next ? (answers, next) : null;
+        return planner.PlanNext(request, today) is { } next ? (planner, next) : null;
     }
 
     private async Task<CorrectionPlanner?> FindUndoable(
         TeamContext work, Guid assessment, string hash, int number, CancellationToken cancel)
     {
-        if (await LoadAnswers(work, assessment, hash, cancel) is not { Corrections: [.., var last] } answers
-            || last.Number != number)
+        var planner = await LoadPlanner(work, assessment, hash, cancel);
+        if (planner?.Corrections is not [.., var last] || last.Number != number)
         {
             return null;
         }
 
         var earlier = await ReopenedDecisions.ListDecidedBefore(work, assessment, last.Entry.DecisionId, cancel);
-        return answers with { DecidedEarlier = earlier };
+        return planner with { DecidedEarlier = earlier };
     }
 
-    private async Task<CorrectionPlanner?> LoadAnswers(
+    private async Task<CorrectionPlanner?> LoadPlanner(
         TeamContext work, Guid assessment, string hash, CancellationToken cancel)
     {
-        if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row
-            || (await TeamQueries.LoadSet(work.Db, row, cancel)).Items
-                .FirstOrDefault(item => item.ContentHash == hash) is not { Question: var id })
+        var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+        if (row is null)
+        {
+            return null;
+        }
+
+        var set = await TeamQueries.LoadSet(work.Db, row, cancel);
+        var asked = set.Items.FirstOrDefault(item => item.ContentHash == hash);
+        if (asked is null)
         {
             return null;
         }
 
         return new CorrectionPlanner(
-            await _questions.Load(work.Db, id, hash, cancel),
+            await _questions.Load(work.Db, asked.Question, hash, cancel),
             await _attempts.LoadStored(
                 work.Db, row, GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now), only: null, cancel),
             await StoredEstimates.Load(work.Db, assessment, cancel));

@@ -48,23 +48,27 @@ public sealed record ItemReport(
     internal static ItemReport Compute(List<(GradedAttempt Paper, AttemptItem Item)> asked)
     {
         var item = asked[0].Item;
-        var question = asked.Select(answer => answer.Item.Question).FirstOrDefault(
-            entry => entry.ContentHash == item.Correction?.Text.ContentHash, item.Correction?.Text ?? item.Question);
+        var corrected = item.Correction?.Text;
+        var question = asked.Select(answer => answer.Item.Question)
+            .FirstOrDefault(variant => variant.ContentHash == corrected?.ContentHash, corrected ?? item.Question);
         var answers = asked.Select(answer => (answer.Item, Others: ComputeRestScore(answer.Paper, answer.Item)))
             .OrderByDescending(answer => answer.Others).ToList();
         var key = Correction.FindAnswerKey(question, item.Scoring.Corrections);
-        var options = question is ChoiceQuestion { Family: null } choice
-            ? ComputeOptionShares(choice, key, answers.ConvertAll(answer => GetChosenOptions(answer.Item).ToList()))
-            : [];
+        ImmutableArray<OptionShare> options = [];
+        if (question is ChoiceQuestion { Family: null } choice)
+        {
+            var picks = answers.ConvertAll(answer => GetChosenOptions(answer.Item).ToList());
+            options = ComputeOptionShares(choice, key, picks);
+        }
+
+        var canDiscriminate = answers.Count >= ItemStatistics.LeastForDiscrimination && !item.IsLeftOut;
         return new ItemReport(
             question,
             item.ContentHash,
             ComputeStatistics(answers),
             options,
-            answers.Count < ItemStatistics.LeastForDiscrimination || item.IsLeftOut
-                ? null
-                : options.FirstOrDefault(option => option is { IsRight: false, StrongShare: > 0.5 })?.Option,
-            answers.Select(answer => answer.Item.Took).Order().ElementAt((answers.Count - 1) / 2))
+            canDiscriminate ? FindCommonMistake(options) : null,
+            MedianTime: answers.Select(answer => answer.Item.Took).Order().ElementAt((answers.Count - 1) / 2))
         {
             Correction = item.Correction,
             Misscored = answers.Count(answer => answer.Item.Scoring.IsMisscored),
@@ -72,16 +76,18 @@ public sealed record ItemReport(
         };
     }
 
+    private static ChoiceOption? FindCommonMistake(ImmutableArray<OptionShare> options) =>
+        options.FirstOrDefault(option => option is { IsRight: false, StrongShare: > 0.5 })?.Option;
+
     /// <summary>
     /// Compares the question with all others combined, which works even if each candidate got different ones.
     /// </summary>
-    private static ItemStatistics ComputeStatistics(
-        List<(AttemptItem Item, double Others)> answers) => TestStatistics.Of(
-        MaxScores,
-        [
-            .. answers.Where(answer => answer.Item.Score is not null)
-                .Select(answer => new[] { answer.Item.Score!.Value, answer.Others }),
-        ]).Items[0];
+    private static ItemStatistics ComputeStatistics(List<(AttemptItem Item, double Others)> answers)
+    {
+        var scores = answers.Where(answer => answer.Item.Score is not null)
+            .Select(answer => new[] { answer.Item.Score!.Value, answer.Others });
+        return TestStatistics.Of(MaxScores, [.. scores]).Items[0];
+    }
 
     /// <summary>Returns the fraction of points that a candidate earned on all other graded questions.</summary>
     private static double ComputeRestScore(GradedAttempt attempt, AttemptItem item)
@@ -92,8 +98,8 @@ public sealed record ItemReport(
         {
             if (other.Place != item.Place && other.Score is { } score)
             {
-                points = points + (score * other.Points);
-                highest = highest + other.Points;
+                points += score * other.Points;
+                highest += other.Points;
             }
         }
 
@@ -107,11 +113,13 @@ public sealed record ItemReport(
         .. choice.Options.Select((option, place) =>
         {
             var picked = picks.ConvertAll(own => own.Contains(option.Text) ? 1.0 : 0);
+            var topGroupSize = (int)Math.Ceiling(picked.Count * TopGroupFraction);
+            var bandSize = (picked.Count + MaxBands - 1) / MaxBands;
             return new OptionShare(option, picked.Average())
             {
                 IsRight = key?.Contains(place) ?? option.IsRight,
-                StrongShare = picked.Take((int)Math.Ceiling(picked.Count * TopGroupFraction)).Average(),
-                ByStrength = [.. picked.Chunk((picked.Count + MaxBands - 1) / MaxBands).Select(band => band.Average())],
+                StrongShare = picked.Take(topGroupSize).Average(),
+                ByStrength = [.. picked.Chunk(bandSize).Select(band => band.Average())],
             };
         }),
     ];

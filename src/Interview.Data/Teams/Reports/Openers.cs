@@ -30,14 +30,14 @@ public sealed class Openers
         Guid interviewer, Guid session, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var held = await (
+        var found = await (
             from interview in db.CandidateInterviews
             where interview.SessionId == session && interview.InterviewerId == interviewer
             join candidate in db.Candidates on interview.CandidateId equals candidate.Id
             join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
             select new { assessment.OrganizationId, interview.CandidateId })
             .SingleOrDefaultAsync(cancel);
-        return held is null ? null : (held.OrganizationId, held.CandidateId);
+        return found is null ? null : (found.OrganizationId, found.CandidateId);
     }
 
     /// <summary>Records the interviewer's grade for how well the candidate explained one answer.</summary>
@@ -56,7 +56,7 @@ public sealed class Openers
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            if (!Enum.IsDefined(mark ?? OpenerGrade.Explained))
+            if (mark is not null && !Enum.IsDefined(mark.Value))
             {
                 return TeamOutcome.InvalidChoice;
             }
@@ -89,13 +89,19 @@ public sealed class Openers
 
     private async Task<bool> HasAnswer(TeamContext work, Guid candidate, int place, CancellationToken cancel)
     {
-        if (await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel) is not { SessionId: { } session } row
-            || await work.QueryAssessment(row.AssessmentId).SingleOrDefaultAsync(cancel) is not { } assessment
-            || await _attempts.Load(work.Db, assessment, session, work.Now, cancel) is not [var attempt])
+        var row = await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel);
+        if (row?.SessionId is not { } session)
         {
             return false;
         }
 
-        return attempt.Items.Any(item => item.Place == place && item.Response is not null);
+        var assessment = await work.QueryAssessment(row.AssessmentId).SingleOrDefaultAsync(cancel);
+        if (assessment is null)
+        {
+            return false;
+        }
+
+        var finished = await _attempts.Load(work.Db, assessment, session, work.Now, cancel);
+        return finished is [var attempt] && attempt.Items.Any(item => item.Place == place && item.Response is not null);
     }
 }

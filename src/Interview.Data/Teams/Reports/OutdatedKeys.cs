@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Items;
@@ -33,17 +34,11 @@ public sealed class OutdatedKeys
                 .Where(row => assessments.Contains(row.AssessmentId))
                 .ToListAsync(cancel);
             var outdated = new List<OutdatedKey>();
-            foreach (var corrections in rows
-                .Where(row => OwnQuestions.IsOwn(row.QuestionId))
-                .GroupBy(row => row.QuestionId, StringComparer.Ordinal))
+            var byQuestion = rows.Where(row => OwnQuestions.IsOwn(row.QuestionId))
+                .GroupBy(row => row.QuestionId, StringComparer.Ordinal);
+            foreach (var corrections in byQuestion)
             {
-                var latest = corrections
-                    .Select(row => CorrectionEntry.Deserialize(row).LastOrDefault(entry => !entry.IsLeftOut))
-                    .MaxBy(entry => entry?.DecisionId);
-                if (latest is { Key: { } key, CorrectedHash: var hash }
-                    && await _items.FindQuestion(work, corrections.Key, cancel) is ChoiceQuestion current
-                    && await _snapshots.Load(work.Db, current.Id, hash, cancel) is ChoiceQuestion asked
-                    && Compare(asked, key, current) is { } found)
+                if (await FindOutdatedKey(work, corrections, cancel) is { } found)
                 {
                     outdated.Add(found);
                 }
@@ -64,6 +59,26 @@ public sealed class OutdatedKeys
         var correct = key.Select(index => positions[index]).ToImmutableArray();
         var isFixed = current.Options.Index().All(option => option.Item.IsRight == correct.Contains(option.Index));
         return isFixed ? null : new OutdatedKey(current, correct);
+    }
+
+    private async Task<OutdatedKey?> FindOutdatedKey(
+        TeamContext work, IGrouping<string, CorrectionRow> corrections, CancellationToken cancel)
+    {
+        var latest = corrections
+            .Select(row => CorrectionEntry.Deserialize(row).LastOrDefault(entry => !entry.IsLeftOut))
+            .MaxBy(entry => entry?.DecisionId);
+        if (latest?.Key is null)
+        {
+            return null;
+        }
+
+        if (await _items.FindQuestion(work, corrections.Key, cancel) is not ChoiceQuestion current)
+        {
+            return null;
+        }
+
+        var snapshot = await _snapshots.Load(work.Db, current.Id, latest.CorrectedHash, cancel);
+        return snapshot is ChoiceQuestion asked ? Compare(asked, latest.Key, current) : null;
     }
 }
 

@@ -17,11 +17,12 @@ internal static class ReopenedDecisions
     /// <summary>Restores the decisions reopened under an ID, unless a newer decision has been made.</summary>
     public static async Task Restore(TeamContext work, Guid assessment, Guid id, string reason)
     {
-        foreach (var candidate in await work.Db.Candidates
+        var reopened = await work.Db.Candidates
             .Where(candidateRow => candidateRow.AssessmentId == assessment
                 && work.Db.Decisions.Any(row => row.CandidateId == candidateRow.Id && row.Id == id))
             .Select(candidateRow => candidateRow.Id)
-            .ToListAsync())
+            .ToListAsync();
+        foreach (var candidate in reopened)
         {
             var latest = await work.Db.Decisions
                 .Where(row => row.CandidateId == candidate).OrderByDescending(row => row.Id).Take(2)

@@ -75,8 +75,8 @@ public sealed class ReportLinks
                 .Where(row => row.AssessmentId == assessment && row.ExpiresAt > work.Now)
                 .OrderBy(row => row.Id)
                 .ToListAsync(cancel);
-            var makers = await CreatorLookup.Load(work, cancel);
-            return rows.ConvertAll(row => new ReportLink(row.Id, row.ExpiresAt, makers.GetCreator(row)));
+            var creators = await CreatorLookup.Load(work, cancel);
+            return rows.ConvertAll(row => new ReportLink(row.Id, row.ExpiresAt, creators.GetCreator(row)));
         }, cancel);
 
     /// <summary>Revokes a share link.</summary>

@@ -47,8 +47,8 @@ internal sealed class ResponseMapper
     public string? Map(string response)
     {
         var parts = new PartMap(_asked, _places, _after.Length);
-        var carried = QuestionKinds.Get(_corrected).MapResponse(_corrected, response, parts);
-        return carried is null ? null : _corrected.Read(carried).Response;
+        var mapped = QuestionKinds.Get(_corrected).MapResponse(_corrected, response, parts);
+        return mapped is null ? null : _corrected.Read(mapped).Response;
     }
 
     private void MatchParts(Func<QuestionPart, QuestionPart, bool> isSame)

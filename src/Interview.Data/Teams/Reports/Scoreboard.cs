@@ -27,9 +27,9 @@ internal sealed class Scoreboard
         _isBlindGrader = isBlindGrader;
         _limit = TimeSpan.FromMinutes(minutes);
         Cohort = cohort;
-        _view = cohort.GetView(isBlindGrader && cohort.AwaitingGrades.Any(IsBlind)
-            ? new CohortViewKey(reader.User, HidesNames: !reader.Role.Allows(TeamRight.Curate), minutes)
-            : new CohortViewKey(BlindGrader: null, HidesNames: false, minutes));
+        var hidesGrades = isBlindGrader && cohort.AwaitingGrades.Any(IsBlind);
+        var hidesNames = hidesGrades && !reader.Role.Allows(TeamRight.Curate);
+        _view = cohort.GetView(new CohortViewKey(BlindGrader: hidesGrades ? reader.User : null, hidesNames, minutes));
     }
 
     public Cohort Cohort { get; }
@@ -86,19 +86,17 @@ internal sealed class Scoreboard
 
     private RankedCandidate Summarize(GradedAttempt attempt)
     {
-        var seen = RedactIfBlind(attempt);
+        var visible = RedactIfBlind(attempt);
         var isBlind = IsBlind(attempt);
         var answers = attempt.Items.Count(item => item.Response is not null);
-        var ranked = Reports.AttemptScores.Summarize(seen, isNamed: !isBlind || _reader.Role.Allows(TeamRight.Curate));
-        var total = ranked.Points + Cohort.CohortScores.ComputeAdjustment(seen);
+        var isNamed = !isBlind || _reader.Role.Allows(TeamRight.Curate);
+        var ranked = Reports.AttemptScores.Summarize(visible, isNamed);
+        var total = ranked.Points + Cohort.CohortScores.ComputeAdjustment(visible);
         return ranked with
         {
-            LikelyPoints = seen.IsScored
-                ? (Math.Clamp(total - Scale.Margin, 0, ranked.Points),
-                    Math.Max(ranked.Points, Math.Min(total + Scale.Margin, ranked.Highest)))
-                : ranked.LikelyPoints,
+            LikelyPoints = visible.IsScored ? ComputeLikelyPoints(ranked, total) : ranked.LikelyPoints,
             Adjustment = total - ranked.Points,
-            Group = Cohort.CohortScores.FindGroup(seen),
+            Group = Cohort.CohortScores.FindGroup(visible),
             IsFinal = attempt.IsFinal,
             IsForReader = isBlind,
             SentDecision = isBlind ? null : attempt.Candidate!.SentDecision,
@@ -106,5 +104,13 @@ internal sealed class Scoreboard
             IsHasty = !ranked.HasWithdrawn
                 && Haste.IsTooFast(answers, attempt.Items.Length, attempt.Metadata.Took, _limit),
         };
+    }
+
+    /// <summary>Returns the margin of error around the adjusted total, widened to include the earned points.</summary>
+    private (double Low, double High) ComputeLikelyPoints(RankedCandidate ranked, double adjustedTotal)
+    {
+        var low = Math.Clamp(adjustedTotal - Scale.Margin, 0, ranked.Points);
+        var high = Math.Max(ranked.Points, Math.Min(adjustedTotal + Scale.Margin, ranked.Highest));
+        return (low, high);
     }
 }

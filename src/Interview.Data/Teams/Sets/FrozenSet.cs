@@ -18,9 +18,15 @@ public sealed record FrozenSet(SetDefinition Definition, ImmutableArray<FrozenIt
     public double GetPoints(int section, FrozenItem item) => item.Points ?? Definition.Sections[section].Points;
 
     /// <summary>Returns what a fixed question, or each question of a draw, is worth.</summary>
-    internal double GetPoints(SetSection section, SetPart part) =>
-        Items.FirstOrDefault(item => part is FixedPart { Question: var id } && id == item.Question)?.Points
-        ?? section.Points;
+    internal double GetPoints(SetSection section, SetPart part)
+    {
+        if (part is not FixedPart fixedPart)
+        {
+            return section.Points;
+        }
+
+        return Items.FirstOrDefault(item => item.Question == fixedPart.Question)?.Points ?? section.Points;
+    }
 
     internal static FrozenSet Deserialize(string json) => JsonSerializer.Deserialize<FrozenSet>(json)!;
 

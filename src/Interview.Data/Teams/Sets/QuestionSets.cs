@@ -112,8 +112,8 @@ public sealed class QuestionSets
             }
 
             // The editor shows an empty set with one section, which isn't stored until it's first changed.
-            var stored = new SetDraft(
-                row.Title, ParseDraft(row) is { Sections.IsEmpty: false } any ? any : basis.Definition);
+            var definition = ParseDraft(row);
+            var stored = new SetDraft(row.Title, definition.Sections.IsEmpty ? basis.Definition : definition);
             var merge = SetMerge.Compute(basis, changed with { Title = changed.Title.Trim() }, stored);
             if (merge.HasConflict)
             {
@@ -133,10 +133,10 @@ public sealed class QuestionSets
     public Task<IReadOnlyList<QuizSection>?> Draw(
         Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<QuizSection>?>(user, organization, TeamRight.Read, async work =>
-            await Freeze(work, set, cancel) is { Faults.IsEmpty: true } frozen
-                ? frozen.Draw(SetSampler.GenerateSeed())
-                : null,
-            cancel);
+        {
+            var frozen = await Freeze(work, set, cancel);
+            return frozen is { Faults.IsEmpty: true } ? frozen.Draw(SetSampler.GenerateSeed()) : null;
+        }, cancel);
 
     /// <summary>
     /// Publishes the draft as the next version, unless it has errors. If the organization requires approval, requests
@@ -286,9 +286,14 @@ public sealed class QuestionSets
     internal async Task<TeamResult<int>> EnsurePublished(TeamContext work, Guid set)
     {
         var draft = await Freeze(work, set, CancellationToken.None);
-        if (draft is not { Faults.IsEmpty: true })
+        if (draft is null)
         {
-            return draft is null ? TeamOutcome.NotFound : TeamOutcome.SetHasErrors;
+            return TeamOutcome.NotFound;
+        }
+
+        if (!draft.Faults.IsEmpty)
+        {
+            return TeamOutcome.SetHasErrors;
         }
 
         var latest = await work.Db.SetVersions

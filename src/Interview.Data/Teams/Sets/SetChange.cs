@@ -11,7 +11,7 @@ public abstract record SetChange
         var old = before.Definition;
         var now = after.Definition;
         var sections =
-            MatchPairs([.. old.Sections], [.. now.Sections], IsSame, (a, b) => a.Parts.Intersect(b.Parts).Any());
+            MatchPairs([.. old.Sections], [.. now.Sections], HasSameTitle, (a, b) => a.Parts.Intersect(b.Parts).Any());
 
         // Renaming a section doesn't count as moving its questions.
         var renamed = ListEntries(before).ConvertAll(entry => entry with
@@ -30,7 +30,7 @@ public abstract record SetChange
             .. DiffExclusionGroups(now, old).Select(ids => new ExclusionChange(ids, IsApart: true)),
         ];
 
-        static bool IsSame(SetSection a, SetSection b) => a.Title == b.Title;
+        static bool HasSameTitle(SetSection a, SetSection b) => a.Title == b.Title;
     }
 
     private static (string, int, bool)? GetSettings(SetSection? section) =>
@@ -43,28 +43,50 @@ public abstract record SetChange
         List<T> old, List<T> now, Func<T, T, bool> isSame, Func<T, T, bool> isAlike)
         where T : class
     {
-        var left = now.ToList();
-        var same = old.ConvertAll(item => TakeMatch(item, isSame));
-        var pairs = old.Zip(same, (item, match) => ((T?)item, match ?? TakeMatch(item, isAlike))).ToList();
-        return [.. pairs, .. left.Select(item => ((T?)null, (T?)item))];
+        var unmatched = now.ToList();
+        var pairs = new List<(T? Before, T? After)>();
+        foreach (var item in old)
+        {
+            pairs.Add((item, TakeMatch(item, isSame)));
+        }
+
+        for (var index = 0; index < old.Count; index++)
+        {
+            if (pairs[index].After is null)
+            {
+                pairs[index] = (old[index], TakeMatch(old[index], isAlike));
+            }
+        }
+
+        foreach (var added in unmatched)
+        {
+            pairs.Add((null, added));
+        }
+
+        return pairs;
 
         T? TakeMatch(T item, Func<T, T, bool> fits)
         {
-            var match = left.Find(other => fits(item, other));
-            return match is not null && left.Remove(match) ? match : null;
+            var match = unmatched.Find(other => fits(item, other));
+            if (match is not null)
+            {
+                unmatched.Remove(match);
+            }
+
+            return match;
         }
     }
 
     private static IEnumerable<OrderChange> ListOrderChanges(
         List<(SetSection? Before, SetSection? After)> sections, SetDefinition now)
     {
-        var kept = sections.Where(pair => pair is (not null, not null)).ToList();
-        if (IsReordered([.. kept.Select(pair => pair.After!)], now.Sections))
+        var inBoth = sections.Where(pair => pair is (not null, not null)).ToList();
+        if (IsReordered([.. inBoth.Select(pair => pair.After!)], now.Sections))
         {
             yield return new OrderChange(Section: null);
         }
 
-        foreach (var (_, after) in kept.Where(pair => IsReordered(pair.Before!.Parts, pair.After!.Parts)))
+        foreach (var (_, after) in inBoth.Where(pair => IsReordered(pair.Before!.Parts, pair.After!.Parts)))
         {
             yield return new OrderChange(after!.Title);
         }

@@ -104,9 +104,13 @@ public sealed record DrawnPart(int Count, string Topic, int From, int To, string
     public IReadOnlyList<T> GetPool<T>(IEnumerable<T> matching, Func<T, bool> isPublic)
     {
         var all = matching.ToList();
-        return !TakesPublic && all.FindAll(item => !isPublic(item)) is var others && others.Count >= Count
-            ? others
-            : all;
+        if (TakesPublic)
+        {
+            return all;
+        }
+
+        var nonPublic = all.FindAll(item => !isPublic(item));
+        return nonPublic.Count >= Count ? nonPublic : all;
     }
 
     /// <summary>Determines whether a question can be drawn.</summary>
@@ -122,8 +126,11 @@ public sealed record DrawnPart(int Count, string Topic, int From, int To, string
             return pool == ReservedPool;
         }
 
-        return level >= From && level <= To
-            && (Kind is null ? kind != CodeKind : kind == Kind)
-            && (topic == Topic || topic.StartsWith($"{Topic}/", StringComparison.Ordinal));
+        var matchesLevel = level >= From && level <= To;
+        var matchesKind = Kind is null ? kind != CodeKind : kind == Kind;
+        return matchesLevel && matchesKind && MatchesTopic(topic);
     }
+
+    private bool MatchesTopic(string topic) =>
+        topic == Topic || topic.StartsWith($"{Topic}/", StringComparison.Ordinal);
 }

@@ -125,14 +125,17 @@ internal sealed class SetFreezer
     {
         var count = _definition.Sections.SelectMany(section => section.Parts)
             .Sum(part => part is DrawnPart draw ? Math.Clamp(draw.Count, 0, MaxQuestions + 1) : 1L);
-        if (count is 0 or > MaxQuestions)
+        if (count == 0)
         {
-            _faults.Add(new SetFault(
-                null, null, count == 0 ? "Add a question first." : $"A set can ask up to {MaxQuestions} questions."));
+            _faults.Add(new SetFault(null, null, "Add a question first."));
+        }
+        else if (count > MaxQuestions)
+        {
+            _faults.Add(new SetFault(null, null, $"A set can ask up to {MaxQuestions} questions."));
         }
 
-        if (_definition.Apart.SelectMany(group => group).GroupBy(id => id, StringComparer.Ordinal)
-            .Any(same => same.Count() > 1))
+        var groupedIds = _definition.Apart.SelectMany(group => group).ToList();
+        if (groupedIds.Distinct(StringComparer.Ordinal).Count() < groupedIds.Count)
         {
             _faults.Add(new SetFault(null, null, "A question can be in one group of alternatives only."));
         }
@@ -152,14 +155,14 @@ internal sealed class SetFreezer
     }
 
     /// <summary>Validates the parts of one type. Check fixed questions first, because draws exclude them.</summary>
-    private void CheckParts<T>(Func<T, string?> fault)
+    private void CheckParts<T>(Func<T, string?> findError)
         where T : SetPart
     {
         foreach (var (place, section) in _definition.Sections.Index())
         {
             foreach (var (number, part) in section.Parts.Index())
             {
-                if (part is T own && fault(own) is { } problem)
+                if (part is T typedPart && findError(typedPart) is { } problem)
                 {
                     _faults.Add(new SetFault(place, number, problem));
                 }
@@ -176,9 +179,8 @@ internal sealed class SetFreezer
                 : "This question isn't published, or no longer exists. Publish it, or remove it here.";
         }
 
-        return _fixed.Add(_definition.GetExclusionGroup(part.Question))
-            ? null
-            : "The set already has this question, or one from the same group. Remove one of them.";
+        var isNewGroup = _fixed.Add(_definition.GetExclusionGroup(part.Question));
+        return isNewGroup ? null : "The set already has this question, or one from the same group. Remove one of them.";
     }
 
     /// <summary>
@@ -200,10 +202,14 @@ internal sealed class SetFreezer
             return "Draw at least 1 question.";
         }
 
+        if (left >= draw.Count)
+        {
+            return null;
+        }
+
         var alternative = draw.ReservedPool is null ? ", or choose more levels" : "";
         return left switch
         {
-            _ when left >= draw.Count => null,
             <= 0 when draw.ReservedPool is not null => "No reserved question is available for this draw. Remove it.",
             <= 0 => "No question is left for this draw. Choose another topic, or more levels.",
             1 => $"Only 1 question is left for this draw. Draw 1{alternative}.",

@@ -38,15 +38,25 @@ public sealed class SetMerge
     private static int FindSectionIndex(ImmutableArray<SetSection> basis, int place, ImmutableArray<SetSection> now)
     {
         var section = basis[place];
-        var list = now.ToList();
-        int[] places =
-        [
-            place < now.Length && now[place].Title == section.Title ? place : -1,
-            list.FindIndex(other => other.Title == section.Title),
-            list.FindIndex(other => !other.Parts.IsEmpty && AreEqual(other.Parts, section.Parts)),
-            place < now.Length && now.Length >= basis.Length ? place : -1,
-        ];
-        return places.FirstOrDefault(found => found >= 0, -1);
+        if (place < now.Length && now[place].Title == section.Title)
+        {
+            return place;
+        }
+
+        var sections = now.ToList();
+        var withSameTitle = sections.FindIndex(other => other.Title == section.Title);
+        if (withSameTitle >= 0)
+        {
+            return withSameTitle;
+        }
+
+        var withSameParts = sections.FindIndex(other => !other.Parts.IsEmpty && AreEqual(other.Parts, section.Parts));
+        if (withSameParts >= 0)
+        {
+            return withSameParts;
+        }
+
+        return place < now.Length && now.Length >= basis.Length ? place : -1;
     }
 
     private T MergeValue<T>(T basis, T mine, T theirs)
@@ -56,7 +66,11 @@ public sealed class SetMerge
             return theirs;
         }
 
-        HasConflict |= !AreEqual(basis, theirs) && !AreEqual(mine, theirs);
+        if (!AreEqual(basis, theirs) && !AreEqual(mine, theirs))
+        {
+            HasConflict = true;
+        }
+
         return mine;
     }
 
@@ -81,9 +95,9 @@ public sealed class SetMerge
     private ImmutableArray<SetSection> MergeSections(
         ImmutableArray<SetSection> basis, ImmutableArray<SetSection> mine, ImmutableArray<SetSection> theirs)
     {
-        var isEdited = mine.Length >= basis.Length
+        var isEditedInPlace = mine.Length >= basis.Length
             && basis.Index().All(section => FindSectionIndex(basis, section.Index, mine) == section.Index);
-        if (!isEdited)
+        if (!isEditedInPlace)
         {
             return MergeList(basis, mine, theirs);
         }
@@ -91,11 +105,16 @@ public sealed class SetMerge
         var merged = theirs;
         foreach (var (place, section) in basis.Index().Where(entry => !AreEqual(entry.Item, mine[entry.Index])))
         {
-            var there = FindSectionIndex(basis, place, theirs);
-            HasConflict |= there < 0;
-            merged = there < 0
-                ? merged.Add(mine[place])
-                : merged.SetItem(there, MergeSection(section, mine[place], theirs[there]));
+            var theirPlace = FindSectionIndex(basis, place, theirs);
+            if (theirPlace < 0)
+            {
+                HasConflict = true;
+                merged = merged.Add(mine[place]);
+            }
+            else
+            {
+                merged = merged.SetItem(theirPlace, MergeSection(section, mine[place], theirs[theirPlace]));
+            }
         }
 
         return merged.AddRange(mine[basis.Length..].Where(section => FindIndex(theirs, section) < 0));

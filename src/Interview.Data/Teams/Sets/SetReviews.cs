@@ -20,13 +20,17 @@ public sealed class SetReviews
     /// <summary>Returns the approval status of a set's draft, or null if the set isn't found.</summary>
     public Task<SetReview?> Find(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Read, async work =>
-            await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel) is { } row
-                ? new SetReview(
-                    row.IsInReview,
-                    row.IsInReview && row.ChangedBy != user && work.Role.Allows(TeamRight.Review),
-                    LinkKey.Hash(row.Draft),
-                    [.. await ItemEvents.List(work, set, cancel)])
-                : null, cancel);
+        {
+            var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
+            if (row is null)
+            {
+                return null;
+            }
+
+            var canApprove = row.IsInReview && row.ChangedBy != user && work.Role.Allows(TeamRight.Review);
+            var events = await ItemEvents.List(work, set, cancel);
+            return new SetReview(row.IsInReview, canApprove, LinkKey.Hash(row.Draft), [.. events]);
+        }, cancel);
 
     /// <summary>
     /// Comments on a draft, sends it back, or approves and publishes it. Authors can't approve their own.
@@ -85,9 +89,11 @@ public sealed class SetReviews
     internal static async Task RequestApproval(TeamContext work, Guid set)
     {
         var user = work.User;
-        if (await QuestionSets.QuerySet(work, set).Where(row => !row.IsInReview).ExecuteUpdateAsync(rows => rows
-            .SetProperty(row => row.IsInReview, true)
-            .SetProperty(row => row.ChangedBy, row => (Guid?)(row.ChangedBy ?? user))) == 1)
+        var updated = await QuestionSets.QuerySet(work, set).Where(row => !row.IsInReview)
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.IsInReview, true)
+                .SetProperty(row => row.ChangedBy, row => (Guid?)(row.ChangedBy ?? user)));
+        if (updated == 1)
         {
             var draft = await QuestionSets.QuerySet(work, set).Select(row => row.Draft).SingleAsync();
             await ItemEvents.Add(work, set, LinkKey.Hash(draft), ItemStep.SentToReview, "");

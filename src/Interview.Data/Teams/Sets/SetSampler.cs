@@ -26,15 +26,24 @@ internal static class SetSampler
     public static ImmutableArray<ImmutableArray<FrozenItem>> PickBalanced(
         FrozenSet set, ulong seed, Func<FrozenItem, double> share)
     {
-        var average = set.Definition.Sections.Sum(section => section.Parts.Sum(part => part is DrawnPart draw
-            ? section.Points * draw.Count * GetPool(set, draw).Average(share)
-            : set.GetPoints(section, part) * set.Items.Where(item => part == new FixedPart(item.Question)).Sum(share)));
-        return DrawBalancing.Balanced(
-            Enumerable.Range(0, DrawBalancing.Draws)
-                .Select(number => Pick(set, unchecked(seed + ((ulong)number * SeedStep)))),
-            picked =>
-                picked.Select((items, index) => items.Sum(item => set.GetPoints(index, item) * share(item))).Sum(),
-            average);
+        var average = set.Definition.Sections.Sum(section => section.Parts.Sum(part => ComputeAverage(section, part)));
+        var selections = Enumerable.Range(0, DrawBalancing.Draws)
+            .Select(number => Pick(set, unchecked(seed + ((ulong)number * SeedStep))));
+        return DrawBalancing.Balanced(selections, ComputeExpectedScore, average);
+
+        double ComputeAverage(SetSection section, SetPart part)
+        {
+            if (part is DrawnPart draw)
+            {
+                return section.Points * draw.Count * GetPool(set, draw).Average(share);
+            }
+
+            var fixedItems = set.Items.Where(item => part == new FixedPart(item.Question));
+            return set.GetPoints(section, part) * fixedItems.Sum(share);
+        }
+
+        double ComputeExpectedScore(ImmutableArray<ImmutableArray<FrozenItem>> sections) =>
+            sections.Select((items, index) => items.Sum(item => set.GetPoints(index, item) * share(item))).Sum();
     }
 
     /// <summary>Returns all questions that a draw can give a candidate.</summary>
@@ -61,17 +70,22 @@ internal static class SetSampler
             {
                 // Each draw gets its own seed.
                 seed++;
-                picked.AddRange(part switch
+                if (part is FixedPart fixedPart)
                 {
-                    FixedPart { Question: var question } => [items[question]],
-                    DrawnPart draw => Draw(set, draw, taken, seed),
-                    _ => [],
-                });
+                    picked.Add(items[fixedPart.Question]);
+                }
+                else if (part is DrawnPart draw)
+                {
+                    picked.AddRange(Draw(set, draw, taken, seed));
+                }
             }
 
-            sections.Add(section.IsShuffled
-                ? [.. OptionOrder.Shuffled(seed, picked.Count).Select(place => picked[place])]
-                : [.. picked]);
+            if (section.IsShuffled)
+            {
+                picked = [.. OptionOrder.Shuffled(seed, picked.Count).Select(place => picked[place])];
+            }
+
+            sections.Add([.. picked]);
         }
 
         return [.. sections];

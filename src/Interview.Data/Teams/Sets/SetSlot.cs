@@ -21,17 +21,25 @@ public sealed record SetSlot(int Number, int Section, double Points, SetPart Par
     /// <summary>Removes and returns the free slot that a question fills, or null if there's none.</summary>
     internal static SetSlot? Take(List<SetSlot> free, int section, FrozenItem item)
     {
-        var at = free.FindIndex(slot => slot.Part is FixedPart { Question: var id } && id == item.Question);
-        at = at >= 0 ? at : free.FindIndex(slot => slot.Section == section
-            && slot.Part is DrawnPart draw && draw.Matches(item));
-        at = at >= 0 ? at : free.FindIndex(slot => slot.Section == section && slot.Part is DrawnPart);
-        if (at < 0)
+        var index = free.FindIndex(slot => slot.Part is FixedPart { Question: var id } && id == item.Question);
+        if (index < 0)
+        {
+            index = free.FindIndex(
+                slot => slot.Section == section && slot.Part is DrawnPart draw && draw.Matches(item));
+        }
+
+        if (index < 0)
+        {
+            index = free.FindIndex(slot => slot.Section == section && slot.Part is DrawnPart);
+        }
+
+        if (index < 0)
         {
             return null;
         }
 
-        var taken = free[at];
-        free.RemoveAt(at);
+        var taken = free[index];
+        free.RemoveAt(index);
         return taken;
     }
 }

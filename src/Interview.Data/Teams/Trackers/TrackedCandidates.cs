@@ -37,8 +37,9 @@ public sealed class TrackedCandidates
                 return new Tracking(TrackingState.NotInvited, Guid.Empty);
             }
 
-            if ((known.ExternalId ?? application.Id) != application.Id
-                || (known.Tracker ?? application.Tracker) != application.Tracker)
+            var hasOtherId = known.ExternalId is not null && known.ExternalId != application.Id;
+            var hasOtherTracker = known.Tracker is not null && known.Tracker != application.Tracker;
+            if (hasOtherId || hasOtherTracker)
             {
                 return new Tracking(TrackingState.OtherApplication, known.Id);
             }
@@ -71,7 +72,7 @@ public sealed class TrackedCandidates
 
     private static async Task<Tracking> LinkApplication(TeamContext work, CandidateRow known, Application application)
     {
-        if ((known.Tracker, known.TrackerAddress) != (application.Tracker, application.Address))
+        if (known.Tracker != application.Tracker || known.TrackerAddress != application.Address)
         {
             var own = work.QueryCandidate(known.Id);
             await InvitationStore.SetTracker(own, application);

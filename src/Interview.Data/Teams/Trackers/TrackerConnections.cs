@@ -82,19 +82,19 @@ public sealed class TrackerConnections
         var connection = await db.Webhooks.SingleOrDefaultAsync(
             row => db.Deliveries.Any(deliveryRow => deliveryRow.Id == delivery.Id && deliveryRow.WebhookId == row.Id),
             cancel);
-        if (candidate is not null
-            && connection is { Tracker: { } tracker }
-            && Unprotect(connection.Secret) is { } secret)
+        if (candidate is null || connection?.Tracker is not { } tracker)
         {
-            return new TrackerCall(
-                tracker,
-                new ApiCaller(connection.Id, connection.OrganizationId, Scopes),
-                candidate.Id,
-                candidate.TrackerAddress,
-                secret);
+            return null;
         }
 
-        return null;
+        var secret = Unprotect(connection.Secret);
+        if (secret is null)
+        {
+            return null;
+        }
+
+        var caller = new ApiCaller(connection.Id, connection.OrganizationId, Scopes);
+        return new TrackerCall(tracker, caller, candidate.Id, candidate.TrackerAddress, secret);
     }
 
     private string? Unprotect(string encrypted)

@@ -66,8 +66,10 @@ public sealed class DeliveryQueue
                 foreach (var item in due)
                 {
                     // If two senders race, only one updates the row.
-                    if (await work.Deliveries.Where(row => row.Id == item.Delivery.Id && row.DueAt == item.DueAt)
-                        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, now + LeaseDuration)) == 1)
+                    var updated = await work.Deliveries
+                        .Where(row => row.Id == item.Delivery.Id && row.DueAt == item.DueAt)
+                        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, now + LeaseDuration));
+                    if (updated == 1)
                     {
                         taken.Add(item.Delivery);
                     }
@@ -87,12 +89,7 @@ public sealed class DeliveryQueue
             var now = _time.GetNow();
             var own = db.Deliveries.Where(row => row.Id == delivery);
             var tries = await own.Select(row => row.Tries).SingleOrDefaultAsync();
-            var dueAt = outcome.HasArrived || outcome.IsGone || tries >= RetryDelays.Length
-                ? (DateTimeOffset?)null
-                : now.AddSeconds(Math.Clamp(
-                    Math.Ceiling(outcome.RetryAfter.TotalSeconds),
-                    RetryDelays[tries].TotalSeconds,
-                    RetryDelays[^1].TotalSeconds));
+            var dueAt = GetRetryTime(outcome, tries, now);
             var deliveredAt = outcome.HasArrived ? now : (DateTimeOffset?)null;
             return await own.ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Tries, tries + 1)
@@ -100,4 +97,16 @@ public sealed class DeliveryQueue
                 .SetProperty(row => row.DueAt, dueAt)
                 .SetProperty(row => row.DeliveredAt, deliveredAt));
         }, cancel);
+
+    private static DateTimeOffset? GetRetryTime(DeliveryOutcome outcome, int tries, DateTimeOffset now)
+    {
+        if (outcome.HasArrived || outcome.IsGone || tries >= RetryDelays.Length)
+        {
+            return null;
+        }
+
+        var requestedSeconds = Math.Ceiling(outcome.RetryAfter.TotalSeconds);
+        var delaySeconds = Math.Clamp(requestedSeconds, RetryDelays[tries].TotalSeconds, RetryDelays[^1].TotalSeconds);
+        return now.AddSeconds(delaySeconds);
+    }
 }

@@ -53,7 +53,8 @@ internal sealed class FinalResultPublisher(
     {
         // Clear the flag first: any change that commits after this sets it again.
         var query = db.Candidates.Where(row => row.Id == candidateId);
-        if (await InvitationStore.SetResultDue(query.Where(row => row.ResultDueAt != null), dueAt: null) == 0)
+        var cleared = await InvitationStore.SetResultDue(query.Where(row => row.ResultDueAt != null), dueAt: null);
+        if (cleared == 0)
         {
             return false;
         }

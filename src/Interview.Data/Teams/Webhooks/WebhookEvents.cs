@@ -28,8 +28,10 @@ internal static class WebhookEvents
     /// <summary>Publishes that an assessment can no longer be started: once, and again if it was reopened.</summary>
     public static async Task PublishClosed(InterviewDb db, Guid assessment, DateTimeOffset now)
     {
-        if (await db.Assessments.Where(row => row.Id == assessment && !row.IsClosed && row.Terms.ClosesAt <= now)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsClosed, true)) == 1)
+        var updated = await db.Assessments
+            .Where(row => row.Id == assessment && !row.IsClosed && row.Terms.ClosesAt <= now)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsClosed, true));
+        if (updated == 1)
         {
             var webhooks = QueryReceivers(db, assessment).Where(row => row.Tracker == null);
             await Publish(db, webhooks, AssessmentClosed, new WebhookData(assessment), now);
@@ -41,6 +43,11 @@ internal static class WebhookEvents
     /// </summary>
     public static Task Publish(InterviewDb db, string type, CandidateRow candidate, DateTimeOffset now)
     {
+        if (candidate.IsColleague)
+        {
+            return Task.CompletedTask;
+        }
+
         var tracker = candidate.ToldResult is null ? null : candidate.Tracker;
         var webhooks = QueryReceivers(db, candidate.AssessmentId)
             .Where(row => row.Tracker == null || row.Tracker == tracker);
@@ -48,11 +55,6 @@ internal static class WebhookEvents
         {
             Decision = type == CandidateDecided ? $"{candidate.Decision}".ToLowerInvariant() : null,
         };
-        if (candidate.IsColleague)
-        {
-            return Task.CompletedTask;
-        }
-
         return Publish(db, webhooks, type, data, now);
     }
 

@@ -22,16 +22,19 @@ internal sealed class RequireSignInMiddleware(RequestDelegate next, SignInRule r
 
     public Task InvokeAsync(HttpContext context)
     {
-        if (!rule.IsOn
-            || context.Features.Get<AccountCookieFeature>() is not null
-            || context.GetEndpoint() is not RouteEndpoint endpoint
-            || AllowsAnonymous(endpoint, context))
+        var hasAccountCookie = context.Features.Get<AccountCookieFeature>() is not null;
+        if (!rule.IsOn || hasAccountCookie)
         {
             return next(context);
         }
 
-        if (endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is not null
-            || context.Request.Headers.Accept.ToString().StartsWith("text/html", StringComparison.Ordinal))
+        if (context.GetEndpoint() is not RouteEndpoint endpoint || AllowsAnonymous(endpoint, context))
+        {
+            return next(context);
+        }
+
+        var isPage = endpoint.Metadata.GetMetadata<ComponentTypeMetadata>() is not null;
+        if (isPage || context.Request.Headers.Accept.ToString().StartsWith("text/html", StringComparison.Ordinal))
         {
             return context.ChallengeAsync();
         }
@@ -44,10 +47,13 @@ internal sealed class RequireSignInMiddleware(RequestDelegate next, SignInRule r
     private static bool AllowsAnonymous(RouteEndpoint endpoint, HttpContext context)
     {
         var route = new PathString($"/{endpoint.RoutePattern.RawText?.TrimStart('/')}");
-        return endpoint.Metadata.GetMetadata<StaticAssetDescriptor>() is not null
-            || context.Request.Path.Value == "/docs/privacy"
-            || IsIn(PublicPaths)
-            || (context.User.GetVisitorId() is not null && IsIn(GuestPaths));
+        var isStaticAsset = endpoint.Metadata.GetMetadata<StaticAssetDescriptor>() is not null;
+        if (isStaticAsset || context.Request.Path.Value == "/docs/privacy" || IsIn(PublicPaths))
+        {
+            return true;
+        }
+
+        return context.User.GetVisitorId() is not null && IsIn(GuestPaths);
 
         bool IsIn(ImmutableArray<PathString> areas) =>
             areas.Any(area => route.StartsWithSegments(area, StringComparison.Ordinal));

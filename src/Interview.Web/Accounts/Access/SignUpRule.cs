@@ -66,9 +66,21 @@ internal sealed class SignUpRule
     }
 
     /// <summary>Determines whether an email address has an allowed domain. Subdomains don't match.</summary>
-    public bool Allows(string? email) => _domains.IsEmpty
-        || (email?.LastIndexOf('@') is > 0 and var at
-            && _domains.Contains(email[at..].ToLowerInvariant(), StringComparer.Ordinal));
+    public bool Allows(string? email)
+    {
+        if (_domains.IsEmpty)
+        {
+            return true;
+        }
+
+        if (email is null)
+        {
+            return false;
+        }
+
+        var atSign = email.LastIndexOf('@');
+        return atSign > 0 && _domains.Contains(email[atSign..].ToLowerInvariant(), StringComparer.Ordinal);
+    }
 
     /// <summary>Determines whether a user can sign up through an identity provider.</summary>
     /// <param name="provider">The provider's name in the settings.</param>
@@ -101,8 +113,11 @@ internal sealed class SignUpRule
                 : "to confirm email addresses, that needs Mail:Host, or a provider with OpenID Connect.";
         }
 
-        return _domains.IsEmpty && _providers.Any(provider => provider.Authority?.Host == "accounts.google.com")
-            ? "anyone can sign in with Google, so add your domain: company, @corp.example."
-            : null;
+        if (_domains.IsEmpty && _providers.Any(provider => provider.Authority?.Host == "accounts.google.com"))
+        {
+            return "anyone can sign in with Google, so add your domain: company, @corp.example.";
+        }
+
+        return null;
     }
 }

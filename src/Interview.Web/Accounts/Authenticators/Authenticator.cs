@@ -31,15 +31,20 @@ internal sealed class Authenticator(
     /// <summary>The key in a form posted by this account, or null if there is none.</summary>
     public AuthenticatorKey? ReadPendingKey(Account account, string? offer)
     {
+        if (offer is null)
+        {
+            return null;
+        }
+
         try
         {
-            if (offer is not null && _protector.Unprotect(offer).Split(' ') is [var owner, var secret]
-                && owner == account.Id.ToString())
+            var parts = _protector.Unprotect(offer).Split(' ');
+            if (parts is not [var owner, var secret] || owner != account.Id.ToString())
             {
-                return BuildKey(account, secret);
+                return null;
             }
 
-            return null;
+            return BuildKey(account, secret);
         }
         catch (CryptographicException)
         {

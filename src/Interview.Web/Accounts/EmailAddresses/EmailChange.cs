@@ -12,7 +12,7 @@ internal sealed class EmailChange(
     UserManager<Account> accounts,
     AccountSignIn signIn,
     AccountEmails mails,
-    CookieValidator check,
+    CookieValidator cookieValidator,
     SignUpRule signUp,
     CompanySignInRule company,
     IHttpContextAccessor context)
@@ -46,24 +46,26 @@ internal sealed class EmailChange(
     /// <summary>Changes the email address. Returns false if the link has expired or the address is taken.</summary>
     public async Task<bool> Confirm(string? id, string? email, string? token)
     {
-        if (await accounts.FindByIdAsync(id ?? "") is not { } account || Validate(account, email) is not null)
+        var account = await accounts.FindByIdAsync(id ?? "");
+        if (account is null || Validate(account, email) is not null)
         {
             return false;
         }
 
-        var before = account.Email;
-        if (!(await accounts.ChangeEmailAsync(account, email ?? "", token ?? "")).Succeeded)
+        var previousEmail = account.Email;
+        var result = await accounts.ChangeEmailAsync(account, email ?? "", token ?? "");
+        if (!result.Succeeded)
         {
             return false;
         }
 
-        if (before is not null && before != email)
+        if (previousEmail is not null && previousEmail != email)
         {
-            await mails.SendEmailChanged(account.Id, before);
+            await mails.SendEmailChanged(account.Id, previousEmail);
         }
 
         // The change ended all of the account's sign-ins. Keep the current browser signed in.
-        check.Invalidate(account.Id);
+        cookieValidator.Invalidate(account.Id);
         if (context.HttpContext!.User.GetVisitorId() == account.Id)
         {
             await signIn.SignInAsync(account, isPersistent: true);

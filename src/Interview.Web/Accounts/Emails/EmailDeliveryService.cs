@@ -35,7 +35,8 @@ internal sealed partial class EmailDeliveryService(
     /// <inheritdoc/>
     protected override async Task RunOnce(CancellationToken cancel)
     {
-        if (!await outbox.SendDue(cancel))
+        var canContinue = await outbox.SendDue(cancel);
+        if (!canContinue)
         {
             await Task.Delay(BreakDuration, Time, cancel);
         }

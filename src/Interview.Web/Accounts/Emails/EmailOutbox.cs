@@ -55,7 +55,7 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     {
         while (!cancel.IsCancellationRequested && await queue.Take(CancellationToken.None) is { } due)
         {
-            var (state, goesOn) = await TrySend(due);
+            var (state, canContinue) = await TrySend(due);
             await queue.RecordOutcome(due.Id, state, CancellationToken.None);
             if (state is EmailState.Refused or EmailState.GivenUp)
             {
@@ -63,7 +63,7 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
                 Interlocked.Increment(ref _failedCount);
             }
 
-            if (!goesOn)
+            if (!canContinue)
             {
                 return false;
             }
@@ -72,7 +72,7 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
         return true;
     }
 
-    private async Task<(EmailState State, bool GoesOn)> TrySend(DueEmail due)
+    private async Task<(EmailState State, bool CanContinue)> TrySend(DueEmail due)
     {
         if (due.Email is not { } email)
         {

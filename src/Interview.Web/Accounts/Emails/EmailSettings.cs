@@ -38,7 +38,7 @@ internal sealed record EmailSettings(
                 + "<interview@example.org>.");
         }
 
-        var isOpen = string.Equals(mail["Encryption"], "None", StringComparison.OrdinalIgnoreCase);
-        return new EmailSettings(host, number, !isOpen, mail["User"], mail["Password"], from);
+        var isEncrypted = !string.Equals(mail["Encryption"], "None", StringComparison.OrdinalIgnoreCase);
+        return new EmailSettings(host, number, isEncrypted, mail["User"], mail["Password"], from);
     }
 }

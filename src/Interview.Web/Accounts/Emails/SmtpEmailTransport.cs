@@ -48,9 +48,22 @@ internal sealed class SmtpEmailTransport(EmailSettings settings) : IEmailTranspo
     /// A certificate must be valid and not known to be revoked. A private CA may not publish a revocation list, or a
     /// firewall may block it.
     /// </summary>
-    public static bool IsTrusted(X509Chain? chain, SslPolicyErrors errors) =>
-        errors == SslPolicyErrors.None
-        || (errors == SslPolicyErrors.RemoteCertificateChainErrors
-            && chain?.ChainStatus is [_, ..] faults
-            && faults.All(fault => (fault.Status & ~NoRevocationList) == X509ChainStatusFlags.NoError));
+    public static bool IsTrusted(X509Chain? chain, SslPolicyErrors errors)
+    {
+        if (errors == SslPolicyErrors.None)
+        {
+            return true;
+        }
+
+        if (errors != SslPolicyErrors.RemoteCertificateChainErrors || chain is null)
+        {
+            return false;
+        }
+
+        var faults = chain.ChainStatus;
+        return faults.Length > 0 && faults.All(IsOnlyMissingRevocationList);
+    }
+
+    private static bool IsOnlyMissingRevocationList(X509ChainStatus fault) =>
+        (fault.Status & ~NoRevocationList) == X509ChainStatusFlags.NoError;
 }

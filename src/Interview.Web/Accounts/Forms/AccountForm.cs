@@ -82,16 +82,26 @@ public abstract class AccountForm : DeferredComponent
             return false;
         }
 
-        _counted = browser is null ? (Context.Connection.RemoteIpAddress?.ToString(), email) : (null, browser);
+        if (browser is null)
+        {
+            _counted = (From: Context.Connection.RemoteIpAddress?.ToString(), Email: email);
+        }
+        else
+        {
+            _counted = (From: null, Email: browser);
+        }
+
         var form = GetType().Name;
         var isAllowed = Limits.TryAcquire(form, _counted.From, _counted.Email);
         if (!isAllowed)
         {
             Log.TooManyTries(form);
+            Problem = "Too many attempts in a short time. Wait 15 minutes, then try again.";
+            return false;
         }
 
-        Problem = isAllowed ? null : "Too many attempts in a short time. Wait 15 minutes, then try again.";
-        return isAllowed;
+        Problem = null;
+        return true;
     }
 
     /// <summary>Refunds the last attempt because it succeeded.</summary>

@@ -23,8 +23,18 @@ internal sealed class AccountRateLimiter : IDisposable
     /// <param name="from">The IP address, if there is one.</param>
     /// <param name="email">The account's email address, if it's known.</param>
     /// <returns>False if the attempt exceeds a limit.</returns>
-    public bool TryAcquire(string form, string? from, string? email) =>
-        ListLimits(form, from, email).All(limit => _limiter.TryAcquire(limit.Key, limit.Max));
+    public bool TryAcquire(string form, string? from, string? email)
+    {
+        foreach (var (key, max) in ListLimits(form, from, email))
+        {
+            if (!_limiter.TryAcquire(key, max))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     /// <summary>Refunds a successful attempt. Only failures count.</summary>
     public void Refund(string form, string? from, string? email)

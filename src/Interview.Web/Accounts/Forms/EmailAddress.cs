@@ -13,14 +13,13 @@ internal static class EmailAddress
     /// <summary>The bare email address, or null if the text isn't one.</summary>
     public static string? Parse(string? text)
     {
-        if (text?.Trim() is { Length: <= MaxLength } typed
-            && MailboxAddress.TryParse(typed, out var parsed)
-            && parsed.Address == typed
-            && typed.IndexOf('@', StringComparison.Ordinal) is > 0)
+        var typed = text?.Trim();
+        if (typed is null || typed.Length > MaxLength)
         {
-            return typed;
+            return null;
         }
 
-        return null;
+        var isBareAddress = MailboxAddress.TryParse(typed, out var parsed) && parsed.Address == typed;
+        return isBareAddress && typed.IndexOf('@', StringComparison.Ordinal) > 0 ? typed : null;
     }
 }

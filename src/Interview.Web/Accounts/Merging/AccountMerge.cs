@@ -17,7 +17,7 @@ internal sealed class AccountMerge(
     UserDirectory users,
     UserManager<Account> accounts,
     AccountSignIn signIn,
-    CookieValidator check,
+    CookieValidator cookieValidator,
     IHttpContextAccessor context,
     ILogger<AccountMerge> log)
 {
@@ -40,16 +40,22 @@ internal sealed class AccountMerge(
     /// <summary>The first and second accounts. Empty unless the user has signed in to both.</summary>
     public async Task<IReadOnlyList<UserSummary>> ListAccounts()
     {
-        if (await FindFirstPrincipal() is { } first
-            && first.GetVisitorId() != Context.User.GetVisitorId()
-            && await check.IsValid(first)
-            && await users.Find(first.GetVisitorId()!.Value) is { } summary
-            && await users.Find(Context.User.GetVisitorId()!.Value) is { } other)
+        var first = await FindFirstPrincipal();
+        if (first is null
+            || first.GetVisitorId() == Context.User.GetVisitorId()
+            || !await cookieValidator.IsValid(first))
         {
-            return [summary, other];
+            return [];
         }
 
-        return [];
+        var firstUser = await users.Find(first.GetVisitorId()!.Value);
+        if (firstUser is null)
+        {
+            return [];
+        }
+
+        var secondUser = await users.Find(Context.User.GetVisitorId()!.Value);
+        return secondUser is null ? [] : [firstUser, secondUser];
     }
 
     /// <summary>
@@ -62,7 +68,9 @@ internal sealed class AccountMerge(
             return false;
         }
 
-        var (kept, other) = first.GetVisitorId() == account ? (first, Context.User) : (Context.User, first);
+        var keepsFirst = first.GetVisitorId() == account;
+        var kept = keepsFirst ? first : Context.User;
+        var other = keepsFirst ? Context.User : first;
         if (kept.GetVisitorId() != account)
         {
             return false;
@@ -75,7 +83,7 @@ internal sealed class AccountMerge(
         }
 
         log.AccountsMerged(other.GetVisitorId()!.Value, account);
-        check.Invalidate(other.GetVisitorId());
+        cookieValidator.Invalidate(other.GetVisitorId());
         await End();
         await signIn.SignInWithClaimsAsync(
             (await accounts.FindByIdAsync(account.ToString()))!,

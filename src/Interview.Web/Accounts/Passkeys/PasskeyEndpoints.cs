@@ -71,7 +71,8 @@ internal static class PasskeyEndpoints
     /// <summary>Adds a passkey to an account. Returns false if the response is invalid or too late.</summary>
     public static async Task<bool> AddToAccount(Account account, string? credential, AccountSignIn signIn)
     {
-        if (await VerifyCredential(credential, signIn.PerformPasskeyAttestationAsync) is not { Succeeded: true } result)
+        var result = await VerifyCredential(credential, signIn.PerformPasskeyAttestationAsync);
+        if (result is not { Succeeded: true })
         {
             return false;
         }
@@ -84,13 +85,13 @@ internal static class PasskeyEndpoints
     private static async Task<T?> VerifyCredential<T>(string? credential, Func<string, Task<T>> check)
         where T : class
     {
+        if (string.IsNullOrEmpty(credential))
+        {
+            return null;
+        }
+
         try
         {
-            if (credential is not { Length: > 0 })
-            {
-                return null;
-            }
-
             return await check(credential);
         }
         catch (InvalidOperationException)
@@ -103,8 +104,10 @@ internal static class PasskeyEndpoints
         [FromForm] string? passkey, UserManager<Account> accounts, SecondFactorRule rule, HttpContext context)
     {
         var account = (await accounts.GetUserAsync(context.User))!;
-        if (Base64Url.IsValid(passkey)
-            && await accounts.HasOtherSignInMethod(account) && !await rule.IsLastFactorRequired(account, accounts))
+        var canRemove = Base64Url.IsValid(passkey)
+            && await accounts.HasOtherSignInMethod(account)
+            && !await rule.IsLastFactorRequired(account, accounts);
+        if (canRemove)
         {
             await accounts.RemovePasskeyAsync(account, Base64Url.DecodeFromChars(passkey));
         }

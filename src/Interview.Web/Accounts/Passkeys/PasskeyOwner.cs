@@ -20,17 +20,25 @@ internal static class PasskeyOwner
     {
         try
         {
-            if (JsonNode.Parse(credential) is JsonObject answer
-                && answer["response"] is JsonObject response
-                && answer["id"]?.ToString() is { } id
-                && Base64Url.IsValid(id)
-                && await accounts.FindByPasskeyIdAsync(Base64Url.DecodeFromChars(id)) is { } owner)
+            if (JsonNode.Parse(credential) is not JsonObject answer || answer["response"] is not JsonObject response)
             {
-                response[Handle] = Base64Url.EncodeToString(Encoding.UTF8.GetBytes(owner.Id.ToString()));
-                return answer.ToJsonString();
+                return credential;
             }
 
-            return credential;
+            var id = answer["id"]?.ToString();
+            if (id is null || !Base64Url.IsValid(id))
+            {
+                return credential;
+            }
+
+            var owner = await accounts.FindByPasskeyIdAsync(Base64Url.DecodeFromChars(id));
+            if (owner is null)
+            {
+                return credential;
+            }
+
+            response[Handle] = Base64Url.EncodeToString(Encoding.UTF8.GetBytes(owner.Id.ToString()));
+            return answer.ToJsonString();
         }
         catch (Exception fault) when (fault is JsonException or ArgumentException)
         {

@@ -6,7 +6,8 @@ using Microsoft.AspNetCore.Identity;
 namespace Interview.Web.Accounts.Passwords;
 
 /// <summary>Lets the owner of a confirmed address choose a new password.</summary>
-internal sealed class PasswordReset(UserManager<Account> accounts, AccountEmails mails, CookieValidator check)
+internal sealed class PasswordReset(
+    UserManager<Account> accounts, AccountEmails mails, CookieValidator cookieValidator)
 {
     private static readonly IdentityResult LinkExpired = IdentityResult.Failed(new IdentityError
     {
@@ -52,7 +53,7 @@ internal sealed class PasswordReset(UserManager<Account> accounts, AccountEmails
             return LinkExpired;
         }
 
-        check.Invalidate(account.Id);
+        cookieValidator.Invalidate(account.Id);
         if (!result.Succeeded)
         {
             return result;

@@ -24,16 +24,14 @@ internal static class ProviderClaims
     /// </summary>
     public static string? FindVerifiedEmail(this ClaimsPrincipal person)
     {
-        var marks = person.ListVerificationFlags();
-        if (person.ListEmails() is [var email]
-            && marks.Count > 0
-            && !marks.Contains(false)
-            && IsCurrent(person, email))
+        if (person.ListEmails() is not [var email])
         {
-            return email;
+            return null;
         }
 
-        return null;
+        var flags = person.ListVerificationFlags();
+        var isVerified = flags.Count > 0 && !flags.Contains(false);
+        return isVerified && IsCurrent(person, email) ? email : null;
     }
 
     /// <summary>Determines whether the provider sent an email address without a verification claim.</summary>
@@ -48,7 +46,8 @@ internal static class ProviderClaims
     public static ClaimsPrincipal WithEssentialClaims(this ClaimsPrincipal person)
     {
         var identity = new ClaimsIdentity(person.Identity?.AuthenticationType);
-        if ((person.FindFirstValue(ClaimTypes.NameIdentifier) ?? person.FindFirstValue("sub")) is { } id)
+        var id = person.FindFirstValue(ClaimTypes.NameIdentifier) ?? person.FindFirstValue("sub");
+        if (id is not null)
         {
             identity.AddClaim(new Claim(ClaimTypes.NameIdentifier, id));
         }

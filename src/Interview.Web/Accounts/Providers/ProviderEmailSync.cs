@@ -40,15 +40,22 @@ internal sealed partial class ProviderEmailSync(
         }
 
         account.EmailConfirmed = true;
-        if ((await accounts.UpdateAsync(account)).Succeeded)
+        var result = await accounts.UpdateAsync(account);
+        if (result.Succeeded)
         {
             log.AccountChanged(account.Id, "email address from provider");
         }
     }
 
-    private bool ShouldUse(Account account, string email) => accounts.NormalizeEmail(email) == account.NormalizedEmail
-        ? !account.EmailConfirmed
-        : signUp.Allows(email) && (account.Email is null || company.IsOn);
+    private bool ShouldUse(Account account, string email)
+    {
+        if (accounts.NormalizeEmail(email) == account.NormalizedEmail)
+        {
+            return !account.EmailConfirmed;
+        }
+
+        return signUp.Allows(email) && (account.Email is null || company.IsOn);
+    }
 
     [LoggerMessage(
         LogLevel.Warning, "Account {Account} can't take its email address from {Provider}: account {Owner} has it.")]

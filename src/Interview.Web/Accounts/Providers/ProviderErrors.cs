@@ -39,9 +39,13 @@ internal static partial class ProviderErrors
         if (failure.Data["error"] is string error)
         {
             // ASP.NET Core puts a placeholder where the provider sent no description.
-            return failure.Data["error_description"] is string description and not ("" or "error_description is null")
-                ? $"The response was \"{error}: {description}\""
-                : $"The response was \"{error}\"";
+            var description = failure.Data["error_description"] as string;
+            if (description is null or "" or "error_description is null")
+            {
+                return $"The response was \"{error}\"";
+            }
+
+            return $"The response was \"{error}: {description}\"";
         }
 
         // A protocol exception has the HTTP status, which says more than the parser's error inside it.

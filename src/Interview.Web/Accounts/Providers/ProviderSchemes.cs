@@ -151,12 +151,12 @@ internal static class ProviderSchemes
 
     private static async Task FetchUserInfo(OAuthCreatingTicketContext context)
     {
-        using var question = new HttpRequestMessage(HttpMethod.Get, context.Options.UserInformationEndpoint);
-        question.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue("application/json"));
-        question.Headers.Authorization = new AuthenticationHeaderValue("Bearer", context.AccessToken);
-        using var answer = await context.Backchannel.SendAsync(question, context.HttpContext.RequestAborted);
-        answer.EnsureSuccessStatusCode();
+        using var request = new HttpRequestMessage(HttpMethod.Get, context.Options.UserInformationEndpoint);
+        request.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue("application/json"));
+        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", context.AccessToken);
+        using var response = await context.Backchannel.SendAsync(request, context.HttpContext.RequestAborted);
+        response.EnsureSuccessStatusCode();
         context.RunClaimActions(
-            await answer.Content.ReadFromJsonAsync<JsonElement>(context.HttpContext.RequestAborted));
+            await response.Content.ReadFromJsonAsync<JsonElement>(context.HttpContext.RequestAborted));
     }
 }

@@ -71,21 +71,41 @@ internal sealed record ProviderSettings
     }
 
     /// <summary>OpenID Connect requires HTTPS, except for a provider on this machine.</summary>
-    private static bool IsValidUrl(string text, string key) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var address)
-        && (address.Scheme == Uri.UriSchemeHttps
-            || (address.Scheme == Uri.UriSchemeHttp && (key != nameof(Authority) || address.IsLoopback)));
-
-    private static ProviderSettings Validate(ProviderSettings provider) => provider switch
+    private static bool IsValidUrl(string text, string key)
     {
-        { ClientSecret: null or "" } => throw new SettingException(
-            $"Providers:{provider.Name}:ClientSecret is empty; the provider shows it beside the client id."),
-        { TokenEndpointAuthMethod: not (null or "" or Basic or Post) and var method } => throw new SettingException(
-            $"Providers:{provider.Name}:TokenEndpointAuthMethod is \"{method}\"; it can be {Basic} or {Post}."),
-        { Authority: not null } => provider,
-        { AuthorizationEndpoint: not null, TokenEndpoint: not null, UserEndpoint: not null } => provider,
-        _ => throw new SettingException(
-            $"Providers:{provider.Name} has no URL: set Authority for OpenID Connect, or AuthorizationEndpoint, "
-            + "TokenEndpoint and UserEndpoint for OAuth."),
-    };
+        if (!Uri.TryCreate(text, UriKind.Absolute, out var address))
+        {
+            return false;
+        }
+
+        var allowsHttp = key != nameof(Authority) || address.IsLoopback;
+        return address.Scheme == Uri.UriSchemeHttps || (allowsHttp && address.Scheme == Uri.UriSchemeHttp);
+    }
+
+    private static ProviderSettings Validate(ProviderSettings provider)
+    {
+        if (string.IsNullOrEmpty(provider.ClientSecret))
+        {
+            throw new SettingException(
+                $"Providers:{provider.Name}:ClientSecret is empty; the provider shows it beside the client id.");
+        }
+
+        var method = provider.TokenEndpointAuthMethod;
+        if (method is not (null or "" or Basic or Post))
+        {
+            throw new SettingException(
+                $"Providers:{provider.Name}:TokenEndpointAuthMethod is \"{method}\"; it can be {Basic} or {Post}.");
+        }
+
+        var hasOAuthEndpoints =
+            provider is { AuthorizationEndpoint: not null, TokenEndpoint: not null, UserEndpoint: not null };
+        if (provider.Authority is null && !hasOAuthEndpoints)
+        {
+            throw new SettingException(
+                $"Providers:{provider.Name} has no URL: set Authority for OpenID Connect, or AuthorizationEndpoint, "
+                + "TokenEndpoint and UserEndpoint for OAuth.");
+        }
+
+        return provider;
+    }
 }

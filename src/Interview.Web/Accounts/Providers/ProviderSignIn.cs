@@ -36,12 +36,21 @@ internal sealed class ProviderSignIn(
         if (await accounts.FindByLoginAsync(info.LoginProvider, info.ProviderKey) is { } owner)
         {
             // Switching accounts would surprise a user who meant to link the provider.
-            return user.GetSignInId() is null || owner.Id == user.GetVisitorId() || await merge.IsSecondSignIn(next)
-                ? ProviderStep.SignIn
-                : ProviderStep.BelongsToAnother;
+            var wouldSwitchAccounts = user.GetSignInId() is not null && owner.Id != user.GetVisitorId();
+            if (wouldSwitchAccounts && !await merge.IsSecondSignIn(next))
+            {
+                return ProviderStep.BelongsToAnother;
+            }
+
+            return ProviderStep.SignIn;
         }
 
-        var step = user.GetSignInId() is null ? await GetStepForUnknownLogin(info) : ProviderStep.Connect;
+        if (user.GetSignInId() is not null)
+        {
+            return ProviderStep.Connect;
+        }
+
+        var step = await GetStepForUnknownLogin(info);
         if (step == ProviderStep.Refused)
         {
             failures.Record(info.LoginProvider, DescribeRefusal(info));
@@ -117,12 +126,14 @@ internal sealed class ProviderSignIn(
     {
         var email = FindEmail(info);
         var isAllowed = signUp.Allows(info.LoginProvider, email);
-        return (email is null ? null : await accounts.FindByEmailAsync(email)) switch
+        var emailOwner = email is null ? null : await accounts.FindByEmailAsync(email);
+        if (emailOwner is null)
         {
-            null => isAllowed ? ProviderStep.Create : ProviderStep.Refused,
-            { EmailConfirmed: false, BlockedAt: null } when isAllowed => ProviderStep.Claimed,
-            _ => ProviderStep.Taken,
-        };
+            return isAllowed ? ProviderStep.Create : ProviderStep.Refused;
+        }
+
+        var isUnconfirmedClaim = emailOwner is { EmailConfirmed: false, BlockedAt: null };
+        return isAllowed && isUnconfirmedClaim ? ProviderStep.Claimed : ProviderStep.Taken;
     }
 
     private async Task<IdentityResult> Connect(Account account, ExternalLoginInfo info)

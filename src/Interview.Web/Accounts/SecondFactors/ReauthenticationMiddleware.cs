@@ -23,9 +23,14 @@ internal sealed class ReauthenticationMiddleware(RequestDelegate next, CompanySi
 
     public async Task InvokeAsync(HttpContext context, SignIns signIns)
     {
-        if (context.Items[Key] is not ClaimsPrincipal user
-            || context.GetEndpoint()?.Metadata is not { } about
-            || about.GetMetadata<ComponentTypeMetadata>()?.Type is not { } page)
+        if (context.Items[Key] is not ClaimsPrincipal user)
+        {
+            await next(context);
+            return;
+        }
+
+        var metadata = context.GetEndpoint()?.Metadata;
+        if (metadata?.GetMetadata<ComponentTypeMetadata>()?.Type is not { } page)
         {
             await next(context);
             return;
@@ -33,7 +38,7 @@ internal sealed class ReauthenticationMiddleware(RequestDelegate next, CompanySi
 
         await signIns.End(user.GetVisitorId()!.Value, user.GetSignInId()!.Value, context.RequestAborted);
         await context.SignOutAsync();
-        if (page.IsAssignableTo(typeof(AccountForm)) && about.GetMetadata<IAuthorizeData>() is null)
+        if (page.IsAssignableTo(typeof(AccountForm)) && metadata.GetMetadata<IAuthorizeData>() is null)
         {
             await next(context); // on the way into an account already
             return;

@@ -24,6 +24,7 @@ internal sealed record SecondFactorRule(bool IsOn)
     public async Task<bool> IsLastFactorRequired(Account account, UserManager<Account> accounts)
     {
         var passkeys = await accounts.GetPasskeysAsync(account);
-        return IsOn && account.PasswordHash is not null && passkeys.Count + (account.TwoFactorEnabled ? 1 : 0) == 1;
+        var factorCount = account.TwoFactorEnabled ? passkeys.Count + 1 : passkeys.Count;
+        return IsOn && account.PasswordHash is not null && factorCount == 1;
     }
 }

@@ -29,16 +29,29 @@ internal sealed class SecondFactorSetup(UserManager<Account> accounts, IHttpCont
     /// </summary>
     public async Task<Account?> FindAccount()
     {
-        var known = (await Context.AuthenticateAsync(Scheme)).Principal;
-        var account = known?.GetVisitorId() is { } id ? await accounts.FindByIdAsync(id.ToString()) : null;
-        return account?.SecurityStamp == known?.FindFirstValue(Stamp) ? account : null;
+        var principal = (await Context.AuthenticateAsync(Scheme)).Principal;
+        if (principal?.GetVisitorId() is not { } id)
+        {
+            return null;
+        }
+
+        var account = await accounts.FindByIdAsync(id.ToString());
+        return account?.SecurityStamp == principal.FindFirstValue(Stamp) ? account : null;
     }
 
     /// <summary>
     /// The account, if it has no passkey. A stolen password must not be enough to add a factor next to the owner's.
     /// </summary>
-    public async Task<Account?> FindAccountWithoutPasskey() =>
-        await FindAccount() is { } account && !await HasPasskey(account) ? account : null;
+    public async Task<Account?> FindAccountWithoutPasskey()
+    {
+        var account = await FindAccount();
+        if (account is null || await HasPasskey(account))
+        {
+            return null;
+        }
+
+        return account;
+    }
 
     /// <summary>Determines whether an account has a passkey.</summary>
     public async Task<bool> HasPasskey(Account account) => (await accounts.GetPasskeysAsync(account)).Count > 0;

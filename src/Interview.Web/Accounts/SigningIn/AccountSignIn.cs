@@ -45,10 +45,10 @@ internal sealed class AccountSignIn : SignInManager<Account>
         IUserConfirmation<Account> confirmation,
         SignIns signIns,
         SavedSettings settings,
-        CookieValidator check,
+        CookieValidator cookieValidator,
         KnownBrowser browser,
         UsedCodes codes,
-        JoinRules joining,
+        JoinRules joinRules,
         SecondFactorRule rule,
         SecondFactorSetup setup,
         CompanySignInRule company,
@@ -58,10 +58,10 @@ internal sealed class AccountSignIn : SignInManager<Account>
     {
         _signIns = signIns;
         _settings = settings;
-        _cookieValidator = check;
+        _cookieValidator = cookieValidator;
         _browser = browser;
         _codes = codes;
-        _joinRules = joining;
+        _joinRules = joinRules;
         _rule = rule;
         _setup = setup;
         _time = time;
@@ -123,10 +123,10 @@ internal sealed class AccountSignIn : SignInManager<Account>
             return; // blocked between two steps
         }
 
-        var before = Context.User.GetVisitorId();
+        var previousUserId = Context.User.GetVisitorId();
         var hasBothFactors = HasBothFactors(user, [.. additionalClaims]);
         var browser = BrowserName.Describe(Context.Request.Headers.UserAgent.ToString());
-        var signIn = await _signIns.Begin(user.Id, before, Context.User.GetSignInId(), browser);
+        var signIn = await _signIns.Begin(user.Id, previousUserId, Context.User.GetSignInId(), browser);
         var login = await GetExternalLoginInfoAsync();
         if (login is not null)
         {
@@ -136,7 +136,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
 
         Logger.SignedIn(user.Id, signIn);
         _cookieValidator.Invalidate(user.Id);
-        _cookieValidator.Invalidate(before);
+        _cookieValidator.Invalidate(previousUserId);
         Appearance.WriteCookie(Context, await _settings.Get(user.Id));
         if (user.Email is { } email)
         {
@@ -227,9 +227,16 @@ internal sealed class AccountSignIn : SignInManager<Account>
     /// Determines whether a sign-in used two factors, or refreshes one that did. An external provider counts as both,
     /// because the operator chose to trust its policy.
     /// </summary>
-    private bool HasBothFactors(Account account, Claim[] proved) => proved.Length == 0
-        ? Context.User.GetVisitorId() == account.Id && Context.User.HasBothFactors()
-        : proved.Any(claim => SignInClaims.IsMfaClaim(claim) || claim.Type == ClaimTypes.AuthenticationMethod);
+    private bool HasBothFactors(Account account, Claim[] claims)
+    {
+        var isRefresh = claims.Length == 0;
+        if (isRefresh)
+        {
+            return Context.User.GetVisitorId() == account.Id && Context.User.HasBothFactors();
+        }
+
+        return claims.Any(claim => SignInClaims.IsMfaClaim(claim) || claim.Type == ClaimTypes.AuthenticationMethod);
+    }
 
     /// <summary>
     /// Returns the code only if it's valid and unused. Only a valid code is consumed, so one sent a moment too early

@@ -6,13 +6,13 @@ namespace Interview.Web.Accounts.SigningIn;
 internal static class BrowserName
 {
     // User agents also name older browsers, so the most specific name comes first.
-    private static readonly ImmutableArray<(string Sign, string Name)> Browsers =
+    private static readonly ImmutableArray<(string Token, string Name)> Browsers =
     [
         ("Edg", "Edge"), ("OPR/", "Opera"), ("SamsungBrowser/", "Samsung Internet"), ("Firefox/", "Firefox"),
         ("FxiOS/", "Firefox"), ("CriOS/", "Chrome"), ("Chrome/", "Chrome"), ("Safari/", "Safari"),
     ];
 
-    private static readonly ImmutableArray<(string Sign, string Name)> Systems =
+    private static readonly ImmutableArray<(string Token, string Name)> Systems =
     [
         ("Android", "Android"), ("iPhone", "an iPhone"), ("iPad", "an iPad"), ("Windows", "Windows"),
         ("CrOS", "ChromeOS"), ("Mac OS", "a Mac"), ("Linux", "Linux"),
@@ -22,6 +22,6 @@ internal static class BrowserName
     public static string Describe(string userAgent) =>
         $"{Find(Browsers, userAgent) ?? "A browser"} on {Find(Systems, userAgent) ?? "another system"}";
 
-    private static string? Find(ImmutableArray<(string Sign, string Name)> names, string userAgent) =>
-        names.FirstOrDefault(entry => userAgent.Contains(entry.Sign, StringComparison.Ordinal)).Name;
+    private static string? Find(ImmutableArray<(string Token, string Name)> names, string userAgent) =>
+        names.FirstOrDefault(entry => userAgent.Contains(entry.Token, StringComparison.Ordinal)).Name;
 }

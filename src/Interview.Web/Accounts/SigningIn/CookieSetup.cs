@@ -26,7 +26,8 @@ internal static class CookieSetup
             options.Events.OnValidatePrincipal = Validate;
             options.Events.OnCheckSlidingExpiration = RenewDaily;
             options.Events.OnSigningOut = ClearOfflinePages;
-            options.Events.OnRedirectToLogin = options.Events.OnRedirectToAccessDenied = RedirectToSignIn;
+            options.Events.OnRedirectToLogin = RedirectToSignIn;
+            options.Events.OnRedirectToAccessDenied = RedirectToSignIn;
         });
         return services;
     }

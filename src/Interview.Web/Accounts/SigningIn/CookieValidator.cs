@@ -34,18 +34,18 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
         }
 
         var signIn = user.GetSignInId();
-        var answers = _cache.GetOrCreate(id, entry =>
+        var results = _cache.GetOrCreate(id, entry =>
         {
             entry.AbsoluteExpirationRelativeToNow = CacheDuration;
             return new ConcurrentDictionary<Guid, bool>();
         })!;
-        if (!answers.TryGetValue(signIn ?? Guid.Empty, out var holds))
+        if (!results.TryGetValue(signIn ?? Guid.Empty, out var isValid))
         {
-            holds = await signIns.IsValid(id, signIn);
-            answers[signIn ?? Guid.Empty] = holds;
+            isValid = await signIns.IsValid(id, signIn);
+            results[signIn ?? Guid.Empty] = isValid;
         }
 
-        return holds;
+        return isValid;
     }
 
     /// <summary>Invalidates the cached results for all of a learner's cookies.</summary>
@@ -66,7 +66,8 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
         var http = context.HttpContext;
         var user = context.Principal!;
         var isAccepted = http.RequestServices.GetRequiredService<SecondFactorRule>().Accepts(user);
-        http.Features.Set(isAccepted && user.GetSignInId() is not null ? AccountCookieFeature.Present : null);
+        var hasAccountCookie = isAccepted && user.GetSignInId() is not null;
+        http.Features.Set(hasAccountCookie ? AccountCookieFeature.Present : null);
         var validator = http.RequestServices.GetRequiredService<CookieValidator>();
         if (isAccepted && http.GetEndpoint()?.Metadata.GetMetadata<DefersCookieCheckAttribute>() is not null)
         {

@@ -33,13 +33,12 @@ internal sealed class KnownBrowser(IDataProtectionProvider protection)
 
         try
         {
-            if (_protector.Unprotect(cookie).Split(' ', 2) is [var number, var known]
-                && string.Equals(known, email, StringComparison.OrdinalIgnoreCase))
+            if (_protector.Unprotect(cookie).Split(' ', 2) is not [var browserId, var knownEmail])
             {
-                return number;
+                return null;
             }
 
-            return null;
+            return string.Equals(knownEmail, email, StringComparison.OrdinalIgnoreCase) ? browserId : null;
         }
         catch (CryptographicException)
         {

@@ -15,7 +15,7 @@ namespace Interview.Web.Accounts.SigningIn;
 /// </summary>
 internal sealed class SignInCircuitHandler(
     AuthenticationStateProvider authentication,
-    CookieValidator check,
+    CookieValidator cookieValidator,
     CircuitTeamAccess teamAccess,
     Organizations teams,
     IJSRuntime scripts)
@@ -36,7 +36,14 @@ internal sealed class SignInCircuitHandler(
         try
         {
             await Interlocked.Exchange(ref _lastTurn, turn.Task);
-            work = await IsAuthorized() ? next(activity) : Reload();
+            if (await IsAuthorized())
+            {
+                work = next(activity);
+            }
+            else
+            {
+                work = Reload();
+            }
         }
         finally
         {
@@ -61,7 +68,8 @@ internal sealed class SignInCircuitHandler(
     {
         try
         {
-            _isAuthorized = await check.IsValid(user) && await teamAccess.IsGranted(user.GetVisitorId(), teams);
+            _isAuthorized = await cookieValidator.IsValid(user)
+                && await teamAccess.IsGranted(user.GetVisitorId(), teams);
         }
         catch (Exception reason) when (DatabaseUnavailableException.IsOutage(reason))
         {

@@ -31,10 +31,11 @@ internal sealed class PasswordBlocklist : IPasswordValidator<Account>
     };
 
     /// <inheritdoc/>
-    public Task<IdentityResult> ValidateAsync(UserManager<Account> manager, Account user, string? password) =>
-        Task.FromResult(FindError(password ?? "", user.Email ?? "") is { } problem
-            ? IdentityResult.Failed(problem)
-            : IdentityResult.Success);
+    public Task<IdentityResult> ValidateAsync(UserManager<Account> manager, Account user, string? password)
+    {
+        var error = FindError(password ?? "", user.Email ?? "");
+        return Task.FromResult(error is null ? IdentityResult.Success : IdentityResult.Failed(error));
+    }
 
     /// <summary>Reads one password per line, with any line endings.</summary>
     public static FrozenSet<string> Parse(string list) =>
@@ -48,13 +49,9 @@ internal sealed class PasswordBlocklist : IPasswordValidator<Account>
         }
 
         string[] words = [SiteName, email, email.Split('@')[0]];
-        if (words.Any(
-            word => word.Length >= MinWordLength && GetRemainingLength(password, word) < MinRemainingLength))
-        {
-            return GuessableWordError;
-        }
-
-        return null;
+        var isGuessable = words.Any(
+            word => word.Length >= MinWordLength && GetRemainingLength(password, word) < MinRemainingLength);
+        return isGuessable ? GuessableWordError : null;
     }
 
     /// <summary>The password's length without a word, or its full length if it doesn't contain the word.</summary>

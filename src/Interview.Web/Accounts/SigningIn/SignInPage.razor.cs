@@ -1,0 +1,84 @@
+using Interview.Web.Accounts.Providers;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Identity;
+
+namespace Interview.Web.Accounts.SigningIn;
+
+/// <summary>The page where a user signs in with a password, a passkey, or a provider.</summary>
+public sealed partial class SignInPage
+{
+    [SupplyParameterFromForm(Name = "email")] public string? Email { get; set; }
+    [SupplyParameterFromForm(Name = "password")] public string? Password { get; set; }
+    [SupplyParameterFromQuery] public string? Refused { get; set; }
+
+    private ExternalLoginInfo? _connecting;
+    private bool _isMerging;
+
+    private bool IsSignedIn => Context.User.GetSignInId() is not null;
+
+    private bool IsCompanyFirst => SignUp.NeedsCompany && _connecting is null;
+
+    private bool AcceptsPassword => !Company.IsOn || _connecting is not null || _isMerging;
+
+    /// <summary>A form that was posted must be rendered, even if the time to connect or merge has run out.</summary>
+    private bool ShowsPasswordForm => AcceptsPassword || Password is not null;
+
+    private bool OffersSignUp => !IsSignedIn && _connecting is null && !SignUp.IsClosed;
+
+    private bool FocusesEmail => Problem is not null && string.IsNullOrEmpty(Email);
+
+    private bool FocusesPassword => Problem is not null && !string.IsNullOrEmpty(Email);
+
+    protected override async Task OnInitializedAsync()
+    {
+        Problem = SignInErrors.Describe(Refused);
+        _isMerging = await Merge.IsSecondSignIn(Next);
+        var nextPath = Next.Split('?')[0];
+        if (nextPath == ProviderSignIn.Page)
+        {
+            _connecting = await SignIn.GetExternalLoginInfoAsync();
+        }
+
+        Email ??= _connecting?.Principal.FindVerifiedEmail();
+    }
+
+    private string GetLead()
+    {
+        if (_isMerging)
+        {
+            return "Now sign in to your other account.";
+        }
+
+        if (IsSignedIn)
+        {
+            return "You're signed in. To make this change, sign in again.";
+        }
+
+        if (_connecting is not null)
+        {
+            return $"Sign in as you usually do. Then connect {_connecting.ProviderDisplayName}.";
+        }
+
+        return Rule.IsOn
+            ? "This site is for people with an account."
+            : "Your progress in this browser will be saved to your account.";
+    }
+
+    private async Task Submit()
+    {
+        if (!TryCountAttempt(Email, Browser.FindBrowserId(Context, Email)))
+        {
+            return;
+        }
+
+        var result = await SignIn.SignInWithPassword(Email ?? "", Password ?? "");
+        if (result is { Succeeded: false, RequiresTwoFactor: false, IsNotAllowed: false })
+        {
+            Problem = "The email address or password is wrong. After ten failed attempts, wait 15 minutes.";
+            return;
+        }
+
+        RefundAttempt();
+        Continue(result);
+    }
+}
