@@ -4,6 +4,7 @@ using Interview.Data.Questions;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Exchange;
+using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Web.Library.Questions.Own;
 using Interview.Web.Shared.Scheduling;
@@ -131,7 +132,13 @@ internal sealed class SetFolders(
         var texts = files
             .Where(file => file.Key.StartsWith(SetMarkdown.QuestionsFolder, StringComparison.OrdinalIgnoreCase))
             .ToList();
-        if (texts.Count > MaxQuestions || files[SetMarkdown.FileName].Length > MaxSetFileLength)
+        if (files[SetMarkdown.FileName].Length > MaxSetFileLength)
+        {
+            var limit = Numbers.FormatCount(MaxSetFileLength);
+            return (null, [$"{SetMarkdown.FileName} can have up to {limit} characters."]);
+        }
+
+        if (texts.Count > MaxQuestions)
         {
             return (null, [$"A folder can have up to {MaxQuestions} questions."]);
         }
