@@ -16,11 +16,12 @@ internal static partial class AikenRemarks
         var end = answer + 1;
         for (var start = SkipBlankLines(lines, end); start < lines.Length; start = SkipBlankLines(lines, end))
         {
+            var followsWithoutBlankLine = start == end;
             if (RemarkRegex().IsMatch(lines[start]))
             {
                 end = start + 1;
             }
-            else if (start == end && EndOfText(lines, start) is { } textEnd)
+            else if (followsWithoutBlankLine && EndOfText(lines, start) is { } textEnd)
             {
                 end = textEnd;
             }
@@ -62,7 +63,7 @@ internal static partial class AikenRemarks
         return Markdown.FromPlain(string.Join(' ', words).Trim());
     }
 
-    /// <summary>Lists the remarks, each with the words that the question must have.</summary>
+    /// <summary>Lists the remarks. The <c>Content</c> of each is its text without the label.</summary>
     public static IEnumerable<SourceText> ListSource(string[] remarks, int first) => remarks.Select(
         (line, place) => new SourceText(first + place, line) { Content = line[RemarkRegex().Match(line).Length..] });
 
@@ -75,14 +76,14 @@ internal static partial class AikenRemarks
     // Null if options follow the text, which makes it a question.
     private static int? EndOfText(TextLines lines, int start)
     {
-        var end = lines.FindIndex(start, line => line.Length == 0 || PartRegex().IsMatch(line));
+        var end = lines.FindIndex(start, line => line.Length == 0 || OptionOrAnswerRegex().IsMatch(line));
         if (end < 0)
         {
             return lines.Length;
         }
 
         var next = SkipBlankLines(lines, end);
-        if (next < lines.Length && PartRegex().IsMatch(lines[next]))
+        if (next < lines.Length && OptionOrAnswerRegex().IsMatch(lines[next]))
         {
             return null;
         }
@@ -99,5 +100,5 @@ internal static partial class AikenRemarks
 
     // The first option, or an answer.
     [GeneratedRegex(@"^([Aa][.)]|(?i:answer)\s*[:：])", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex PartRegex();
+    private static partial Regex OptionOrAnswerRegex();
 }

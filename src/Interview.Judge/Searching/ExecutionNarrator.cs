@@ -30,8 +30,10 @@ internal sealed class ExecutionNarrator(
 
     public string Outline => Advice.Length > 0 ? $"{_outline} system clock" : _outline.ToString();
 
-    /// <summary>False inside an atomic call, unless the check has put that call around the judged code.</summary>
+    /// <summary>False inside an atomic call, unless it's the check's own and the judged code didn't call it.</summary>
     private bool IsNarrating => IsListening && (!machine.IsAtomic || IsInAtomicCheck());
+
+    private bool IsOverPrintLimit => _prints > MaxPrints;
 
     private CallPhrases Phrases => field ??= new(machine, _quoter, values, transcript);
 
@@ -53,7 +55,8 @@ internal sealed class ExecutionNarrator(
             return;
         }
 
-        if (value.Tag == Tag.Object && at.Code.Instructions[at.Index].Op == Op.StoreCell)
+        var storesObjectInCell = value.Tag == Tag.Object && at.Code.Instructions[at.Index].Op == Op.StoreCell;
+        if (storesObjectInCell)
         {
             return;
         }
@@ -86,17 +89,22 @@ internal sealed class ExecutionNarrator(
 
     public void OnPrint(Value[] items, Value separator)
     {
-        if (!IsListening || _prints > MaxPrints
-            || machine.GetCallStack().FirstOrDefault() is not { Code.Author: Author.Learner } at)
+        if (!IsListening || IsOverPrintLimit)
+        {
+            return;
+        }
+
+        if (machine.GetCallStack().FirstOrDefault() is not { Code.Author: Author.Learner } at)
         {
             return;
         }
 
         _prints++;
-        var phrase = _prints > MaxPrints
+        var phrase = IsOverPrintLimit
             ? $"prints more, but a run shows only {MaxPrints} lines of output"
             : $"prints {values.QuoteOutput(items, separator)}";
-        transcript.Add(at, Importance.Change, phrase).IsClosed = true;
+        var line = transcript.Add(at, Importance.Change, phrase);
+        line.IsClosed = true;
         transcript.CurrentCall?.CanFold = false;
     }
 
@@ -107,7 +115,7 @@ internal sealed class ExecutionNarrator(
             return;
         }
 
-        // A test that follows from a call on the same line would say it twice.
+        // Skip a condition whose call has already been narrated on this line.
         var testsCall = at.Syntax is Call or Not(Call);
         if (testsCall && transcript.GetLine(at).Actions.Exists(action => action.Weight > Importance.Aside))
         {
@@ -153,7 +161,7 @@ internal sealed class ExecutionNarrator(
 
             _serviceCalls[transcript.CurrentThread] = (code.Name, transcript.Lines.Count);
         }
-        else if (FindLearnerInstruction() is not null && callers.All(call => call.Code.Author != Author.Learner))
+        else if (EntersLearnerCode(callers))
         {
             var label = FindReceiverLabel(code, arguments);
             var target = label is null ? "" : $" on {label}";
@@ -167,8 +175,15 @@ internal sealed class ExecutionNarrator(
         }
     }
 
-    private static bool IsPublicFunction(Code code) =>
-        code.Routine.Kind == RoutineKind.Function && code.Name is not ['_' or '<', ..];
+    private bool EntersLearnerCode(IEnumerable<Position> callers) =>
+        FindLearnerInstruction() is not null && callers.All(call => call.Code.Author != Author.Learner);
+
+    private static bool IsPublicFunction(Code code)
+    {
+        var isPrivate = code.Name.StartsWith('_');
+        var isGenerated = code.Name.StartsWith('<');
+        return code.Routine.Kind == RoutineKind.Function && !isPrivate && !isGenerated;
+    }
 
     /// <summary>Whether the check called a public method of the solution, directly or through its decorators.</summary>
     private static bool IsCalledByCheck(Code code, IEnumerable<Position> callers)
@@ -178,11 +193,21 @@ internal sealed class ExecutionNarrator(
             return false;
         }
 
-        // A decorator's wrapper captures the method that it wraps.
-        var caller = callers.Select(call => call.Code).FirstOrDefault(outer =>
-            outer.Author == Author.Check || (outer.Author == Author.Learner && outer.Captures.Length == 0));
+        var caller = callers.Select(call => call.Code).FirstOrDefault(IsCheckOrUnwrappedLearnerCode);
         return caller?.Author == Author.Check;
     }
+
+    // A decorator's wrapper captures the method that it wraps.
+    private static bool IsCheckOrUnwrappedLearnerCode(Code code) =>
+        code.Author == Author.Check || (code.Author == Author.Learner && code.Captures.Length == 0);
+
+    private static bool IsServiceOrCallback(Code code) =>
+        code is { Author: Author.Check } or { Author: Author.Learner, IsAtomic: true };
+
+    private bool IsReturningToCheck(Position from) =>
+        from.Code is { Author: Author.Learner, IsGenerator: false }
+        && IsNarrating
+        && machine.GetCallStack().FirstOrDefault() is { Code.Author: Author.Check };
 
     public void OnReturn(Position from, Value result)
     {
@@ -193,14 +218,12 @@ internal sealed class ExecutionNarrator(
                 Add(caller, step.Weight, step.Phrase, step.Outline);
             }
         }
-        else if (from.Code is { Author: Author.Check } or { Author: Author.Learner, IsAtomic: true }
-            && FindLearnerCall() is { } at)
+        else if (IsServiceOrCallback(from.Code) && FindLearnerCall() is { } at)
         {
             var phrase = Phrases.Describe(at, result, wasInterrupted: EndServiceCall(at));
             Add(at, Importance.Change, phrase, outline: from.Code.Name);
         }
-        else if (from.Code is { Author: Author.Learner, IsGenerator: false } && IsNarrating
-            && machine.GetCallStack().FirstOrDefault() is { Code.Author: Author.Check })
+        else if (IsReturningToCheck(from))
         {
             ReturnToCheck(from, result);
         }
@@ -215,7 +238,8 @@ internal sealed class ExecutionNarrator(
     public void OnRaise(Value error)
     {
         var name = machine.GetClass(error).Name;
-        var isInternal = name is "AttributeError" or "StopIteration" && FindLearnerInstruction() is null;
+        var canBeInternal = name is "AttributeError" or "StopIteration";
+        var isInternal = canBeInternal && FindLearnerInstruction() is null;
         if (IsListening && !isInternal
             && ThreadRoster.FindSite(machine.GetCallStack()) is { Code.Author: Author.Learner } at)
         {
@@ -250,7 +274,8 @@ internal sealed class ExecutionNarrator(
     public void Fail(Failure failure)
     {
         var message = Judgments.Broken(failure).Message;
-        if (failure.Error.Length > 0 || ThreadRoster.FindSite(machine.GetCallStack()) is not { } at)
+        var isUncaughtException = failure.Error.Length > 0;
+        if (isUncaughtException || ThreadRoster.FindSite(machine.GetCallStack()) is not { } at)
         {
             transcript.AddUncaught(failure.Place ?? new(Source.Code, 1), message);
             return;
@@ -321,7 +346,8 @@ internal sealed class ExecutionNarrator(
         return isMethod ? display.FindLabel(values.Unwrap(arguments[0])) : null;
     }
 
-    /// <summary>Merges a call's start into its end, or returns true if other steps came between them.</summary>
+    /// <summary>Forgets the thread's service call, and removes its "calls" step if that line is still open.</summary>
+    /// <returns>Whether the transcript has gained lines since the call started.</returns>
     private bool EndServiceCall(Position at)
     {
         if (!_serviceCalls.Remove(transcript.CurrentThread, out var call))

@@ -19,8 +19,10 @@ internal static class SituationExtensions
             return SettingWords.None;
         }
 
-        return new SettingWords(story.Words.SetItems(story.Controls.Select(
-            control => KeyValuePair.Create(control.Key, control.Value.Split(ScenarioStory.NoteSeparator)[0]))));
+        var labels = story.Controls.Select(control => KeyValuePair.Create(control.Key, WithoutNote(control.Value)));
+        return new SettingWords(story.Words.SetItems(labels));
+
+        static string WithoutNote(string text) => text.Split(ScenarioStory.NoteSeparator)[0];
     }
 
     /// <summary>The URL of a situation's page.</summary>

@@ -75,9 +75,9 @@ internal sealed record LinkTargets(
 
     private void CheckGuide(LinkUse link, string guide, FaultList faults)
     {
-        var isKnown = Topics.Contains(guide.Replace('#', '/'))
-            || Topics.Any(topic => topic.StartsWith($"{guide}/", StringComparison.Ordinal));
-        if (!isKnown)
+        // A link can name a topic as module/topic or as module#topic.
+        var isTopic = Topics.Contains(guide.Replace('#', '/'));
+        if (!isTopic && !IsModule(guide))
         {
             faults.Add(
                 link.Line,
@@ -85,6 +85,8 @@ internal sealed record LinkTargets(
                 "Write /guides/module, or /guides/module/topic with a topic of topics.yaml.");
         }
     }
+
+    private bool IsModule(string slug) => Topics.Any(topic => topic.StartsWith($"{slug}/", StringComparison.Ordinal));
 
     private void CheckPath(LinkUse link, FaultList faults)
     {
@@ -152,7 +154,7 @@ internal sealed record LinkTargets(
     {
         if (PictureFile.IsBesideQuestions(path))
         {
-            return PictureFile.PathOf("", path) is { } file && Content.Has(file);
+            return PictureFile.PathOf(content: "", path) is { } file && Content.Has(file);
         }
 
         return Address.IsOwnImage(path) && (WebRoot is null || File.Exists(Path.Combine(WebRoot, path[1..])));

@@ -37,10 +37,10 @@ public static class TestWiseGuessing
     {
         var publicQuestions = bank.Questions.Where(CanBeGuessed).ToArray();
         var results = new List<GuesserResult>();
-        results.AddRange(ComputeResults(kind: null, publicQuestions));
-        foreach (var group in publicQuestions.GroupBy(question => question.Kind, StringComparer.Ordinal))
+        results.AddRange(ComputeResults(kindQuestions: null, publicQuestions));
+        foreach (var kindQuestions in publicQuestions.GroupBy(question => question.Kind, StringComparer.Ordinal))
         {
-            results.AddRange(ComputeResults(group.Key, [.. group]));
+            results.AddRange(ComputeResults(kindQuestions.Key, [.. kindQuestions]));
         }
 
         results.AddRange(ComputeResults(QuestionIds.ReservedFolder, [.. bank.ReservedQuestions.Where(CanBeGuessed)]));
@@ -76,17 +76,17 @@ public static class TestWiseGuessing
 
     private static bool CanBeGuessed(Question question) => question is ChoiceQuestion or TrueFalseQuestion;
 
-    private static IEnumerable<GuesserResult> ComputeResults(string? kind, Question[] questions)
+    private static IEnumerable<GuesserResult> ComputeResults(string? kindQuestions, Question[] questions)
     {
         if (questions.Length == 0)
         {
             return [];
         }
 
-        return Guessers.Select(guesser => ComputeResult(guesser, kind, questions));
+        return Guessers.Select(guesser => ComputeResult(guesser, kindQuestions, questions));
     }
 
-    private static GuesserResult ComputeResult(Guesser guesser, string? kind, Question[] questions)
+    private static GuesserResult ComputeResult(Guesser guesser, string? kindQuestions, Question[] questions)
     {
         var median = Median(questions.OfType<TrueFalseQuestion>().Select(claim => MeasureClaim(guesser, claim)));
         var guesses = questions.Select(question => question switch
@@ -97,7 +97,7 @@ public static class TestWiseGuessing
         }).ToArray();
         return new GuesserResult(
             guesser.Name,
-            kind,
+            kindQuestions,
             questions.Length,
             guesses.Average(guess => guess.Chance),
             guesses.Average(guess => guess.Right));

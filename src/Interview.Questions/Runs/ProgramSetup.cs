@@ -47,10 +47,15 @@ internal sealed record ProgramSetup : RunSetup
     public override string GetFingerprint()
     {
         var steps = ProgramText.Print(Parse()).Split('\n', StringSplitOptions.TrimEntries)
-            .Select(step => string.Join(';', step.Split("; ").Where(statement => statement != "skip")));
-        var order = Order is null ? [] : Run()[0].Race!.Order;
+            .Select(WithoutSkips);
+        var order = Order is null ? [] : FindOrderActuallyRun();
         return string.Join('\n', steps.Where(step => step.Length > 0)) + string.Concat(order);
     }
+
+    private static string WithoutSkips(string step) =>
+        string.Join(';', step.Split("; ").Where(statement => statement != "skip"));
+
+    private Sequence<int> FindOrderActuallyRun() => Run()[0].Race!.Order;
 
     private static Sequence<int> ParseOrder(string order) => [.. order.Select(letter => letter - 'A')];
 
@@ -59,18 +64,19 @@ internal sealed record ProgramSetup : RunSetup
     {
         var space = ScheduleSpace.Count(system, MaxStates).Space
             ?? throw new FormatException($"The program has over {MaxStates} states. Shorten it, or give an order.");
-        return space.Endings.Select(ending => ending.State)
-            .GroupBy(state => (state.Values, state.Counters, state.Events, system.IsBroken(state)))
-            .Select(endings => space.FindRun(endings.ToHashSet()))
-            .Prepend(ParseOrder(system.Program.Labels.Example));
+        var statesByOutcome = space.Endings.Select(ending => ending.State)
+            .GroupBy(state => (state.Values, state.Counters, state.Events, system.IsBroken(state)));
+        var orderPerOutcome = statesByOutcome.Select(states => space.FindRun(states.ToHashSet()));
+        var example = ParseOrder(system.Program.Labels.Example);
+        return orderPerOutcome.Prepend(example);
     }
 
     private static object GetValue(RaceRun run, string name)
     {
         var value = run.System.ValueOf(run.Last, name);
-        var isMissing = run.Last.Ttls.ElementAtOrDefault(run.Program.Variable(name)) == RedisKeys.Missing;
+        var isMissingKey = run.Last.Ttls.ElementAtOrDefault(run.Program.Variable(name)) == RedisKeys.Missing;
         var texts = run.Program.Labels.Texts;
-        if (isMissing && !texts.IsEmpty)
+        if (isMissingKey && !texts.IsEmpty)
         {
             return "nil";
         }

@@ -29,11 +29,8 @@ internal sealed class MockScripts
         _registers = registers;
         _common = new(() => CommonIntents.Read(ReadOptional($"{Folder}/intents.yaml", "{}")));
         _vectors = new(ReadVectors);
-        _current = mocks.Where(mock => mock.Mock is not null).ToFrozenDictionary(
-            mock => mock.Slug,
-            mock => CreateVersion(
-                mock, new(() => ReadOptional(MockSource.ScriptPath(mock.Slug), MockSource.EmptyScript))),
-            StringComparer.Ordinal);
+        _current = mocks.Where(mock => mock.Mock is not null)
+            .ToFrozenDictionary(mock => mock.Slug, CreateCurrentVersion, StringComparer.Ordinal);
     }
 
     public Lexicon Lexicon =>
@@ -68,6 +65,13 @@ internal sealed class MockScripts
         return _restored.GetOrAdd((slug, snapshot), key => Restore(key.Slug, key.Snapshot))?.Mock;
     }
 
+    private MockVersion CreateCurrentVersion(ReadMock mock)
+    {
+        var script = new Lazy<BankFile>(() => ReadOptional(MockSource.ScriptPath(mock.Slug), MockSource.EmptyScript));
+        return CreateVersion(mock, script);
+    }
+
+    /// <summary>Returns <see cref="WordVectors.None"/> if the file is absent, and null if it's invalid.</summary>
     private WordVectors? ReadVectors()
     {
         if (!_content.Has(VectorsPath))
@@ -109,7 +113,7 @@ internal sealed class MockScripts
     private (MockScript, FaultList) Read(ReadMock mock, BankFile file)
     {
         var reader = new ScriptReader(mock, file, _registers);
-        var script = reader.Read(_common.Value, (script, synonyms) => CreateMatcher(mock.Slug, script, synonyms));
+        var script = reader.Read(_common.Value, (draft, synonyms) => CreateMatcher(mock.Slug, draft, synonyms));
         return (script, file.Faults);
     }
 

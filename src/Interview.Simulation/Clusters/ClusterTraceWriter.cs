@@ -73,6 +73,7 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
         Sentence(
             $"{_describer.Node.Describe(message)} from {_describer.Lane(from)} to {_describer.Lane(process)} is lost"));
 
+    // Sentence takes only an interpolated string, so the text is wrapped in one.
     public void AddEvent(int process, TraceEventKind kind, string text) =>
         Trace.Add(process, kind, Sentence($"{text}"));
 

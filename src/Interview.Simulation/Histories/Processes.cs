@@ -34,7 +34,9 @@ internal sealed class Processes
             var clientProcesses = new List<List<int>>();
             foreach (var index in client)
             {
-                processes.Add(index, clientProcesses, earlier => operations[earlier].Return < operations[index].Call);
+                processes.Add(index, clientProcesses, EndsBeforeThisStarts);
+
+                bool EndsBeforeThisStarts(int other) => operations[other].Return < operations[index].Call;
             }
         }
 
@@ -85,6 +87,7 @@ internal sealed class Processes
             return process[^1];
         }
 
+        // Operations are added in call order, and the second-last one ended before the last one was called.
         return process.Count > 1 ? process[^2] : None;
     }
 }

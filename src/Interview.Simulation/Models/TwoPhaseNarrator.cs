@@ -9,12 +9,12 @@ internal sealed class TwoPhaseNarrator : INarrator<TwoPhaseState, TwoPhaseAction
     private const int Coordinator = 0;
 
     private readonly TraceBuilder _trace;
-    private readonly int[] _votes;
-    private int _decision;
+    private readonly int[] _voteEvents;
+    private int _decisionEvent;
 
     public TwoPhaseNarrator(int managers)
     {
-        _votes = new int[managers];
+        _voteEvents = new int[managers];
         _trace = new(
         [
             new Lane("TM", "transaction manager"),
@@ -31,24 +31,24 @@ internal sealed class TwoPhaseNarrator : INarrator<TwoPhaseState, TwoPhaseAction
         {
             case TwoPhaseActionKind.DecideCommit or TwoPhaseActionKind.DecideAbort:
                 var decision = action.Kind == TwoPhaseActionKind.DecideCommit ? "Commit" : "Abort";
-                _decision = _trace.Add(
+                _decisionEvent = _trace.Add(
                     Coordinator,
                     TraceEventKind.Send,
                     $"{text} and sends {decision} to all.",
                     new StateChange("state", after.IsCommitSent ? "committed" : "aborted"));
                 break;
             case TwoPhaseActionKind.ReceivePrepared:
-                _trace.Receive(Coordinator, _votes[action.Manager], $"{text}.");
+                _trace.Receive(Coordinator, _voteEvents[action.Manager], $"{text}.");
                 break;
             case TwoPhaseActionKind.Prepare:
-                _votes[action.Manager] = _trace.Add(
+                _voteEvents[action.Manager] = _trace.Add(
                     lane, TraceEventKind.Send, $"{text} and sends Prepared.", Change(after, action.Manager));
                 break;
             case TwoPhaseActionKind.ChooseAbort:
                 _trace.Add(lane, TraceEventKind.Local, $"{text}.", Change(after, action.Manager));
                 break;
             default:
-                _trace.Receive(lane, _decision, $"{text}.", Change(after, action.Manager));
+                _trace.Receive(lane, _decisionEvent, $"{text}.", Change(after, action.Manager));
                 break;
         }
     }

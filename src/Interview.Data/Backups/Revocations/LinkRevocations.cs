@@ -14,18 +14,19 @@ internal static class LinkRevocations
         await Read<LiveInterviewRow>(old, "live interviews", nameof(LiveInterviewRow.Id), nameof(LiveInterviewRow.Key)),
     ];
 
-    private static async Task<Revocation> Read<TRow>(InterviewDb old, string name, string idColumn, string keyColumn)
+    private static async Task<Revocation> Read<TRow>(
+        InterviewDb beforeRestore, string name, string idColumn, string keyColumn)
         where TRow : class
     {
-        var latestKeys = await ReadKeys(old);
-        return new Revocation($"the links to {name}", async db =>
+        var latestKeys = await ReadKeys(beforeRestore);
+        return new Revocation($"the links to {name}", async restored =>
         {
             var changed = 0;
-            foreach (var (id, key) in await ReadKeys(db))
+            foreach (var (id, key) in await ReadKeys(restored))
             {
                 if (key is not null && latestKeys.TryGetValue(id, out var latest) && latest != key)
                 {
-                    var link = db.Set<TRow>().Where(row => EF.Property<Guid>(row, idColumn) == id);
+                    var link = restored.Set<TRow>().Where(row => EF.Property<Guid>(row, idColumn) == id);
                     changed += await link.ExecuteUpdateAsync(
                         rows => rows.SetProperty(row => EF.Property<string?>(row, keyColumn), latest));
                 }

@@ -90,8 +90,16 @@ internal sealed class ListHistory
 
     /// <summary>The steps of a kind, with the indexes of their transactions.</summary>
     public IEnumerable<(int Transaction, TStep Step)> Steps<TStep>()
-        where TStep : ListStep =>
-        Transactions.Index().SelectMany(item => item.Item.Steps.OfType<TStep>().Select(step => (item.Index, step)));
+        where TStep : ListStep
+    {
+        foreach (var (index, transaction) in Transactions.Index())
+        {
+            foreach (var step in transaction.Steps.OfType<TStep>())
+            {
+                yield return (index, step);
+            }
+        }
+    }
 
     private ImmutableArray<int> LongestRead(string key) => Reads
         .Where(read => read.Step.Key == key)

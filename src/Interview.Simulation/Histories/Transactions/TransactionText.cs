@@ -81,8 +81,7 @@ public static class TransactionText
             throw cursor.Fault("a one-letter list name");
         }
 
-        var key = cursor.Next.ToString();
-        cursor.TryTake(cursor.Next);
+        var key = cursor.Take(1);
         var digits = cursor.Position;
         var values = cursor.TakeWhile(char.IsAsciiDigit).Select(digit => digit - '0').ToImmutableArray();
         if (!isAppend)

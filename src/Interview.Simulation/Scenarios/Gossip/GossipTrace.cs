@@ -31,9 +31,7 @@ internal sealed class GossipTrace
         int[] knowing = [0, .. rounds.SelectMany(round => round).Select(learning => learning.To)];
         int[] missed = [.. Enumerable.Range(0, rumor.Nodes).Except(knowing).Take(1)];
         _missed = missed.Length == 0 ? null : missed[0];
-        _nodes = rumor.Nodes <= MaxNodes
-            ? [.. Enumerable.Range(0, rumor.Nodes)]
-            : [.. knowing.Take(MaxNodes - missed.Length).Concat(missed).Order()];
+        _nodes = ChooseShownNodes(rumor.Nodes, knowing, missed);
         _trace = new TraceBuilder([.. _nodes.Select(node => new Lane($"N{node + 1}", "node"))]);
     }
 
@@ -57,6 +55,17 @@ internal sealed class GossipTrace
         return run._trace.Build();
     }
 
+    private static int[] ChooseShownNodes(int nodeCount, int[] knowing, int[] missed)
+    {
+        if (nodeCount <= MaxNodes)
+        {
+            return [.. Enumerable.Range(0, nodeCount)];
+        }
+
+        var firstInformed = knowing.Take(MaxNodes - missed.Length);
+        return [.. firstInformed.Concat(missed).Order()];
+    }
+
     private void Spread()
     {
         var known = 1;
@@ -72,7 +81,9 @@ internal sealed class GossipTrace
             var callers = _rumor.Pulls ? _rumor.Nodes : known;
             var contacts = callers * _rumor.Targets;
             known += learnt.Length;
-            if (round < RoundsShown - 1 || round == _rounds.Length - 1)
+            var isEarly = round < RoundsShown - 1;
+            var isLast = round == _rounds.Length - 1;
+            if (isEarly || isLast)
             {
                 _trace.Add(
                     0, TraceEventKind.Local,
@@ -94,6 +105,7 @@ internal sealed class GossipTrace
         }
         else
         {
+            // This run reached every node, but the promise is about 99% of runs (GossipScenario.TargetProbability).
             _trace.Add(
                 0, TraceEventKind.Violation,
                 $"This time, {ProseNumber.Count(deadline, "round")} will do, but not in 99 of 100 cases.");

@@ -10,6 +10,8 @@ namespace Interview.Simulation.Scenarios.Saga;
 internal sealed class SagaRuns
 {
     private const long LatencyMicroseconds = 5_000;
+    private const long ReaderReadsAtMicroseconds = 2 * LatencyMicroseconds;
+    private const int NoFailingStep = 0;
     private const long EndMicroseconds = 1_000_000;
     private const int MaxShown = 5;
     private const int StepsShownAtEachEnd = 2;
@@ -56,7 +58,7 @@ internal sealed class SagaRuns
     /// <summary>How many compensations commit if every one succeeds in the end.</summary>
     public int Compensations { get; }
 
-    /// <summary>Whether the reader acts on a state that is undone if every compensation succeeds.</summary>
+    /// <summary>Whether the reader acts on a change that's later undone, if no compensation fails.</summary>
     public bool IsMisled { get; }
 
     /// <summary>A phrase that counts a failed saga's uncompensated steps, such as <c>2 steps stay</c>.</summary>
@@ -75,7 +77,7 @@ internal sealed class SagaRuns
         Retries = settings.IsOn(SagaScenario.Retry),
         PendingStates = settings.IsOn(SagaScenario.Pending),
         HasReader = settings.IsOn(SagaScenario.Reader),
-        ReadMicroseconds = 2 * LatencyMicroseconds,
+        ReadMicroseconds = ReaderReadsAtMicroseconds,
     };
 
     /// <summary>Returns the worst run's trace, omitting the middle steps of a long saga.</summary>
@@ -88,17 +90,18 @@ internal sealed class SagaRuns
             return false;
         }
 
+        var isAfterStart = traceEvent.AtMicroseconds > 0;
         return traceEvent.Kind switch
         {
             TraceEventKind.Timer => !traceEvent.Changes.IsEmpty,
-            TraceEventKind.Local => traceEvent.AtMicroseconds > 0,
+            TraceEventKind.Local => isAfterStart,
             _ => true,
         };
     }
 
     private bool IsInOmittedStep(TraceEvent? traceEvent)
     {
-        var lastStep = _options.FailingStep == 0 ? _options.Steps : _options.FailingStep;
+        var lastStep = _options.FailingStep == NoFailingStep ? _options.Steps : _options.FailingStep;
         if (traceEvent is null || lastStep <= MaxShown)
         {
             return false;

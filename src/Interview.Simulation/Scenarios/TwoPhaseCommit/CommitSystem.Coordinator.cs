@@ -31,7 +31,7 @@ internal sealed partial class CommitSystem
             return Can(Name, state with { IsDown = true, HasCrashed = true }, Coordinator, TraceEventKind.Crash);
         }
 
-        if (_point == TwoPhaseCommitScenario.NoCrash)
+        if (_crashPoint == TwoPhaseCommitScenario.NoCrash)
         {
             return Cannot(Name, state, "With these settings, it never crashes.");
         }
@@ -39,7 +39,7 @@ internal sealed partial class CommitSystem
         return Cannot(Name, state, $"With these settings, it only crashes {PointInWords}.");
     }
 
-    private string PointInWords => _point switch
+    private string PointInWords => _crashPoint switch
     {
         "p0" => "before it asks for votes",
         "p1" => "after the first vote",
@@ -49,7 +49,7 @@ internal sealed partial class CommitSystem
         _ => "after all participants have heard the decision",
     };
 
-    private bool IsAtPoint(CommitState state) => _point switch
+    private bool IsAtPoint(CommitState state) => _crashPoint switch
     {
         "p0" => state.Mail.All(mail => mail == CommitMail.None),
         "p1" => state.Mail.Count(mail => mail != CommitMail.None) == 1 && state.Votes != 0,

@@ -15,7 +15,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
     private const int Coordinator = 0;
 
     private readonly int _count;
-    private readonly string _point;
+    private readonly string _crashPoint;
     private readonly bool _peersTalk;
     private readonly bool _isReplicated;
 
@@ -28,12 +28,12 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
             ])
     {
         _count = Lanes.Length - 1;
-        _point = settings.Text(TwoPhaseCommitScenario.Crash);
+        _crashPoint = settings.Text(TwoPhaseCommitScenario.Crash);
         _peersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers);
         _isReplicated = settings.IsOn(TwoPhaseCommitScenario.Replicated);
         Initial = new(
-            Sequence.Repeat(_count, CommitPart.Working), Sequence.Repeat(_count, CommitMail.None), 0, 0,
-            CommitPart.Working, IsDown: false, HasCrashed: false);
+            Sequence.Repeat(_count, CommitPart.Working), Sequence.Repeat(_count, CommitMail.None),
+            Votes: 0, Told: 0, Decision: CommitPart.Working, IsDown: false, HasCrashed: false);
     }
 
     public override CommitState Initial { get; }
@@ -42,7 +42,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
     [
         new(
             "atomic",
-            state => state.Parts.IndexOf(CommitPart.Committed) < 0 || state.Parts.IndexOf(CommitPart.Aborted) < 0,
+            state => !HasMixedOutcome(state),
             _ => "One participant has committed and another has aborted."),
         new(
             "nobody-waits",
@@ -76,6 +76,9 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
     ];
 
     private static bool IsDecided(CommitPart part) => part is CommitPart.Committed or CommitPart.Aborted;
+
+    private static bool HasMixedOutcome(CommitState state) =>
+        state.Parts.IndexOf(CommitPart.Committed) >= 0 && state.Parts.IndexOf(CommitPart.Aborted) >= 0;
 
     private static int BitOf(int participant) => 1 << participant;
 

@@ -23,10 +23,12 @@ internal sealed partial class DailyBackupService(
             var folder = Directory.CreateDirectory(settings.Folder);
             DeleteAbandonedFiles(folder);
             var creation = await DatabaseBackup.FindCreation(database);
-            var earlierBackups = creation is null ? [] : DailyBackupFiles.ListBefore(settings.Folder, creation.At);
-            if (earlierBackups.Count > 0)
+            var previousDatabaseBackups = creation is null
+                ? []
+                : DailyBackupFiles.ListBefore(settings.Folder, creation.At);
+            if (previousDatabaseBackups.Count > 0)
             {
-                DatabaseIsNew(earlierBackups[0].FullName);
+                LogDatabaseIsNew(previousDatabaseBackups[0].FullName);
 
                 // The newest backup is the one that an operator restores, so it must not be an empty one.
                 if (creation!.IsUnused)
@@ -43,7 +45,7 @@ internal sealed partial class DailyBackupService(
                 BackupWritten(path);
             }
 
-            DeleteOldBackups(name, earlierBackups);
+            DeleteOldBackups(name, previousDatabaseBackups);
         }
         catch (Exception reason) when (
             reason is DatabaseUnavailableException or IOException or UnauthorizedAccessException)
@@ -59,13 +61,13 @@ internal sealed partial class DailyBackupService(
     /// <inheritdoc/>
     protected override void LogFailure(Exception reason) => BackupFailed(reason.Message);
 
-    private void DeleteOldBackups(string todaysName, List<FileInfo> earlierBackups)
+    private void DeleteOldBackups(string todaysName, List<FileInfo> previousDatabaseBackups)
     {
         // Today's file always stays, even if a wrong clock has left files with later dates.
         // So do an earlier database's backups, which may be all that's left of it.
         var expired = DailyBackupFiles.List(settings.Folder)
             .Where(file => file.Extension == $".{Extension}" && file.Name != todaysName)
-            .ExceptBy(earlierBackups.Select(file => file.Name), file => file.Name, StringComparer.Ordinal)
+            .ExceptBy(previousDatabaseBackups.Select(file => file.Name), file => file.Name, StringComparer.Ordinal)
             .Skip(settings.Keep - 1);
         foreach (var file in expired)
         {
@@ -90,7 +92,7 @@ internal sealed partial class DailyBackupService(
         LogLevel.Warning,
         "The database is newer than the backup {Path}, so it may have replaced a lost one. Older backups are kept.",
         EventName = "DatabaseIsNew")]
-    private partial void DatabaseIsNew(string path);
+    private partial void LogDatabaseIsNew(string path);
 
     [LoggerMessage(LogLevel.Error, "The daily backup failed; retrying in an hour. {Reason}")]
     private partial void BackupFailed(string reason);

@@ -32,6 +32,8 @@ internal sealed class QuestionPicker(
     /// <summary>The number of single-answer questions asked before any other kind.</summary>
     private const int InitialSimpleQuestions = 5;
 
+    private static readonly Guid NoSession = Guid.Empty;
+
     /// <summary>The bank's practice questions, in teaching order by topic and then easiest first.</summary>
     public ImmutableArray<Question> Questions { get; } =
     [
@@ -104,13 +106,13 @@ internal sealed class QuestionPicker(
             return null;
         }
 
-        var first = await Choose(user, day, options, [], Guid.Empty);
+        var first = await Choose(user, day, options, asked: [], NoSession);
         if (first is null)
         {
             return null;
         }
 
-        var matching = await ListMatching(user, options, day, Guid.Empty);
+        var matching = await ListMatching(user, options, day, NoSession);
         var available = matching.Count(question =>
             options.Wish != Wish.OnlyDue || day.Reviews.Contains(question.Id, StringComparer.Ordinal));
         return await practice.Start(user, options.LimitTo(available), asksCertainty, first);
@@ -183,10 +185,18 @@ internal sealed class QuestionPicker(
         return await ChooseOther(user, day, options, asked, matching);
     }
 
-    private static Question? FindDueReview(DailyPlan day, IReadOnlyList<string> asked, List<Question> matching) =>
-        day.Reviews.Except(asked, StringComparer.Ordinal)
-            .Join(matching, id => id, question => question.Id, (_, question) => question, StringComparer.Ordinal)
-            .FirstOrDefault();
+    private static Question? FindDueReview(DailyPlan day, IReadOnlyList<string> asked, List<Question> matching)
+    {
+        foreach (var id in day.Reviews.Except(asked, StringComparer.Ordinal))
+        {
+            if (matching.Find(question => question.Id == id) is { } review)
+            {
+                return review;
+            }
+        }
+
+        return null;
+    }
 
     private async Task<ChosenQuestion?> ChooseOther(
         Guid user, DailyPlan day, PracticeOptions options, IReadOnlyList<string> asked, List<Question> matching)
@@ -195,7 +205,8 @@ internal sealed class QuestionPicker(
         var now = time.GetUtcNow();
         var chooser = new PracticeChooser(day.Coached.Progress, skills, asked, now);
         var isBeginner = skills.Count < InitialSimpleQuestions && options.Wish != Wish.OnlyDue;
-        var pools = ListPools(FollowsPlan(options) ? day : null, matching);
+        var dayToFollow = FollowsPlan(options) ? day : null;
+        var pools = ListPools(dayToFollow, matching);
         if (isBeginner)
         {
             pools = PutSingleChoiceFirst(pools);
@@ -237,9 +248,10 @@ internal sealed class QuestionPicker(
         {
             var skills = day.Learner.Answers.Skills;
             var unseen = matching.FindAll(question => !question.IsBackground && !skills.ContainsKey(question.Id));
-            var first = day.Coached.WeakTopics.Concat(day.List[Activity.NewTopics]?.Subjects ?? []).ToList();
+            var todaysTopics = day.List[Activity.NewTopics]?.Subjects ?? [];
+            var priorityTopics = day.Coached.WeakTopics.Concat(todaysTopics).ToList();
             var started = day.Coached.StartedTopics;
-            yield return unseen.Where(question => first.Contains(question.Topic, StringComparer.Ordinal));
+            yield return unseen.Where(question => priorityTopics.Contains(question.Topic, StringComparer.Ordinal));
             yield return unseen.Where(question => started.Contains(question.Topic, StringComparer.Ordinal));
         }
 
@@ -291,7 +303,9 @@ internal sealed class QuestionPicker(
         var timesSeen = pastSeeds.CountBy(family.IndexOf).ToDictionary();
         var first = (ulong)Random.Shared.NextInt64();
         var seeds = Enumerable.Range(0, VariantsToTry).Select(step => first + (ulong)step);
-        return Pool.Draw(seeds, 1, seed => timesSeen.GetValueOrDefault(family.IndexOf(seed)), first)[0];
+        return Pool.Draw(seeds, count: 1, CountTimesSeen, seed: first)[0];
+
+        int CountTimesSeen(ulong seed) => timesSeen.GetValueOrDefault(family.IndexOf(seed));
     }
 
     private bool Matches(PracticeOptions options, Question question) =>

@@ -6,7 +6,7 @@ using Interview.Questions;
 namespace Interview.Web.Library.Questions.Grid;
 
 /// <summary>Applies an edit to rows of the grid, all or none.</summary>
-/// <param name="save">Stores edits, and returns an error message or null. A preview stores nothing.</param>
+/// <param name="save">Stores edits, and returns an error message or null. It's null for a preview.</param>
 internal sealed class GridEditor(OwnQuestions parser, Func<IEnumerable<ItemEdit>, Task<string?>>? save)
 {
     public async Task<GridResult> Edit(IReadOnlyList<GridRow> rows, RowEdit edit)
