@@ -9,7 +9,8 @@ public sealed class DeletionLogTests
         "AccountMerges.cs", "Corrections.cs", "DatabaseMove.cs", "DecisionMessages.cs", "DocumentVersions.cs",
         "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchRounds.cs", "MemberMerge.cs",
         "NumericAnswerRepair.cs", "PlanMerge.cs", "QuestionRatings.cs", "QuizSessions.cs", "SessionCode.cs",
-        "ShortInterviewDrafts.cs", "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs", "Scorecards.cs",
+        "ShortInterviewDrafts.cs", "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs",
+        "Scorecards.cs",
 
         // This undoes an import, which is an edit like any other that a restore takes back.
         "ItemImports.cs",

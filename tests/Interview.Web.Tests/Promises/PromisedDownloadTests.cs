@@ -90,7 +90,8 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
                from column in table.Columns
                select $"{table.Name}.{column.Name} as {table.Title}: {column.Title}",
             .. Enum.GetValues<Decision>().Select(decision => $"decision = {DecisionLabels.GetLabel(decision)}"),
-            .. Enum.GetValues<Recommendation>().Select(value => $"recommendation = {LiveInterviewText.GetLabel(value)}"),
+            .. Enum.GetValues<Recommendation>()
+                .Select(value => $"recommendation = {LiveInterviewText.GetLabel(value)}"),
             .. Enum.GetValues<ScoreGroup>().Select(group => $"group = {RecordLabels.GetLabel(group)}"),
         ]);
     }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Emails;
 using Interview.Data.Model;
 
@@ -16,6 +17,7 @@ internal sealed class InvitationRecord
     public required InvitationStatus Status { get; init; }
 
     /// <summary>Computes <see cref="Invitation.Status"/> as a SQL CASE, so that callers can filter by it.</summary>
+    [SuppressMessage("Roslynator", "RCS1238", Justification = "EF Core translates only ?: to a CASE.")]
     public static IQueryable<InvitationRecord> Query(
         InterviewDb db, IQueryable<CandidateRow> candidates, DateTimeOffset now) =>
         from row in candidates

@@ -65,7 +65,8 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
         var saved = Assert.Single(await Get<ShortInterviews>().ListForUser(user, Cancel));
         var named = Guide.Interview!;
         Assert.Equal(named.Opening, saved.Find(ShortInterviewStep.Opening)!.Subject);
-        Assert.Contains(named.Checks, id => Bank.Find(id)!.ContentHash == saved.Find(ShortInterviewStep.Check)!.Subject);
+        Assert.Contains(
+            named.Checks, id => Bank.Find(id)!.ContentHash == saved.Find(ShortInterviewStep.Check)!.Subject);
         Assert.Contains(Get<CurveballPicker>().Find(saved.Curveball!)!.Title, named.Curveballs);
     }
 
@@ -128,7 +129,8 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
     public async Task An_answer_stays_with_its_question_after_the_guide_has_changed()
     {
         var user = (await Start(10)).User;
-        var answer = new ShortInterviewAnswer(ShortInterviewStep.FollowUp, "A question that's gone?", "My words.", false);
+        var answer = new ShortInterviewAnswer(
+            ShortInterviewStep.FollowUp, "A question that's gone?", "My words.", false);
         await Get<ShortInterviews>().TrySave(user, new(Topic, 0) { Answers = [answer], FinishedOn = App.Today });
 
         var page = await Browser.Page(Url);

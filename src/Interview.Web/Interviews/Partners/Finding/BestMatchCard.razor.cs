@@ -39,12 +39,8 @@ public sealed partial class BestMatchCard
 
     private bool OffersToKeepLooking => CanStartLooking && (IsBooked || HasOffers);
 
-    /// <inheritdoc/>
-    protected override void OnParametersSet()
-    {
-        // The card shows the first offer, unless a booked match takes its place.
-        _otherOffers = [.. Home.Offers.Skip(IsBooked ? 0 : 1)];
-    }
+    /// <summary>The card shows the first offer, unless a booked match takes its place.</summary>
+    protected override void OnParametersSet() => _otherOffers = [.. Home.Offers.Skip(IsBooked ? 0 : 1)];
 
     private static bool IsShownProposal(MatchSummary match)
     {
