@@ -17,9 +17,9 @@ public abstract class LeakTests(Database database)
         ApiKeys.Create: Owner
         ApiKeys.ListForTeam: Owner
         ApiKeys.Withdraw: Owner
+        AssessmentReports.GetOverview: Viewer
         AssessmentReports.GetRanking: Viewer
         AssessmentReports.GetReport: Viewer
-        AssessmentReports.GetOverview: Viewer
         AssessmentReports.GetStatistics: Viewer
         Assessments.Create: Curator
         Assessments.CreatePublicLink: Curator
@@ -88,12 +88,6 @@ public abstract class LeakTests(Database database)
         GradingTeams.SetOneReviewer: Curator
         IdempotentInvitations.Invite: Curator
         IdempotentInvitations.InviteFirst: Curator
-        LiveInterviewControls.Cancel: Reviewer
-        LiveInterviewControls.End: Reviewer
-        LiveInterviewControls.ReplaceLink: Reviewer
-        LiveInterviewControls.SetPanel: Reviewer
-        LiveInterviewKits.GetForInterview: Viewer
-        LiveInterviewKits.GetForSet: Viewer
         InvitationCopies.InviteMember: Owner
         InvitationCopies.Renew: Curator
         InvitationCopies.SendSample: Curator
@@ -107,6 +101,12 @@ public abstract class LeakTests(Database database)
         JoinRules.ListForTeam: Owner
         JoinRules.Remove: Owner
         JoinRules.Set: Owner
+        LiveInterviewControls.Cancel: Reviewer
+        LiveInterviewControls.End: Reviewer
+        LiveInterviewControls.ReplaceLink: Reviewer
+        LiveInterviewControls.SetPanel: Reviewer
+        LiveInterviewKits.GetForInterview: Viewer
+        LiveInterviewKits.GetForSet: Viewer
         LiveInterviews.FindRecords: Viewer
         LiveInterviews.SetDeletionDate: Curator
         LiveInterviews.Start: Reviewer
