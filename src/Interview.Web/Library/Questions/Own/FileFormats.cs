@@ -15,7 +15,7 @@ internal static class FileFormats
         new("moodle", "Moodle XML", ".xml", "For Moodle: all but code and drills, with pictures"),
         new("gift", "GIFT", ".gift", "For Moodle, as readable text: no steps to order, no pictures"),
         new("aiken", "Aiken", ".aiken", "For small quiz tools: only questions with one correct option"),
-        new("qti", "QTI", ".zip", "For Canvas and test platforms: all but code and drills, with pictures"),
+        new("qti", "QTI", ".zip", "For test platforms that read QTI 3: all but code and drills, with pictures"),
         new("csv", "CSV", ".csv", "For spreadsheets: all but code and drills, with pictures as links"),
         new("markdown", "Markdown", ".zip", "For another site like this one: everything"),
     ];
