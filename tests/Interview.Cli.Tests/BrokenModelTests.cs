@@ -11,7 +11,7 @@ public sealed class BrokenModelTests(ProgramCopy copy) : IClassFixture<ProgramCo
     [InlineData("concurrency/forty-second-job", "RedisKeys.AdvanceTime", ReturnsFirstArgument)] // No key expires.
     [InlineData("concurrency/fencing-stale-holder", "FencedStorage.Accepts", ReturnsTrue)]
     [InlineData("concurrency/redlock-restart", "LockServer.IsHeldAt", ReturnsTrue)] // No master forgets.
-    [InlineData("replication/quorum-overlap", "QuorumModel.Includes", ReturnsFalse)] // Quorums never overlap.
+    [InlineData("replication/quorum-overlap", "QuorumModel.ContainsAnyOfFirst", ReturnsFalse)] // No overlap.
     [InlineData("replication/two-edits-two-regions", "ConflictPolicies.Resolve", ReturnsLastArgument)]
     [InlineData("failures/cap-cut-off-side", "PartitionModel.HasMajority", ReturnsTrue)]
     [InlineData("failures/five-nodes-two-data-centers", "MajorityGroup.get_Majority", OneBecomesZero)] // Half.
