@@ -24,6 +24,21 @@ public sealed class RegressionTests
         Judging.Expect(Verdict.Broken, Judging.Judge(Code, Judging.TwoThreads));
     }
 
+    // Python 3.12's grammar: type_param_seq is one or more parameters, with an optional trailing comma.
+    [Theory]
+    [InlineData("[T]", Verdict.Holds)]
+    [InlineData("[T,]", Verdict.Holds)]
+    [InlineData("[K: int, V,]", Verdict.Holds)]
+    [InlineData("[]", Verdict.Refused)]
+    [InlineData("[T,,]", Verdict.Refused)]
+    [InlineData("[T][U]", Verdict.Refused)]
+    public void Type_parameters_follow_the_grammar_of_Python(string parameters, Verdict expected)
+    {
+        var code = $"def first{parameters}(items): return items[0]\n" + Judging.Checking("assert first([1]) == 1");
+
+        Judging.Expect(expected, Judging.Judge(code));
+    }
+
     [Theory]
     [MemberData(nameof(Titles))]
     public void A_program_gets_the_verdict_in_its_first_line(string title)

@@ -361,14 +361,21 @@ internal sealed partial class Parser
     /// <summary>Skips Python 3.12 type parameters, which are ignored like annotations.</summary>
     private void SkipTypeParameters()
     {
-        while (_tokens.TryTake("[") || _tokens.Peek(-1).Text == ",")
+        if (!_tokens.TryTake("["))
+        {
+            return;
+        }
+
+        do
         {
             _tokens.TakeName();
             SkipAnnotation(":");
-            if (!_tokens.TryTake(",") && !_tokens.TryTake("]"))
-            {
-                throw _tokens.Unexpected("`]`");
-            }
+        }
+        while (_tokens.TryTake(",") && !_tokens.IsNext("]"));
+
+        if (!_tokens.TryTake("]"))
+        {
+            throw _tokens.Unexpected("`]`");
         }
     }
 
