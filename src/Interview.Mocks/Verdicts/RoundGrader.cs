@@ -71,7 +71,7 @@ internal sealed class RoundGrader
     {
         if (_round.HasEarlierRules)
         {
-            return _round.Session.Level != InterviewLevel.Mid || dives.Contains(point.Dive ?? dives[0]);
+            return _round.Session.Level != InterviewLevel.Mid || point.Dive is null || dives.Contains(point.Dive.Value);
         }
 
         return point switch

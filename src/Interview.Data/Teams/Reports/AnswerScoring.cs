@@ -55,7 +55,9 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
                 return false;
             }
 
-            var rescored = With(Correction.CreatePending(number: 2, latest.Text, ImmutableDictionary<int, int>.Empty));
+            // Apply the same text again by today's rule, which matches options by their wording.
+            var rescored = With(
+                Correction.CreatePending(latest.Number + 1, latest.Text, ImmutableDictionary<int, int>.Empty));
             return !rescored.AfterTextCorrections.Score.Equals(AfterTextCorrections.Score);
         }
     }

@@ -30,7 +30,12 @@ internal sealed partial class WordVectors
     public static WordVectors? Read(byte[] file)
     {
         var end = file.AsSpan().IndexOf("\n\n"u8);
-        var words = Encoding.UTF8.GetString(file, 0, Math.Max(0, end)).Split('\n');
+        if (end < 0)
+        {
+            return null;
+        }
+
+        var words = Encoding.UTF8.GetString(file, 0, end).Split('\n');
         var vectorsStart = end + 2;
         if (file.Length != vectorsStart + ((long)words.Length * EntrySize))
         {
