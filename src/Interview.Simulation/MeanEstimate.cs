@@ -15,15 +15,15 @@ public sealed record MeanEstimate(double Mean, double StandardError, long Trials
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(trials, 2);
         var mean = 0.0;
-        var squares = 0.0;
+        var squaredDeviations = 0.0;
         for (var i = 1L; i <= trials; i++)
         {
             var outcome = trial();
             var deviation = outcome - mean;
             mean += deviation / i;
-            squares += deviation * (outcome - mean);
+            squaredDeviations += deviation * (outcome - mean);
         }
 
-        return new MeanEstimate(mean, Math.Sqrt(squares / (trials - 1) / trials), trials);
+        return new MeanEstimate(mean, Math.Sqrt(squaredDeviations / (trials - 1) / trials), trials);
     }
 }

@@ -64,10 +64,10 @@ internal sealed record NumberText
     public int ComparedWith(NumberText other) =>
         (_written.Numerator * other._written.Denominator).CompareTo(other._written.Numerator * _written.Denominator);
 
-    private static NumberText? ReadQuotient(string above, string below)
+    private static NumberText? ReadQuotient(string numeratorText, string denominatorText)
     {
-        if (TryWhole(above.Trim(), NumberStyles.AllowLeadingSign, out var numerator)
-            && TryWhole(below.Trim(), NumberStyles.None, out var denominator)
+        if (TryWhole(numeratorText.Trim(), NumberStyles.AllowLeadingSign, out var numerator)
+            && TryWhole(denominatorText.Trim(), NumberStyles.None, out var denominator)
             && !denominator.IsZero)
         {
             return new(Fraction.Of(numerator, denominator), digits: null);
@@ -102,6 +102,7 @@ internal sealed record NumberText
         return new(Fraction.Of(numerator, BigInteger.Pow(10, digits)), digits);
     }
 
+    /// <summary>Whether the mark could be a thousands separator, as in <c>1,234</c> but not <c>0,234</c>.</summary>
     private static bool IsAmbiguous(string text, int mark, int decimals) =>
         text[mark] == ',' && decimals == 3 && text.AsSpan(0, mark).IndexOfAnyInRange('1', '9') >= 0;
 

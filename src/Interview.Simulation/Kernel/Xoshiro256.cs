@@ -20,11 +20,11 @@ public sealed class Xoshiro256
     /// <param name="seed">Any value.</param>
     public Xoshiro256(ulong seed)
     {
-        var fill = new SplitMix64(seed);
-        _s0 = fill.Next();
-        _s1 = fill.Next();
-        _s2 = fill.Next();
-        _s3 = fill.Next();
+        var seeder = new SplitMix64(seed);
+        _s0 = seeder.Next();
+        _s1 = seeder.Next();
+        _s2 = seeder.Next();
+        _s3 = seeder.Next();
     }
 
     private Xoshiro256(ulong s0, ulong s1, ulong s2, ulong s3)

@@ -15,12 +15,12 @@ public abstract class SharedCounter
     public const int MostThreads = 8;
 
     private readonly ImmutableArray<CounterStep> _program;
-    private readonly int _writeDone;
+    private readonly int _stepsThroughWrite;
 
     private protected SharedCounter(int threads, ImmutableArray<CounterStep> program)
     {
         _program = program;
-        _writeDone = program.IndexOf(CounterStep.Write) + 1;
+        _stepsThroughWrite = program.IndexOf(CounterStep.Write) + 1;
         Initial = new(0, [.. new CounterThread[Required.Within(threads, 1, MostThreads)]]);
     }
 
@@ -105,7 +105,7 @@ public abstract class SharedCounter
     internal static string NameOf(int thread) => $"T{thread + 1}";
 
     /// <summary>How many threads have written.</summary>
-    internal int Written(CounterState state) => state.Threads.Count(thread => thread.StepsDone >= _writeDone);
+    internal int Written(CounterState state) => state.Threads.Count(thread => thread.StepsDone >= _stepsThroughWrite);
 
     private CounterStep? NextOf(CounterState state, int thread)
     {

@@ -49,20 +49,20 @@ public sealed class TwoPhaseCommit
     /// <inheritdoc/>
     public void Enabled(in TwoPhaseState state, ICollection<TwoPhaseAction> into)
     {
-        var isOpen = state.Coordinator == CoordinatorStatus.Init;
-        if (isOpen && AllReceived(state))
+        var isUndecided = state.Coordinator == CoordinatorStatus.Init;
+        if (isUndecided && AllReceived(state))
         {
             into.Add(new(TwoPhaseActionKind.DecideCommit, 0));
         }
 
-        if (isOpen)
+        if (isUndecided)
         {
             into.Add(new(TwoPhaseActionKind.DecideAbort, 0));
         }
 
         for (var manager = 0; manager < Managers; manager++)
         {
-            if (isOpen && state.HasSent(manager))
+            if (isUndecided && state.HasSent(manager))
             {
                 into.Add(new(TwoPhaseActionKind.ReceivePrepared, manager));
             }

@@ -10,6 +10,7 @@ namespace Interview.Simulation.Models;
 public readonly record struct TwoPhaseState
 {
     private const int BitsEach = 4;
+    private const ulong StatusMask = 0b0011;
     private const ulong Sent = 0b0100;
     private const ulong Received = 0b1000;
     private const int CoordinatorShift = 60;
@@ -24,7 +25,7 @@ public readonly record struct TwoPhaseState
     }
 
     /// <summary>The transaction manager's status in two-phase commit.</summary>
-    public CoordinatorStatus Coordinator => (CoordinatorStatus)((_bits >> CoordinatorShift) & 0b11);
+    public CoordinatorStatus Coordinator => (CoordinatorStatus)((_bits >> CoordinatorShift) & StatusMask);
 
     /// <summary>Whether Commit has been sent. Once sent, it stays deliverable forever.</summary>
     public bool IsCommitSent => (_bits & CommitSent) != 0;
@@ -34,7 +35,7 @@ public readonly record struct TwoPhaseState
 
     /// <summary>Returns a resource manager's status.</summary>
     /// <param name="manager">The resource manager's zero-based index.</param>
-    public ManagerStatus StatusOf(int manager) => (ManagerStatus)((_bits >> (manager * BitsEach)) & 0b11);
+    public ManagerStatus StatusOf(int manager) => (ManagerStatus)((_bits >> (manager * BitsEach)) & StatusMask);
 
     /// <summary>Whether a resource manager ever sent its message Prepared.</summary>
     /// <param name="manager">The resource manager's zero-based index.</param>
@@ -48,7 +49,7 @@ public readonly record struct TwoPhaseState
 
     internal TwoPhaseState With(CoordinatorStatus coordinator)
     {
-        var withoutStatus = _bits & ~(0b11UL << CoordinatorShift);
+        var withoutStatus = _bits & ~(StatusMask << CoordinatorShift);
         var sent = coordinator == CoordinatorStatus.Committed ? CommitSent : AbortSent;
         return new(withoutStatus | ((ulong)coordinator << CoordinatorShift) | sent);
     }
@@ -57,7 +58,7 @@ public readonly record struct TwoPhaseState
     {
         var shift = manager * BitsEach;
         var sent = status == ManagerStatus.Prepared ? Sent << shift : 0;
-        var withoutStatus = _bits & ~(0b11UL << shift);
+        var withoutStatus = _bits & ~(StatusMask << shift);
         return new(withoutStatus | ((ulong)status << shift) | sent);
     }
 
@@ -74,13 +75,13 @@ public readonly record struct TwoPhaseState
         }
 
         var bits = _bits & (0b1111UL << CoordinatorShift);
-        var at = 0;
-        for (var kind = 0; kind < counts.Length; kind++)
+        var position = 0;
+        for (var managerBits = 0; managerBits < counts.Length; managerBits++)
         {
-            for (var i = 0; i < counts[kind]; i++)
+            for (var i = 0; i < counts[managerBits]; i++)
             {
-                bits |= (ulong)kind << (at * BitsEach);
-                at++;
+                bits |= (ulong)managerBits << (position * BitsEach);
+                position++;
             }
         }
 

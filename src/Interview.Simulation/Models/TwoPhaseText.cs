@@ -28,7 +28,7 @@ internal static class TwoPhaseText
                 state.IsCommitSent ? "TM decides to abort" : "TM decides to commit",
                 $"TM has decided to {(state.IsCommitSent ? "commit" : "abort")}."));
         }
-        else if (Missing(state, managers) is { } missing)
+        else if (FindMissingVote(state, managers) is { } missing)
         {
             into.Add(new("TM decides to commit", $"TM has not received Prepared from {NameOf(missing)}."));
         }
@@ -46,7 +46,7 @@ internal static class TwoPhaseText
 
     public static string NameOf(int manager) => $"RM{manager + 1}";
 
-    private static int? Missing(TwoPhaseState state, int managers)
+    private static int? FindMissingVote(TwoPhaseState state, int managers)
     {
         for (var manager = 0; manager < managers; manager++)
         {

@@ -169,10 +169,10 @@ public sealed record SharedVariable(string Name, long Initial)
     /// </summary>
     internal string? Column { get; init; } = "value";
 
-    /// <summary>Whether it's a Redis key that doesn't exist at first.</summary>
+    /// <summary>Whether the variable is a Redis key that doesn't exist at first.</summary>
     internal bool IsMissing { get; init; }
 
-    /// <summary>What finds its row, if it comes from typed SQL.</summary>
+    /// <summary>The key of the variable's row, or null if the variable doesn't come from a SQL statement.</summary>
     internal RowKey? Key { get; init; }
 
     internal bool SharesRow(SharedVariable other)

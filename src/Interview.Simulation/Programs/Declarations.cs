@@ -32,7 +32,7 @@ internal sealed class Declarations(SqlSchema schema)
         return found.Count == 0 ? null : (found[0].Line, found[0].At);
     }
 
-    /// <summary>Returns false if the line continues with something else.</summary>
+    /// <summary>Reads a declaration, or returns false if none comes next.</summary>
     public bool TryParse(LineReader line)
     {
         if (DeclarationParser.TryReadStorage(line) is { } storage)
@@ -118,9 +118,9 @@ internal sealed class Declarations(SqlSchema schema)
                 return [name];
             }
 
-            var typed = Variables.Find(variable =>
+            var sqlVariable = Variables.Find(variable =>
                 variable.Key is not null && variable.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
-            return schema.ListMarkers(name) ?? [typed?.Name ?? name];
+            return schema.ListMarkers(name) ?? [sqlVariable?.Name ?? name];
         }
     }
 

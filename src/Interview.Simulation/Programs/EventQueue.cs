@@ -25,7 +25,7 @@ internal sealed record EventQueue(Sequence<long> Committed, long LastId, Sequenc
         {
             "published" => distinct.Count,
             "duplicates" => Published.Count - distinct.Count,
-            _ => distinct.Where((id, index) => distinct.Take(index).Any(earlier => earlier > id)).Count(),
+            _ => CountReordered(distinct),
         };
     }
 
@@ -73,6 +73,10 @@ internal sealed record EventQueue(Sequence<long> Committed, long LastId, Sequenc
             digest.Add(client.Inserted).Add(client.Locked).Add(client.Deleted).Add(client.Batch).Add(client.Polled);
         }
     }
+
+    /// <summary>Counts the IDs that come after a higher ID.</summary>
+    private static int CountReordered(List<long> ids) =>
+        ids.Where((id, index) => ids.Take(index).Any(earlier => earlier > id)).Count();
 
     private EventQueue With(int thread, QueueClient client) => this with { Clients = Clients.With(thread, client) };
 

@@ -198,7 +198,7 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
             throw Fault(start - 1, "this text has no closing quotation mark.");
         }
 
-        if (line[start..end].EnumerateRunes().Any(rune => rune.Value is < ' ' or (>= 0xFFFD and <= 0xFFFF)))
+        if (line[start..end].EnumerateRunes().Any(rune => IsUndisplayable(rune.Value)))
         {
             throw Fault(start, "this text has a character that can't be displayed.");
         }
@@ -314,6 +314,9 @@ internal sealed partial class LineReader(string line, int number, TextValues tex
         char.IsAsciiLetter(word[^1]) && end < line.Length && IsWordLetter(line[end]);
 
     private static bool IsWordLetter(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-';
+
+    /// <summary>Matches C0 control characters, the replacement character, and the two noncharacters after it.</summary>
+    private static bool IsUndisplayable(int codePoint) => codePoint is < ' ' or (>= 0xFFFD and <= 0xFFFF);
 
     [GeneratedRegex(@"\G(-?\d|'|(?i:true|false|null|nil)\b)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex LiteralStartRegex();

@@ -25,7 +25,7 @@ internal sealed record ProgramLabels
     /// <summary>What an order of statements is called, since "order" can also mean a purchase.</summary>
     public string Noun { get; init; } = "order";
 
-    /// <summary>The order to open on, such as ABAB, where A is the first thread.</summary>
+    /// <summary>The order that the widget shows first, such as ABAB, where A is the first thread.</summary>
     public string Example { get; init; } = "";
 }
 

@@ -10,13 +10,13 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 {
     private readonly ProgramSystem _system;
     private readonly TraceBuilder _trace;
-    private readonly int _store;
+    private readonly int _storeLane;
     private readonly HashSet<int> _waiting = [];
 
     public ProgramNarrator(ProgramSystem system)
     {
         _system = system;
-        _store = system.Program.Threads.Length;
+        _storeLane = system.Program.Threads.Length;
         _trace = new TraceBuilder(
         [
             .. system.Program.Threads.Select(thread => new Lane(thread.Name, "thread")),
@@ -26,15 +26,15 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 
     public void Step(in ProgramState before, in Turn action, in ProgramState after)
     {
-        foreach (var happened in _system.Happenings(before, action))
+        foreach (var happening in _system.Happenings(before, action))
         {
-            Record(happened);
-            _trace.Name(Outcome(happened));
+            Record(happening);
+            _trace.Name(Outcome(happening));
         }
 
         if (_system.IsBroken(after))
         {
-            _trace.Add(_store, TraceEventKind.Violation, _system.Broken(after));
+            _trace.Add(_storeLane, TraceEventKind.Violation, _system.Broken(after));
         }
     }
 
@@ -43,88 +43,89 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 
     public Trace Build() => _trace.Build();
 
-    private void Record(Happening happened)
+    private void Record(Happening happening)
     {
-        switch (happened.Kind)
+        switch (happening.Kind)
         {
             case HappeningKind.Waits:
-                _waiting.Add(happened.Thread);
-                _trace.Receive(_store, RecordRequest(happened), happened.Text);
+                _waiting.Add(happening.Thread);
+                _trace.Receive(_storeLane, RecordRequest(happening), happening.Text);
                 break;
             case HappeningKind.Restarts:
-                RecordReply(happened, _trace.Add(_store, TraceEventKind.Send, happened.Text));
-                _waiting.Remove(happened.Thread);
+                RecordReply(happening, _trace.Add(_storeLane, TraceEventKind.Send, happening.Text));
+                _waiting.Remove(happening.Thread);
                 break;
-            case HappeningKind.Runs when Crashes(happened):
-                _trace.Add(happened.Thread, TraceEventKind.Crash, happened.Text, SharedChanges(happened));
+            case HappeningKind.Runs when Crashes(happening):
+                _trace.Add(happening.Thread, TraceEventKind.Crash, happening.Text, SharedChanges(happening));
                 break;
-            case HappeningKind.Runs when UsesStore(happened):
-                RecordStoreStep(happened);
+            case HappeningKind.Runs when UsesStore(happening):
+                RecordStoreStep(happening);
                 break;
             default:
-                _trace.Add(happened.Thread, TraceEventKind.Local, happened.Text, Locals(happened));
+                _trace.Add(happening.Thread, TraceEventKind.Local, happening.Text, Locals(happening));
                 break;
         }
     }
 
     /// <summary>Returns the stable name for a happening's last trace event.</summary>
-    private string? Outcome(Happening happened) => happened.Kind switch
+    private string? Outcome(Happening happening) => happening.Kind switch
     {
-        HappeningKind.Waits => $"blocks {Name(happened)}",
+        HappeningKind.Waits => $"blocks {Name(happening)}",
         HappeningKind.Restarts => "has to start again",
-        HappeningKind.Runs when Crashes(happened) => null,
-        _ => $"finishes step {happened.Step + 1}",
+        HappeningKind.Runs when Crashes(happening) => null,
+        _ => $"finishes step {happening.Step + 1}",
     };
 
-    private void RecordStoreStep(Happening happened)
+    private void RecordStoreStep(Happening happening)
     {
-        if (_waiting.Remove(happened.Thread))
+        if (_waiting.Remove(happening.Thread))
         {
-            RecordReply(happened, _trace.Add(_store, TraceEventKind.Send, happened.Text, SharedChanges(happened)));
+            var sendEvent = _trace.Add(_storeLane, TraceEventKind.Send, happening.Text, SharedChanges(happening));
+            RecordReply(happening, sendEvent);
             return;
         }
 
-        _trace.Receive(_store, RecordRequest(happened), happened.Text, SharedChanges(happened));
-        RecordReply(happened, _trace.Add(_store, TraceEventKind.Send, $"The store answers {Name(happened)}."));
+        _trace.Receive(_storeLane, RecordRequest(happening), happening.Text, SharedChanges(happening));
+        RecordReply(happening, _trace.Add(_storeLane, TraceEventKind.Send, $"The store answers {Name(happening)}."));
     }
 
-    private int RecordRequest(Happening happened)
+    private int RecordRequest(Happening happening)
     {
-        var step = _system.Program.Threads[happened.Thread].Steps[happened.Step];
+        var step = _system.Program.Threads[happening.Thread].Steps[happening.Step];
         var request = _trace.Add(
-            happened.Thread, TraceEventKind.Send, $"{Name(happened)} asks: {ProgramText.Format(step)}.");
-        _trace.Name($"starts step {happened.Step + 1}");
+            happening.Thread, TraceEventKind.Send, $"{Name(happening)} asks: {ProgramText.Format(step)}.");
+        _trace.Name($"starts step {happening.Step + 1}");
         return request;
     }
 
-    private void RecordReply(Happening happened, int sending)
+    private void RecordReply(Happening happening, int sendEvent)
     {
-        if (_system.Replies?.Invoke(happened) is { } reply)
+        if (_system.Replies?.Invoke(happening) is { } reply)
         {
             if (reply.IsLost)
             {
-                _trace.Drop(happened.Thread, sending, reply.Text);
+                _trace.Drop(happening.Thread, sendEvent, reply.Text);
             }
             else
             {
-                _trace.Receive(happened.Thread, sending, reply.Text);
+                _trace.Receive(happening.Thread, sendEvent, reply.Text);
             }
 
             return;
         }
 
-        var locals = Locals(happened);
-        _trace.Receive(happened.Thread, sending, $"{Name(happened)} {DescribeReply(happened, locals)}.", locals);
+        var locals = Locals(happening);
+        _trace.Receive(happening.Thread, sendEvent, $"{Name(happening)} {DescribeReply(happening, locals)}.", locals);
     }
 
-    private static string DescribeReply(Happening happened, ImmutableArray<StateChange> locals)
+    private static string DescribeReply(Happening happening, ImmutableArray<StateChange> locals)
     {
-        if (happened.Kind == HappeningKind.Restarts)
+        if (happening.Kind == HappeningKind.Restarts)
         {
             return "learns that it has to start again";
         }
 
-        if (happened.After.Threads[happened.Thread].End != ThreadEnd.None)
+        if (happening.After.Threads[happening.Thread].End != ThreadEnd.None)
         {
             return "learns that it has to give up";
         }
@@ -137,35 +138,35 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         return "knows " + string.Join(", ", locals.Select(local => $"{local.Variable} = {local.Value}"));
     }
 
-    private string Name(Happening happened) => _system.Program.Threads[happened.Thread].Name;
+    private string Name(Happening happening) => _system.Program.Threads[happening.Thread].Name;
 
-    private bool UsesStore(Happening happened) => _system.Program.Threads[happened.Thread].Steps[happened.Step]
+    private bool UsesStore(Happening happening) => _system.Program.Threads[happening.Thread].Steps[happening.Step]
         .Statements.Any(statement => statement is not (Programs.Compute or Require or Count or CountOnce or Skip));
 
-    private static bool Crashes(Happening happened) =>
-        happened.After.Threads[happened.Thread].End == ThreadEnd.Crashed;
+    private static bool Crashes(Happening happening) =>
+        happening.After.Threads[happening.Thread].End == ThreadEnd.Crashed;
 
-    private ImmutableArray<StateChange> SharedChanges(Happening happened) =>
+    private ImmutableArray<StateChange> SharedChanges(Happening happening) =>
     [
         .. Changes(
             [.. _system.Program.Variables.Select(variable => variable.Name)],
-            happened.Before.Values,
-            happened.After.Values),
-        .. Changes(_system.Program.Counters, happened.Before.Counters, happened.After.Counters),
+            happening.Before.Values,
+            happening.After.Values),
+        .. Changes(_system.Program.Counters, happening.Before.Counters, happening.After.Counters),
     ];
 
     /// <summary>Returns the locals that a step assigned, even if their values didn't change.</summary>
-    private ImmutableArray<StateChange> Locals(Happening happened)
+    private ImmutableArray<StateChange> Locals(Happening happening)
     {
-        var names = _system.Program.Locals[happened.Thread];
-        var before = happened.Before.Threads[happened.Thread];
-        var after = happened.After.Threads[happened.Thread];
+        var names = _system.Program.Locals[happening.Thread];
+        var before = happening.Before.Threads[happening.Thread];
+        var after = happening.After.Threads[happening.Thread];
         if (after.End != ThreadEnd.None)
         {
             return [];
         }
 
-        var assigned = _system.Program.Threads[happened.Thread].Steps[happened.Step].Statements
+        var assigned = _system.Program.Threads[happening.Thread].Steps[happening.Step].Statements
             .Select(statement => statement.Target)
             .ToArray();
         return

@@ -109,7 +109,7 @@ internal sealed partial class ProgramParser
         line.ExpectEnd();
     }
 
-    /// <summary>Goes on with the client that a transcript's marker names, such as "T1" or "Session 1".</summary>
+    /// <summary>Switches to the client that a transcript's marker names, such as "T1" or "Session 1".</summary>
     private void SwitchTo(string client, LineReader line)
     {
         var id = char.ToUpperInvariant(client[^1]);
@@ -117,6 +117,7 @@ internal sealed partial class ProgramParser
         _thread = _threads.Find(thread => thread.Name == name);
         if (_thread is null)
         {
+            // A short marker such as "A" or "T1" gets no label. A longer one such as "session 1" becomes the label.
             var label = client.Length > 2 ? $"{char.ToUpperInvariant(client[0])}{client[1..]}" : null;
             AddThread(name, label, line);
         }
@@ -134,7 +135,7 @@ internal sealed partial class ProgramParser
         }
     }
 
-    /// <summary>Reads a declaration, a part of the setup, or a thread's statement. Returns only the last.</summary>
+    /// <summary>Reads a thread's statement and returns it, or reads a declaration or setup and returns null.</summary>
     private Statement? ParseItem(LineReader line)
     {
         line.Locals = null;
@@ -202,7 +203,7 @@ internal sealed partial class ProgramParser
         }
 
         var at = line.At;
-        var hasCommandSyntax = !ShortNotationRegex().IsMatch(line.Rest) || IsBesideCommands(line.Rest);
+        var hasCommandSyntax = !ShortNotationRegex().IsMatch(line.Rest) || IsSharedKeywordUsedAsCommand(line.Rest);
         line.Locals = thread.Locals;
         var statement = new StatementParser(line, _schema, _text).Parse();
         var isCommand = hasCommandSyntax
@@ -229,7 +230,7 @@ internal sealed partial class ProgramParser
     }
 
     // "commit" and "del k" belong to both notations.
-    private bool IsBesideCommands(string statement) =>
+    private bool IsSharedKeywordUsedAsCommand(string statement) =>
         SharedKeywordRegex().IsMatch(statement) && (_hasCommands || _declarations.Variables.Count == 0);
 
     /// <summary>Builds the program, mapping validation errors to source positions.</summary>
@@ -241,7 +242,7 @@ internal sealed partial class ProgramParser
         var isInterleaved = !_order.SequenceEqual(_order.Order());
         if (labels.Example.Length == 0 && isInterleaved)
         {
-            // A transcript opens in its own order.
+            // The widget first shows the order in which the transcript lists the steps.
             labels = labels with { Example = string.Concat(_order.Select(thread => (char)('A' + thread))) };
         }
 
@@ -259,10 +260,10 @@ internal sealed partial class ProgramParser
                 Source = _hasCommands ? _text.ReplaceLineEndings("\n").TrimEnd() : null,
             };
         }
-        catch (ProgramRuleException broken)
+        catch (ProgramRuleException error)
         {
-            var (line, at) = FindPlace(broken.Fault.Place) ?? _lastLine;
-            throw line.Fault(at, broken.Fault.Text);
+            var (line, at) = FindPlace(error.Fault.Place) ?? _lastLine;
+            throw line.Fault(at, error.Fault.Text);
         }
     }
 

@@ -15,6 +15,9 @@ internal static class ProgramRules
     public const int MaxNameLength = 24;
     public const long MaxLiteral = 1_000_000;
 
+    /// <summary>The thread index of a <see cref="ProgramPlace"/> that is outside every thread.</summary>
+    private const int NoThread = -1;
+
     private const string TextInArithmetic = "A text can't be added or subtracted.";
 
     private static readonly ImmutableArray<string> Reserved =
@@ -51,7 +54,7 @@ internal static class ProgramRules
         if (count is < MinThreads or > MaxThreads)
         {
             yield return new(
-                new ProgramPlace(-1), $"A program must have {MinThreads} to {MaxThreads} threads, not {count}.");
+                new ProgramPlace(NoThread), $"A program must have {MinThreads} to {MaxThreads} threads, not {count}.");
         }
 
         for (var thread = 0; thread < count; thread++)
@@ -61,9 +64,9 @@ internal static class ProgramRules
                 yield return fault;
             }
 
-            if (new ThreadRules(program, thread).FirstFault() is { } broken)
+            if (new ThreadRules(program, thread).FirstFault() is { } threadFault)
             {
-                yield return broken;
+                yield return threadFault;
             }
         }
     }
@@ -75,12 +78,13 @@ internal static class ProgramRules
         if (names.Length > MaxDeclarations)
         {
             yield return new(
-                new ProgramPlace(-1), $"There can be at most {MaxDeclarations} declarations, not {names.Length}.");
+                new ProgramPlace(NoThread),
+                $"There can be at most {MaxDeclarations} declarations, not {names.Length}.");
         }
 
         for (var i = 0; i < names.Length; i++)
         {
-            var place = new ProgramPlace(-1, i);
+            var place = new ProgramPlace(NoThread, i);
             var declared = program.Variables.ElementAtOrDefault(i);
             if (!IsName(names[i]) && !IsKeyName(declared))
             {
@@ -106,9 +110,10 @@ internal static class ProgramRules
 
     private static IEnumerable<ProgramFault> PromiseFaults(ConcurrentProgram program)
     {
-        var place = new ProgramPlace(-1);
+        var place = new ProgramPlace(NoThread);
         var messages = program.Labels.Failures.Concat(program.Labels.Warnings);
-        foreach (var condition in program.Promise.Concat(messages.Select(message => message.When).OfType<Condition>()))
+        var messageConditions = messages.Select(message => message.When).OfType<Condition>();
+        foreach (var condition in program.Promise.Concat(messageConditions))
         {
             if (ExpressionFault(condition.Left) is { } left)
             {

@@ -55,15 +55,15 @@ public sealed record ProgramRun(
         var turns = new List<Turn>();
         var state = system.Initial;
         var enabled = new List<Turn>();
-        var last = -1;
+        var previousThread = -1;
         while (!system.IsLast(state))
         {
             enabled.Clear();
             system.Enabled(state, enabled);
-            var turn = enabled.FirstOrDefault(turn => turn.Thread > last, enabled[0]);
+            var turn = enabled.FirstOrDefault(turn => turn.Thread > previousThread, enabled[0]);
             system.TryApply(state, turn, out state);
             turns.Add(turn);
-            last = turn.Thread;
+            previousThread = turn.Thread;
         }
 
         return Of(system, turns);

@@ -13,7 +13,7 @@ namespace Interview.Simulation.Programs;
 public sealed class ProgramSystem
     : ISystem<ProgramState, Turn>, INarrated<ProgramState, Turn>, IProcesses<Turn>
 {
-    private readonly Func<ProgramState, string>? _broken;
+    private readonly Func<ProgramState, string>? _describeViolation;
 
     /// <summary>Creates a transition system for a program.</summary>
     /// <param name="counting">The definition of a distinct run.</param>
@@ -30,11 +30,11 @@ public sealed class ProgramSystem
         Program = program;
         Counting = counting;
         DetectsDeadlocks = detectsDeadlocks;
-        _broken = broken;
+        _describeViolation = broken;
         Initial = new ProgramState(
             [.. program.Variables.Select(variable => variable.Initial)],
             program.InitialCounters,
-            [.. program.Locals.Select(names => new ThreadState(0, 0, 0, Zeros(names.Length)))],
+            [.. program.Locals.Select(names => new ThreadState(Given: 0, Next: 0, Statement: 0, Zeros(names.Length)))],
             [])
         {
             Ttls = GetInitialTtls(program),
@@ -53,7 +53,7 @@ public sealed class ProgramSystem
 
     /// <summary>
     /// Whether a deadlock on rows aborts a transaction, as in a real database. Any other deadlock then fails the run.
-    /// An execution has no waiting statement to abort, so there, every deadlock fails.
+    /// When executions are counted, there's no waiting statement to abort, so every deadlock fails the run.
     /// </summary>
     internal bool AbortsDeadlocks { get; init; }
 
@@ -161,9 +161,9 @@ public sealed class ProgramSystem
     public string Name(in ProgramState state, in Turn action)
     {
         var thread = Program.Threads[action.Thread];
-        var own = state.Threads[action.Thread];
-        var step = Math.Max(own.Next, own.Given);
-        return own.End != ThreadEnd.None
+        var threadState = state.Threads[action.Thread];
+        var step = Math.Max(threadState.Next, threadState.Given);
+        return threadState.End != ThreadEnd.None
             ? $"{thread.Name} does nothing"
             : $"{thread.Name}: {ProgramText.Format(thread.Steps[step])}";
     }
@@ -215,14 +215,14 @@ public sealed class ProgramSystem
     /// <summary>Describes how a final state violates the postcondition.</summary>
     internal string Broken(ProgramState state)
     {
-        if (_broken?.Invoke(state) is { } description)
+        if (_describeViolation?.Invoke(state) is { } description)
         {
             return description;
         }
 
         if (Hangs(state))
         {
-            return $"Not every thread ends: {string.Join(" and ", Stuck(state))} can never go on.";
+            return $"Not every thread ends: {string.Join(" and ", ListStuckThreads(state))} can never go on.";
         }
 
         return $"The promise that {ProgramText.Format(Program.Promise)} is broken: "
@@ -248,7 +248,7 @@ public sealed class ProgramSystem
         _ => new TurnRun(this, state, log).Take(thread),
     };
 
-    private IEnumerable<string> Stuck(ProgramState state) =>
+    private IEnumerable<string> ListStuckThreads(ProgramState state) =>
         Program.Threads.Where((_, thread) => !Program.HasEnded(state, thread)).Select(thread => thread.Name);
 
     private IEnumerable<string> PromisedValues(ProgramState state) => Program.Promise
@@ -258,7 +258,7 @@ public sealed class ProgramSystem
 
     private bool Hangs(ProgramState state) => (Program.Promise.IsEmpty || AbortsDeadlocks) && !AllEnded(state);
 
-    private bool IsTooEarly(ProgramState state, int thread) =>
+    private bool AwaitsAnotherThread(ProgramState state, int thread) =>
         Program.Threads[thread].Steps[state.Threads[thread].Next].Statements.OfType<After>()
             .Any(after => !Program.HasEnded(state, Program.FindThread(after.Thread)));
 
@@ -267,7 +267,7 @@ public sealed class ProgramSystem
         Counting.Schedules => state.Threads[thread].Given < Program.Threads[thread].Steps.Length,
         Counting.Executions => !Program.HasEnded(state, thread)
             && new TurnRun(this, state, log: null).HolderFor(thread) is null,
-        _ => !Program.HasEnded(state, thread) && state.Queue.IndexOf(thread) < 0 && !IsTooEarly(state, thread),
+        _ => !Program.HasEnded(state, thread) && state.Queue.IndexOf(thread) < 0 && !AwaitsAnotherThread(state, thread),
     };
 }
 

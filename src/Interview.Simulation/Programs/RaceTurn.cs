@@ -50,8 +50,9 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
     {
         for (var thread = 0; thread < _state.Threads.Count; thread++)
         {
-            var own = _state.Threads[thread];
-            if (own.End == ThreadEnd.None && own.Next < own.Given && !_state.Queue.Contains(thread))
+            var threadState = _state.Threads[thread];
+            var hasTurnLeft = threadState.End == ThreadEnd.None && threadState.Next < threadState.Given;
+            if (hasTurnLeft && !_state.Queue.Contains(thread))
             {
                 return thread;
             }
@@ -161,7 +162,7 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
         _attempts++;
         step.Statements.Add(attempt);
         _state = result.State with { Queue = _state.Queue.Without(thread) };
-        var own = _state.Threads[thread];
+        var threadState = _state.Threads[thread];
         if (result.Holder is not null)
         {
             _state = _state with { Queue = _state.Queue.Add(thread) };
@@ -171,14 +172,14 @@ internal sealed class RaceTurn(ConcurrentProgram program, ProgramState start, Li
         {
             step.End = HappeningKind.Runs;
         }
-        else if (own.End != ThreadEnd.None || own.Statement == GetStep(thread).Statements.Length - 1)
+        else if (threadState.End != ThreadEnd.None || threadState.Statement == GetStep(thread).Statements.Length - 1)
         {
-            _state = _state.With(thread, own with { Next = own.Next + 1, Statement = 0 });
+            _state = _state.With(thread, threadState with { Next = threadState.Next + 1, Statement = 0 });
             step.End = HappeningKind.Runs;
         }
         else
         {
-            _state = _state.With(thread, own with { Statement = own.Statement + 1 });
+            _state = _state.With(thread, threadState with { Statement = threadState.Statement + 1 });
         }
     }
 

@@ -17,7 +17,7 @@ internal sealed partial class RedisParser(LineReader line, string source)
         "incr", "incrby", "decr", "decrby", "expire", "pexpire", "eval",
     ];
 
-    /// <summary>Returns null if the line continues with something else.</summary>
+    /// <summary>Reads a Redis command, or returns null if none comes next.</summary>
     public Statement? TryParse() => line.TryTakeAny(Commands) switch
     {
         "get" => ParseGet(ReadKey()),

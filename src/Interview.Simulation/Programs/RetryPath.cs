@@ -47,6 +47,7 @@ internal static class RetryPath
             return end;
         }
 
+        // Go back to the nearest read into the local that holds the expected value.
         var start = end;
         do
         {

@@ -20,15 +20,15 @@ internal static class Rows
     /// <summary>Takes an open transaction's snapshot if it needs one and has none yet.</summary>
     public static ProgramState EnsureSnapshot(ProgramState state, int thread)
     {
-        var own = state.Threads[thread];
-        var open = own.Open;
+        var threadState = state.Threads[thread];
+        var open = threadState.Open;
         if (open is null || open.HasSnapshot || open.Level == IsolationLevel.ReadCommitted)
         {
             return state;
         }
 
         var transaction = open with { HasSnapshot = true, Snapshot = state.Values };
-        return SerializableRules.Begin(state.With(thread, own with { Transaction = transaction }), thread);
+        return SerializableRules.Begin(state.With(thread, threadState with { Transaction = transaction }), thread);
     }
 
     /// <summary>Returns the value that a non-locking read sees.</summary>
@@ -52,13 +52,13 @@ internal static class Rows
     /// <param name="columns">The row's variables, as bits.</param>
     public static ProgramState Lock(ProgramState state, int thread, int columns)
     {
-        var own = state.Threads[thread];
-        if (own.Open is not { } open)
+        var threadState = state.Threads[thread];
+        if (threadState.Open is not { } open)
         {
             return state;
         }
 
-        return state.With(thread, own with { Transaction = open with { Locked = open.Locked | columns } });
+        return state.With(thread, threadState with { Transaction = open with { Locked = open.Locked | columns } });
     }
 
     /// <summary>Writes a row that no other thread has locked.</summary>
@@ -66,8 +66,8 @@ internal static class Rows
     /// <param name="columns">All of the row's variables, as bits. The others keep their newest values.</param>
     public static ProgramState Put(ProgramState state, int thread, int row, int columns, long value)
     {
-        var own = state.Threads[thread];
-        if (own.Open is not { } open)
+        var threadState = state.Threads[thread];
+        if (threadState.Open is not { } open)
         {
             return Publish(state with { Values = state.Values.With(row, value) }, thread, columns);
         }
@@ -88,7 +88,7 @@ internal static class Rows
             }
         }
 
-        return state.With(thread, own with
+        return state.With(thread, threadState with
         {
             Transaction = open with
             {
@@ -102,8 +102,8 @@ internal static class Rows
     /// <summary>Makes the writes of a transaction visible and ends it.</summary>
     public static ProgramState Commit(ProgramState state, int thread)
     {
-        var own = state.Threads[thread];
-        var open = own.Open!;
+        var threadState = state.Threads[thread];
+        var open = threadState.Open!;
         var values = state.Values;
         for (var row = 0; row < values.Count; row++)
         {
@@ -115,7 +115,8 @@ internal static class Rows
 
         var published = Publish(
             state with { Values = values, Events = state.Events?.Commit(thread) }, thread, open.Written);
-        return published.With(thread, own with { Transaction = SerializableRules.AfterCommit(published, open) });
+        var retained = SerializableRules.AfterCommit(published, open);
+        return published.With(thread, threadState with { Transaction = retained });
     }
 
     /// <summary>Rolls back a thread's transaction and removes it from conflict tracking.</summary>

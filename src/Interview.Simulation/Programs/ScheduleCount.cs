@@ -38,7 +38,7 @@ internal static class BigRandom
         while (true)
         {
             var drawn = BigInteger.Zero;
-            for (var have = 0; have < bits; have += 64)
+            for (var drawnBits = 0; drawnBits < bits; drawnBits += 64)
             {
                 drawn = (drawn << 64) | random.Next();
             }

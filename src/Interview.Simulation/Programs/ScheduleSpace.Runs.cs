@@ -43,11 +43,11 @@ public sealed partial class ScheduleSpace
         var hasFailures = !Wrong.IsZero;
         for (var node = Root; !node.IsLast;)
         {
-            var rest = BigRandom.Below(Weight(node), random);
+            var remainingWeight = BigRandom.Below(Weight(node), random);
             var chosen = 0;
-            while (rest >= Weight(_nodes[node.Next[chosen].Node]))
+            while (remainingWeight >= Weight(_nodes[node.Next[chosen].Node]))
             {
-                rest -= Weight(_nodes[node.Next[chosen].Node]);
+                remainingWeight -= Weight(_nodes[node.Next[chosen].Node]);
                 chosen++;
             }
 
@@ -148,21 +148,21 @@ public sealed partial class ScheduleSpace
 
     private int FindFinalNode(int[] turns)
     {
-        var at = _nodes.Length - 1;
+        var nodeIndex = _nodes.Length - 1;
         foreach (var turn in turns)
         {
             // Finished threads have no edge, so the edge index can be lower than the thread index.
-            var next = _nodes[at].Next;
+            var next = _nodes[nodeIndex].Next;
             var edge = Math.Min(turn, next.Length - 1);
             while (next[edge].Turn.Thread > turn)
             {
                 edge--;
             }
 
-            at = next[edge].Node;
+            nodeIndex = next[edge].Node;
         }
 
-        return at;
+        return nodeIndex;
     }
 
     private IEnumerable<Turn> Complete(ScheduleNode node)

@@ -41,6 +41,7 @@ public sealed partial class ScheduleSpace
     internal IEnumerable<(ProgramState State, BigInteger Runs)> Endings =>
         _nodes.Zip(_pathCounts).Where(pair => pair.First.IsLast).Select(pair => (pair.First.State, pair.Second));
 
+    /// <summary>The initial state's node, which is last because the nodes are in post-order.</summary>
     private ScheduleNode Root => _nodes[^1];
 
     /// <summary>Counts a program's runs, within a state limit.</summary>
@@ -86,21 +87,21 @@ public sealed partial class ScheduleSpace
     /// <summary>Counts the runs with at least one event of a given kind.</summary>
     public BigInteger CountRunsWith(HappeningKind kind)
     {
-        var without = new BigInteger[_nodes.Length];
+        var runsWithout = new BigInteger[_nodes.Length];
         for (var i = 0; i < _nodes.Length; i++)
         {
-            without[i] = _nodes[i].IsLast ? BigInteger.One : BigInteger.Zero;
+            runsWithout[i] = _nodes[i].IsLast ? BigInteger.One : BigInteger.Zero;
             foreach (var (turn, next) in _nodes[i].Next)
             {
                 var happens = System.Happenings(_nodes[i].State, turn).Any(happening => happening.Kind == kind);
                 if (!happens)
                 {
-                    without[i] += without[next];
+                    runsWithout[i] += runsWithout[next];
                 }
             }
         }
 
-        return Total - without[^1];
+        return Total - runsWithout[^1];
     }
 
     /// <summary>Counts runs by a value of their final state, in ascending order of value.</summary>

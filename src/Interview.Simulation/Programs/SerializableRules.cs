@@ -31,8 +31,8 @@ internal static class SerializableRules
             }
         }
 
-        return Put(
-            state, thread, own with { Concurrent = concurrent, ReplacedBy = ProgramSystem.Zeros(state.Threads.Count) });
+        var replacedBy = ProgramSystem.Zeros(state.Threads.Count);
+        return Put(state, thread, own with { Concurrent = concurrent, ReplacedBy = replacedBy });
     }
 
     /// <summary>Records a read, and its conflict with the writer of the row's next version.</summary>
@@ -62,8 +62,8 @@ internal static class SerializableRules
             pageReads |= page;
         }
 
-        return Doom(
-            Put(state, thread, own with { Reads = reads & ~pageReads, PageReads = pageReads, Overtaken = overtaken }));
+        var updated = own with { Reads = reads & ~pageReads, PageReads = pageReads, Overtaken = overtaken };
+        return Doom(Put(state, thread, updated));
     }
 
     /// <summary>Records a write's conflicts with concurrent readers. The row lock replaces a predicate lock.</summary>
@@ -76,9 +76,7 @@ internal static class SerializableRules
 
         for (var other = 0; other < state.Threads.Count; other++)
         {
-            if (Rows.Has(own.Concurrent, other)
-                && Find(state, other) is { } reader
-                && Rows.Has((reader.Reads & ~reader.Changed) | reader.PageReads, row))
+            if (Rows.Has(own.Concurrent, other) && Find(state, other) is { } reader && HasPredicateLock(reader, row))
             {
                 state = Put(state, other, reader with { Overtaken = reader.Overtaken | (1 << thread) });
             }
@@ -159,6 +157,10 @@ internal static class SerializableRules
         return state;
     }
 
+    /// <summary>Whether a transaction has a predicate lock on a row's current version or on its page.</summary>
+    private static bool HasPredicateLock(TransactionState reader, int row) =>
+        Rows.Has((reader.Reads & ~reader.Changed) | reader.PageReads, row);
+
     private static ProgramState DoomInOrder(ProgramState state, IEnumerable<int> threads)
     {
         foreach (var thread in threads)
@@ -172,7 +174,7 @@ internal static class SerializableRules
     private static ProgramState DoomIfDangerous(ProgramState state, int thread)
     {
         if (Find(state, thread) is { IsOpen: true, IsDoomed: false, Overtaken: not 0 } own
-            && Overtakers(state, own).Any(other => ClosesAsSecond(state, thread, other) || ClosesAsFirst(state, other)))
+            && Overtakers(state, own).Any(other => IsPivot(state, thread, other) || IsCommittedPivot(state, other)))
         {
             return Put(state, thread, own with { IsDoomed = true });
         }
@@ -181,7 +183,7 @@ internal static class SerializableRules
     }
 
     /// <summary>Whether this thread is the pivot T2, where T3 has committed and T1 didn't commit before it.</summary>
-    private static bool ClosesAsSecond(ProgramState state, int thread, int last)
+    private static bool IsPivot(ProgramState state, int thread, int last)
     {
         if (Find(state, last) is not { IsOpen: false } third)
         {
@@ -207,8 +209,8 @@ internal static class SerializableRules
         return false;
     }
 
-    /// <summary>Whether this thread is T1, where the pivot T2 has committed after T3.</summary>
-    private static bool ClosesAsFirst(ProgramState state, int second) =>
+    /// <summary>Whether a thread is a pivot T2 that has committed after T3, so that T1 has to abort.</summary>
+    private static bool IsCommittedPivot(ProgramState state, int second) =>
         Find(state, second) is { IsOpen: false } pivot
         && Overtakers(state, pivot).Any(last =>
             Find(state, last) is { IsOpen: false } third && third.Rank < pivot.Rank);

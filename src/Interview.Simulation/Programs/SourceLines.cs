@@ -14,7 +14,7 @@ internal static partial class SourceLines
 
     public static List<SourceLine> Split(string text)
     {
-        // Where threads are declared, a comment is only a comment.
+        // A program that declares its threads has no client markers, so "-- T1" is an ordinary comment there.
         var readsMarkers = !ThreadRegex().IsMatch(text);
         var lines = new List<SourceLine>();
         foreach (var (index, raw) in text.Split('\n').Index())
@@ -111,7 +111,7 @@ internal static partial class SourceLines
     [GeneratedRegex(@"^\s*(\w+=\*?[#>]|mysql>|redis>|[\d.]+:\d+>)", Options, Timeout.Infinite)]
     private static partial Regex PromptRegex();
 
-    // It matches quoted texts, too, so that nothing inside them is taken for a comment.
+    // This pattern also matches quoted texts, so that nothing inside them is taken for a comment.
     [GeneratedRegex(@"'[^']*'|""[^""]*""|/\*.*?\*/", Options, Timeout.Infinite)]
     private static partial Regex InlineCommentRegex();
 

@@ -158,7 +158,7 @@ internal sealed partial class StatementParser(LineReader line, SqlSchema schema,
         return line.ReadExpression();
     }
 
-    /// <summary>The last column is the one that the condition can refer to.</summary>
+    /// <summary>Reads an update of one or more columns. The last one becomes the update's variable.</summary>
     private static Update ParseUpdate(LineReader line)
     {
         Sequence<Write> others = [];

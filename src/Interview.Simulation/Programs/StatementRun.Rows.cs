@@ -34,16 +34,18 @@ internal sealed partial class StatementRun
     {
         var row = program.Variable(variable);
         var snapshot = Rows.EnsureSnapshot(state, thread);
-        var seen = SerializableRules.Read(program, snapshot, thread, program.GetFirstColumn(row));
-        var value = Rows.Visible(seen, thread, row);
-        var next = Set(seen, thread, local, value);
+        var scanned = SerializableRules.Read(program, snapshot, thread, program.GetFirstColumn(row));
+        var value = Rows.Visible(scanned, thread, row);
+        var next = Set(scanned, thread, local, value);
         var text = Describe($"reads {variable} = {value}");
 
-        // A doomed transaction fails only when it comes across a row, though a rolled-back one may count.
-        var isAbsent = IsMarker(row) && Rows.Newest(seen, thread, row) == 0 && Rows.Holder(seen, thread, row) is null;
+        // A doomed transaction fails only when it finds a row. A real server may also count a rolled-back row.
+        var isAbsent = IsMarker(row)
+            && Rows.Newest(scanned, thread, row) == 0
+            && Rows.Holder(scanned, thread, row) is null;
         if (isAbsent)
         {
-            return new(next, text) { Values = [value], IsUncertain = SerializableRules.IsDoomed(seen, thread) };
+            return new(next, text) { Values = [value], IsUncertain = SerializableRules.IsDoomed(scanned, thread) };
         }
 
         return CheckSerializable(next, thread, value, text);
@@ -52,15 +54,15 @@ internal sealed partial class StatementRun
     private StatementResult LockingRead(ProgramState state, int thread, LockingRead read)
     {
         var row = program.Variable(read.Variable);
-        var seen = Scan(state, thread, row);
-        if (FindObstacle(seen, thread, row, guard: null) is { } obstacle)
+        var scanned = Scan(state, thread, row);
+        if (FindObstacle(scanned, thread, row, guard: null) is { } obstacle)
         {
             return obstacle;
         }
 
-        var value = Rows.Newest(seen, thread, row);
+        var value = Rows.Newest(scanned, thread, row);
         var text = Describe($"locks {read.Variable} and reads {read.Variable} = {value}");
-        var locked = Rows.Lock(seen, thread, program.GetRowMask(row));
+        var locked = Rows.Lock(scanned, thread, program.GetRowMask(row));
         return new(Set(locked, thread, read.Local, value), text) { Values = [value] };
     }
 
@@ -87,8 +89,8 @@ internal sealed partial class StatementRun
                 return result;
             }
 
-            var endsWait = result.State.Threads[thread].Open?.Locked != state.Threads[thread].Open?.Locked;
-            state = endsWait ? result.State with { Queue = state.Queue.Without(thread) } : result.State;
+            var hasNewLock = result.State.Threads[thread].Open?.Locked != state.Threads[thread].Open?.Locked;
+            state = hasNewLock ? result.State with { Queue = state.Queue.Without(thread) } : result.State;
             var isIncluded = locks ? Matches(state, thread, cell, Rows.Newest) : isFound;
             if (isIncluded)
             {
@@ -146,11 +148,11 @@ internal sealed partial class StatementRun
     private ProgramState KeepLock(ProgramState state, int thread, string variable)
     {
         var row = program.Variable(variable);
-        var seen = Scan(state, thread, row);
+        var scanned = Scan(state, thread, row);
 
         // MySQL locks every row that it looks at, and PostgreSQL a row that it has waited for and checked again.
         var keepsLock = UsesMySql(state, thread) || state.Queue.IndexOf(thread) >= 0;
-        return keepsLock ? Rows.Lock(seen, thread, program.GetRowMask(row)) : seen;
+        return keepsLock ? Rows.Lock(scanned, thread, program.GetRowMask(row)) : scanned;
     }
 
     private StatementResult Insert(ProgramState state, int thread, Insert insert)
@@ -178,7 +180,7 @@ internal sealed partial class StatementRun
     private StatementResult Swap(ProgramState state, int thread, CompareAndSet swap)
     {
         var guard = swap.Guard;
-        var own = state.Threads[thread];
+        var threadState = state.Threads[thread];
         var result = Store(state, thread, swap.Variable, swap.Value, guard);
         var after = result.State.Threads[thread];
         if (after.End != ThreadEnd.NoRow)
@@ -186,52 +188,52 @@ internal sealed partial class StatementRun
             return result;
         }
 
-        if (swap.OnLoss == Loss.Stop || own.Retries >= swap.MaxRetries)
+        if (swap.OnLoss == Loss.Stop || threadState.Retries >= swap.MaxRetries)
         {
             return result with { State = result.State.With(thread, after with { HasConflict = true }) };
         }
 
         var row = program.Variable(swap.Variable);
-        var lost = Describe($"finds {swap.Variable} = {state.Values[row]}, not what it read");
-        var retries = swap.MaxRetries is null ? own.Retries : own.Retries + 1;
+        var lossText = Describe($"finds {swap.Variable} = {state.Values[row]}, not what it read");
+        var retries = swap.MaxRetries is null ? threadState.Retries : threadState.Retries + 1;
         if (counting != Counting.Schedules)
         {
             var (step, at) = RetryPath.PlaceOf(program.Threads[thread], swap);
-            var back = own with { Next = step, Statement = at, Retries = retries };
+            var rewound = threadState with { Next = step, Statement = at, Retries = retries };
             var action = swap.Resends ? "sends it again" : "goes back to read again";
-            return new(state.With(thread, back), Describe($"{lost}, and {action}"), HasJumped: true);
+            return new(state.With(thread, rewound), Describe($"{lossText}, and {action}"), HasJumped: true);
         }
 
-        var again = state.With(thread, own with { Retries = retries });
+        var retryState = state.With(thread, threadState with { Retries = retries });
         foreach (var statement in RetryPath.Find(program.Threads[thread], swap))
         {
-            again = Execute(again, thread, statement).State;
+            retryState = Execute(retryState, thread, statement).State;
         }
 
-        var won = Store(again, thread, swap.Variable, swap.Value, guard);
-        return swap.Resends ? won : won with { Text = Describe($"{lost}, reads again and {won.Text}") };
+        var retried = Store(retryState, thread, swap.Variable, swap.Value, guard);
+        return swap.Resends ? retried : retried with { Text = Describe($"{lossText}, reads again and {retried.Text}") };
     }
 
     private StatementResult Store(
         ProgramState state, int thread, string variable, Expression value, Condition? guard)
     {
         var row = program.Variable(variable);
-        var seen = Scan(state, thread, row);
-        if (FindObstacle(seen, thread, row, guard) is { } obstacle)
+        var scanned = Scan(state, thread, row);
+        if (FindObstacle(scanned, thread, row, guard) is { } obstacle)
         {
             return obstacle;
         }
 
-        var names = LocalsWithRow(seen, thread, Rows.Newest);
-        if (guard?.Holds(names) == false)
+        var valueOf = LocalsWithRow(scanned, thread, Rows.Newest);
+        if (guard?.Holds(valueOf) == false)
         {
-            return NoRow(seen, thread, guard);
+            return NoRow(scanned, thread, guard);
         }
 
-        var written = value.Evaluate(names);
-        var stored = Rows.Put(seen, thread, row, program.GetRowMask(row), written);
-        var noted = SerializableRules.Write(stored, thread, program.GetFirstColumn(row));
-        var result = CheckSerializable(noted, thread, written, Describe($"sets {variable} = {written}"));
+        var written = value.Evaluate(valueOf);
+        var stored = Rows.Put(scanned, thread, row, program.GetRowMask(row), written);
+        var recorded = SerializableRules.Write(stored, thread, program.GetFirstColumn(row));
+        var result = CheckSerializable(recorded, thread, written, Describe($"sets {variable} = {written}"));
 
         // PostgreSQL wakes a waiter just before it drops the holder's predicate locks.
         return result with
@@ -243,8 +245,8 @@ internal sealed partial class StatementRun
     /// <summary>Looks up a row in order to lock it. In MySQL, only a plain read takes the snapshot.</summary>
     private ProgramState Scan(ProgramState state, int thread, int row)
     {
-        var seen = UsesMySql(state, thread) ? state : Rows.EnsureSnapshot(state, thread);
-        return IsMarker(row) ? seen : SerializableRules.Read(program, seen, thread, program.GetFirstColumn(row));
+        var scanned = UsesMySql(state, thread) ? state : Rows.EnsureSnapshot(state, thread);
+        return IsMarker(row) ? scanned : SerializableRules.Read(program, scanned, thread, program.GetFirstColumn(row));
     }
 
     /// <summary>Returns the result of a statement that doesn't get its row's lock, or null if it does.</summary>

@@ -25,7 +25,7 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
         Assign assign => Assign(state, thread, assign),
         Branch branch => Branch(state, thread, branch.Condition),
         Require require => Require(state, thread, require.Condition),
-        Acquire take => Take(state, thread, program.Mutexes.IndexOf(take.Mutex)),
+        Acquire acquire => AcquireMutex(state, thread, program.Mutexes.IndexOf(acquire.Mutex)),
         Release release => Release(state, thread, program.Mutexes.IndexOf(release.Mutex)),
         Begin begin => Begin(state, thread, begin.Level),
         Commit => CommitOrAbort(state, thread),
@@ -119,7 +119,7 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
         return Stop(state, thread, ThreadEnd.CheckFailed, text);
     }
 
-    private StatementResult Take(ProgramState state, int thread, int mutex)
+    private StatementResult AcquireMutex(ProgramState state, int thread, int mutex)
     {
         for (var other = 0; other < state.Threads.Count; other++)
         {
@@ -129,17 +129,17 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
             }
         }
 
-        var own = state.Threads[thread];
+        var threadState = state.Threads[thread];
         return new(
-            state.With(thread, own with { Held = own.Held | (1 << mutex) }),
+            state.With(thread, threadState with { Held = threadState.Held | (1 << mutex) }),
             Describe($"locks {program.Mutexes[mutex]}"));
     }
 
     private StatementResult Release(ProgramState state, int thread, int mutex)
     {
-        var own = state.Threads[thread];
+        var threadState = state.Threads[thread];
         return new(
-            state.With(thread, own with { Held = own.Held & ~(1 << mutex) }),
+            state.With(thread, threadState with { Held = threadState.Held & ~(1 << mutex) }),
             Describe($"releases {program.Mutexes[mutex]}"));
     }
 
@@ -160,9 +160,9 @@ internal sealed partial class StatementRun(ConcurrentProgram program, Counting c
 
     private ProgramState Set(ProgramState state, int thread, string local, long value)
     {
-        var own = state.Threads[thread];
+        var threadState = state.Threads[thread];
         var index = program.Locals[thread].IndexOf(local);
-        return state.With(thread, own with { Locals = own.Locals.With(index, value) });
+        return state.With(thread, threadState with { Locals = threadState.Locals.With(index, value) });
     }
 
     private Func<string, long> Locals(ProgramState state, int thread) => name => program.GetLocal(state, thread, name);

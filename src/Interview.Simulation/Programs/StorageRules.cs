@@ -13,7 +13,7 @@ internal static class StorageRules
         from entry in program.Variables.Index()
         let text = FindFault(program, entry.Item)
         where text is not null
-        select new ProgramFault(new ProgramPlace(-1, entry.Index), text);
+        select new ProgramFault(new ProgramPlace(Thread: -1, Step: entry.Index), text);
 
     private static string? FindFault(ConcurrentProgram program, SharedVariable variable)
     {
@@ -74,7 +74,7 @@ internal static class StorageRules
         return other.Table != variable.Table || other.Column != variable.Column || !CanShareTable(variable, other);
     }
 
-    /// <summary>They're rows with the same column, or columns of one row, which need different names.</summary>
+    /// <summary>Whether two variables are rows of one column, or differently named columns of one row.</summary>
     private static bool CanShareTable(SharedVariable variable, SharedVariable other)
     {
         if (variable.Storage != Storage.Row || other.Storage != Storage.Row)
@@ -114,7 +114,8 @@ internal static class StorageRules
         }
 
         var modes = program.Statements.OfType<PollEvents>().Select(poll => poll.Mode).Distinct().ToList();
-        if (modes is [] or [PollMode.Id] || (modes.Count == 1 && AppendsOnlyOnce(program)))
+        var pollsOnlyById = modes.TrueForAll(mode => mode == PollMode.Id);
+        if (pollsOnlyById || (modes.Count == 1 && AppendsOnlyOnce(program)))
         {
             return null;
         }
@@ -123,7 +124,10 @@ internal static class StorageRules
             + "and each thread can append only once.";
     }
 
-    /// <summary>If so, event IDs and transaction IDs are in the same order.</summary>
+    /// <summary>
+    /// Whether the queue is the only variable, no thread claims events, and each thread appends at most once. Event IDs
+    /// and transaction IDs are then in the same order.
+    /// </summary>
     private static bool AppendsOnlyOnce(ConcurrentProgram program) =>
         program.Variables.Length == 1
         && !program.Statements.OfType<ClaimEvents>().Any()

@@ -12,7 +12,7 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
     private readonly List<(int Indent, List<SourceStatement> Conditions)> _blocks = [];
     private IsolationLevel? _nextLevel;
     private bool _startsStep;
-    private bool _hasCommand;
+    private bool _stepHasCommand;
     private bool _isInMulti;
 
     public string Name => name;
@@ -54,9 +54,9 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
         _isInMulti = isInMulti;
         if (!isInMulti)
         {
-            _hasCommand = true;
+            _stepHasCommand = true;
         }
-        else if (_hasCommand)
+        else if (_stepHasCommand)
         {
             _startsStep = true;
         }
@@ -80,7 +80,7 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
             isCommand = false;
         }
 
-        var isSecondCommand = isCommand && _hasCommand && !_isInMulti;
+        var isSecondCommand = isCommand && _stepHasCommand && !_isInMulti;
         if (_startsStep || isSecondCommand)
         {
             // An "if" that has a line to itself isn't a step: the first statement below it joins it.
@@ -90,10 +90,10 @@ internal sealed class ThreadBuilder(string name, LocalNames locals, LineReader l
             }
 
             _startsStep = false;
-            _hasCommand = false;
+            _stepHasCommand = false;
         }
 
-        _hasCommand |= isCommand;
+        _stepHasCommand |= isCommand;
         Steps[^1].Add(source);
         if (source.Statement is Branch)
         {

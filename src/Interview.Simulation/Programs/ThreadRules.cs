@@ -9,9 +9,9 @@ namespace Interview.Simulation.Programs;
 internal sealed class ThreadRules(ConcurrentProgram program, int thread)
 {
     private readonly HashSet<string> _locals = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _held = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _heldMutexes = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _readFrom = new(StringComparer.Ordinal);
-    private bool _isOpen;
+    private bool _isInTransaction;
     private bool _hasClaim;
     private IsolationLevel? _lastLevel;
     private bool _crashed;
@@ -40,14 +40,14 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return null;
         }
 
-        if (_isOpen)
+        if (_isInTransaction)
         {
             return "The transaction is never committed.";
         }
 
-        if (_held.Count > 0)
+        if (_heldMutexes.Count > 0)
         {
-            return $"The mutex \"{program.Mutexes.First(_held.Contains)}\" is never released.";
+            return $"The mutex \"{program.Mutexes.First(_heldMutexes.Contains)}\" is never released.";
         }
 
         return null;
@@ -64,16 +64,16 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         {
             Begin or Commit or Rollback or Acquire or Release or Crash or Restart or QueueStatement
                 when earlierInStep.OfType<Branch>().Any() => "This statement can't follow \"if\" in a step.",
-            Branch branch => CheckNames(branch.Condition, own: null),
-            Assign assign => CheckCounter(assign.Name) ?? CheckNames(assign.Value, own: null),
+            Branch branch => CheckNames(branch.Condition, rowVariable: null),
+            Assign assign => CheckCounter(assign.Name) ?? CheckNames(assign.Value, rowVariable: null),
             Read read when Has(read.Variable, Storage.Marker) => Set(read.Local, read.Variable),
             Read read => CheckVariable(read.Variable) ?? Set(read.Local, read.Variable),
             LockingRead read => CheckVariable(read.Variable) ?? Set(read.Local, read.Variable),
-            Write write => CheckVariable(write.Variable) ?? CheckNames(write.Value, own: null),
+            Write write => CheckVariable(write.Variable) ?? CheckNames(write.Value, rowVariable: null),
             Update update => CheckUpdate(update),
             CompareAndSet swap => CheckSwap(swap),
-            Compute compute => CheckNames(compute.Value, own: null) ?? Set(compute.Local, variable: null),
-            Require require => CheckNames(require.Condition, own: null),
+            Compute compute => CheckNames(compute.Value, rowVariable: null) ?? Set(compute.Local, variable: null),
+            Require require => CheckNames(require.Condition, rowVariable: null),
             Acquire take => Lock(take.Mutex),
             Release release => Unlock(release.Mutex),
             Begin begin => Open(begin.Level),
@@ -182,7 +182,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return $"There is no table \"{sum.Table}\".";
         }
 
-        if (sum.Locks && !_isOpen)
+        if (sum.Locks && !_isInTransaction)
         {
             return "A sum can lock its rows only in a transaction.";
         }
@@ -201,8 +201,8 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
 
         return command switch
         {
-            SetKey set => CheckNames(set.Value, own: null),
-            DeleteKey { Expected: { } expected } => CheckNames(expected, own: null),
+            SetKey set => CheckNames(set.Value, rowVariable: null),
+            DeleteKey { Expected: { } expected } => CheckNames(expected, rowVariable: null),
             { Target: { } local } => Set(local, variable: null),
             _ => null,
         };
@@ -215,7 +215,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return "There is no queue.";
         }
 
-        if (statement is DeleteEvents && !(_hasClaim && _isOpen))
+        if (statement is DeleteEvents && !(_hasClaim && _isInTransaction))
         {
             return "A delete has to follow a claim in the same transaction.";
         }
@@ -235,8 +235,8 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
     private string? Reset()
     {
         _locals.Clear();
-        _held.Clear();
-        _isOpen = false;
+        _heldMutexes.Clear();
+        _isInTransaction = false;
         return null;
     }
 
@@ -260,14 +260,14 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         return null;
     }
 
-    private string? CheckNames(Condition condition, string? own) =>
-        CheckNames(condition.Left, own) ?? CheckNames(condition.Right, own);
+    private string? CheckNames(Condition condition, string? rowVariable) =>
+        CheckNames(condition.Left, rowVariable) ?? CheckNames(condition.Right, rowVariable);
 
-    private string? CheckNames(Expression expression, string? own)
+    private string? CheckNames(Expression expression, string? rowVariable)
     {
         var unknown = expression.Names.FirstOrDefault(name =>
             !_locals.Contains(name)
-            && !IsColumn(name, own)
+            && !IsColumn(name, rowVariable)
             && !program.Counters.Contains(name, StringComparer.Ordinal));
         if (unknown is null)
         {
@@ -283,20 +283,20 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         return message;
     }
 
-    private bool IsColumn(string name, string? own)
+    private bool IsColumn(string name, string? rowVariable)
     {
-        if (own is null)
+        if (rowVariable is null)
         {
             return false;
         }
 
         var index = program.Variable(name);
-        return index >= 0 && program.Variables[index].SharesRow(program.Variables[program.Variable(own)]);
+        return index >= 0 && program.Variables[index].SharesRow(program.Variables[program.Variable(rowVariable)]);
     }
 
     private string? CheckSwap(CompareAndSet swap) => CheckVariable(swap.Variable)
-        ?? CheckNames(new Named(swap.Expected), own: null)
-        ?? CheckNames(swap.Value, own: null)
+        ?? CheckNames(new Named(swap.Expected), rowVariable: null)
+        ?? CheckNames(swap.Value, rowVariable: null)
         ?? CheckRetry(swap);
 
     private string? CheckRetry(CompareAndSet swap)
@@ -311,7 +311,7 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return $"A retry limit can be at most {ProgramRules.MaxRetries}.";
         }
 
-        if (_isOpen)
+        if (_isInTransaction)
         {
             return "A compare-and-set that retries can't be used in a transaction: the snapshot would not change.";
         }
@@ -337,19 +337,19 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             return $"There is no mutex \"{mutex}\".";
         }
 
-        var wasFree = _held.Add(mutex);
+        var wasFree = _heldMutexes.Add(mutex);
         return wasFree ? null : $"The mutex \"{mutex}\" is already held.";
     }
 
     private string? Unlock(string mutex)
     {
-        var wasHeld = _held.Remove(mutex);
+        var wasHeld = _heldMutexes.Remove(mutex);
         return wasHeld ? null : $"The mutex \"{mutex}\" is not held here.";
     }
 
     private string? Open(IsolationLevel level)
     {
-        if (_isOpen)
+        if (_isInTransaction)
         {
             return "A transaction is already open.";
         }
@@ -361,19 +361,19 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         }
 
         _lastLevel = level;
-        _isOpen = true;
+        _isInTransaction = true;
         _hasClaim = false;
         return null;
     }
 
     private string? Close()
     {
-        if (!_isOpen)
+        if (!_isInTransaction)
         {
             return "There is no transaction to commit.";
         }
 
-        _isOpen = false;
+        _isInTransaction = false;
         return null;
     }
 

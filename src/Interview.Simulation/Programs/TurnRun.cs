@@ -26,10 +26,10 @@ internal sealed class TurnRun
     /// <summary>Runs a thread's turn and returns the resulting state.</summary>
     public ProgramState Take(int thread)
     {
-        var own = _state.Threads[thread];
+        var threadState = _state.Threads[thread];
         if (_counting == Counting.Schedules)
         {
-            _state = _state.With(thread, own with { Given = own.Given + 1 });
+            _state = _state.With(thread, threadState with { Given = threadState.Given + 1 });
         }
 
         if (_state.Queue.IndexOf(thread) < 0)
@@ -74,8 +74,8 @@ internal sealed class TurnRun
     {
         do
         {
-            var own = _state.Threads[thread];
-            if (own.End != ThreadEnd.None)
+            var threadState = _state.Threads[thread];
+            if (threadState.End != ThreadEnd.None)
             {
                 Idle(thread);
                 continue;
@@ -97,12 +97,12 @@ internal sealed class TurnRun
 
     private void Idle(int thread)
     {
-        var own = _state.Threads[thread];
+        var threadState = _state.Threads[thread];
         Record(
             thread,
             HappeningKind.Idles,
             "has ended and does nothing",
-            _state.With(thread, own with { Next = own.Next + 1, Statement = 0 }));
+            _state.With(thread, threadState with { Next = threadState.Next + 1, Statement = 0 }));
     }
 
     /// <summary>Runs the rest of a thread's current step, stopping at a statement that blocks.</summary>
@@ -110,9 +110,9 @@ internal sealed class TurnRun
     {
         var state = _state;
         Sequence<ExecutedStatement> executed = [];
-        if (FirstUnfinished(state, state.Threads[thread].After) is { } before)
+        if (FirstUnfinished(state, state.Threads[thread].After) is { } awaitedThread)
         {
-            return (state, executed, before);
+            return (state, executed, awaitedThread);
         }
 
         var step = state.Threads[thread].Next;
@@ -186,14 +186,15 @@ internal sealed class TurnRun
             }
 
             var rolledBack = Rows.RollBack(_state, victim);
-            var own = rolledBack.Threads[victim];
-            var again = new ThreadState(own.Given, 0, 0, ProgramSystem.Zeros(own.Locals.Count))
+            var threadState = rolledBack.Threads[victim];
+            var locals = ProgramSystem.Zeros(threadState.Locals.Count);
+            var restarted = new ThreadState(threadState.Given, Next: 0, Statement: 0, locals)
             {
-                Restarts = own.Restarts + 1,
+                Restarts = threadState.Restarts + 1,
                 After = others,
             };
             Record(victim, HappeningKind.Restarts, "is rolled back by the deadlock detector and starts again later",
-                rolledBack.With(victim, again));
+                rolledBack.With(victim, restarted));
             ResumeWaiters();
         }
     }

@@ -211,7 +211,7 @@ internal sealed class CommandFormatter(ConcurrentProgram program, ExecutedStatem
     private string Format(Condition condition, SharedVariable? row) =>
         $"{Format(condition.Left, row)} {ProgramText.Format(condition.Sign)} {Format(condition.Right, row)}";
 
-    /// <summary>The client computes whatever doesn't depend on the row.</summary>
+    /// <summary>Formats an expression, replacing each part that doesn't depend on the row with its value.</summary>
     private string Format(Expression expression, SharedVariable? row)
     {
         var dependsOnRow = row is not null && expression.Names.Any(name => program.Variable(name) >= 0);

@@ -37,6 +37,8 @@ internal static class ConfirmedPrograms
         fe413f7220 fec159669f ff0127b9c5 ff1b5c746f ff26972493 ffdfdbe779
         """;
 
+    private const int FingerprintLength = 10;
+
     /// <summary>Names the servers that confirm a program, or returns null if it isn't confirmed.</summary>
     public static string? Find(ConcurrentProgram program)
     {
@@ -55,5 +57,5 @@ internal static class ConfirmedPrograms
         program.Mutexes.IsEmpty && !ScriptDetector.IsScript(program);
 
     public static string GetFingerprint(ConcurrentProgram program) =>
-        Fingerprint.Of(ProgramText.Print(program)).ToString("x16", CultureInfo.InvariantCulture)[..10];
+        Fingerprint.Of(ProgramText.Print(program)).ToString("x16", CultureInfo.InvariantCulture)[..FingerprintLength];
 }

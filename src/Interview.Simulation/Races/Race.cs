@@ -32,20 +32,14 @@ internal sealed class Race
             endings = space.Endings.ToLookup(ending => new RaceResult(GetOutcome(ending.State), []));
         }
 
-        Groups =
-        [
-            .. endings.OrderBy(group => group.Key.Outcome).Select(group => new OrderGroup(
-                group.Key,
-                Sum(group.Select(ending => ending.Runs)),
-                space.FindRun(group.Select(ending => ending.State).ToHashSet()))),
-        ];
+        Groups = [.. endings.OrderBy(group => group.Key.Outcome).Select(group => CreateGroup(space, group))];
         if (Total <= MaxListedOrders)
         {
             Orders = [.. space.ListRuns().Select(order => new OrderGroup(GetResult(Run(order).Last), 1, order))];
         }
 
-        Example = space.FindRun(
-            space.Endings.Select(ending => ending.State).Where(state => GetOutcome(state) == Outcome).ToHashSet());
+        var worstStates = space.Endings.Select(ending => ending.State).Where(state => GetOutcome(state) == Outcome);
+        Example = space.FindRun(worstStates.ToHashSet());
     }
 
     public ProgramSystem System { get; }
@@ -110,6 +104,14 @@ internal sealed class Race
 
     public string? FindMessage(IEnumerable<ProgramMessage> messages, ProgramState state) =>
         messages.FirstOrDefault(message => message.When?.Holds(name => System.ValueOf(state, name)) ?? true)?.Text;
+
+    private static OrderGroup CreateGroup(
+        ScheduleSpace space, IGrouping<RaceResult, (ProgramState State, BigInteger Runs)> endings)
+    {
+        var count = Sum(endings.Select(ending => ending.Runs));
+        var example = space.FindRun(endings.Select(ending => ending.State).ToHashSet());
+        return new OrderGroup(endings.Key, count, example);
+    }
 
     private static BigInteger Sum(IEnumerable<BigInteger> counts)
     {

@@ -10,6 +10,9 @@ internal sealed class RaceScript
     /// <summary>Turns a TTL's seconds into hours, so that no key expires while a person pastes commands.</summary>
     private const int TimeScale = 3_600;
 
+    /// <summary>The client whose terminal runs the setup and reads the final values.</summary>
+    private const int FirstClient = 0;
+
     private const string FastForward = "for _, key in ipairs(KEYS) do local ttl = redis.call('TTL', key) "
         + "if ttl > 0 then redis.call('EXPIRE', key, ttl - ARGV[1]) end end";
 
@@ -72,7 +75,7 @@ internal sealed class RaceScript
     {
         if (HasTables)
         {
-            yield return Sql(0, string.Join('\n', _setup.ListStatements()));
+            yield return Sql(FirstClient, string.Join('\n', _setup.ListStatements()));
             for (var thread = 1; thread < Program.Threads.Length; thread++)
             {
                 yield return Sql(thread, _setup.UseSchema);
@@ -82,7 +85,8 @@ internal sealed class RaceScript
         foreach (var key in _keys)
         {
             var value = Program.Labels.Texts.FormatLiteral(key.Initial);
-            yield return new(0, ScriptStep.RedisCli, key.IsMissing ? $"DEL {key.Name}" : $"SET {key.Name} {value}");
+            var command = key.IsMissing ? $"DEL {key.Name}" : $"SET {key.Name} {value}";
+            yield return new(FirstClient, ScriptStep.RedisCli, command);
         }
     }
 
@@ -130,7 +134,7 @@ internal sealed class RaceScript
         // A terminal that's stuck in a transaction can't read the committed values.
         if (_run.Last.Threads.All(thread => thread.Open is null))
         {
-            // Equal rows can't be told apart.
+            // Rows without a unique key can be equal, so they can't be read one at a time.
             var distinct = Program.Variables.Index().Where(entry => entry.Item.Key is not { UniqueCount: 0 });
             foreach (var (index, variable) in distinct)
             {
@@ -140,7 +144,7 @@ internal sealed class RaceScript
 
         if (_setup.Polling == PollMode.Log)
         {
-            yield return Sql(0, ScriptSetup.DropSlot);
+            yield return Sql(FirstClient, ScriptSetup.DropSlot);
         }
     }
 
@@ -150,13 +154,13 @@ internal sealed class RaceScript
         if (variable.Storage == Storage.Queue)
         {
             var query = $"SELECT id FROM {SqlNames.Quote(Program, variable.Table)} ORDER BY id;";
-            return Sql(0, query, ReplyFormatter.FormatRows(Program, last.Events!.Committed.Order()));
+            return Sql(FirstClient, query, ReplyFormatter.FormatRows(Program, last.Events!.Committed.Order()));
         }
 
         Statement read = variable.Storage == Storage.Key ? new GetKey(variable.Name, "") : new Read(variable.Name, "");
         var isMissing = read is GetKey && last.Ttls[index] == RedisKeys.Missing;
         var result = new StatementResult(last, "") { Values = isMissing ? [] : [last.Values[index]] };
-        return CreateStep(new ExecutedStatement(0, read, last, result))!;
+        return CreateStep(new ExecutedStatement(FirstClient, read, last, result))!;
     }
 
     private ScriptStep? CreateStep(ExecutedStatement executed)

@@ -2,7 +2,7 @@ using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Races;
 
-/// <summary>Finds programs that act out their author's belief, instead of asking the SQL and Redis engine.</summary>
+/// <summary>Finds programs whose outcome is scripted, instead of decided by the SQL and Redis engine.</summary>
 internal static class ScriptDetector
 {
     /// <summary>Whether a program has no rows or keys, or steers itself with variables that no server holds.</summary>

@@ -41,17 +41,17 @@ internal sealed class FairLoops
         var loop = new List<Step>();
         while (true)
         {
-            var at = loop.Count == 0 ? start : loop[^1].Target;
-            var ignored = Ignored([start, .. loop.Select(step => step.Target)], loop);
-            if (ignored.Count == 0 && at == start && loop.Count > 0)
+            var current = loop.Count == 0 ? start : loop[^1].Target;
+            var starved = FindStarvedProcesses([start, .. loop.Select(step => step.Target)], loop);
+            if (starved.Count == 0 && current == start && loop.Count > 0)
             {
                 return loop;
             }
 
             var path = _graph.ShortestPath(
-                [at],
+                [current],
                 state => _components[state] == _components[start],
-                step => ignored.Count == 0 ? step.Target == start : Settles(step, ignored));
+                step => starved.Count == 0 ? step.Target == start : EndsStarvation(step, starved));
             loop.AddRange(path!.Value.Steps);
         }
     }
@@ -78,8 +78,8 @@ internal sealed class FairLoops
             .ToLookup(state => _components[state]);
         foreach (var states in statesByComponent)
         {
-            var ignored = Ignored([.. states], states.SelectMany(StepsWithin));
-            foreach (var state in states.Where(state => ignored.Overlaps(_graph.Movers(state))))
+            var starved = FindStarvedProcesses([.. states], states.SelectMany(StepsWithin));
+            foreach (var state in states.Where(state => starved.Overlaps(_graph.Movers(state))))
             {
                 _within[state] = false;
                 isAnyUnfair = true;
@@ -93,7 +93,7 @@ internal sealed class FairLoops
         .Where(step => step.Target != SeenStates.None && _components[step.Target] == _components[state]);
 
     /// <summary>Returns the processes that a loop unfairly starves.</summary>
-    private HashSet<int> Ignored(int[] states, IEnumerable<Step> steps)
+    private HashSet<int> FindStarvedProcesses(int[] states, IEnumerable<Step> steps)
     {
         if (_fairness == Fairness.None)
         {
@@ -118,6 +118,6 @@ internal sealed class FairLoops
     }
 
     /// <summary>Whether a step runs a starved process or, under weak fairness, disables it.</summary>
-    private bool Settles(Step step, HashSet<int> ignored) => ignored.Contains(step.Process)
-        || (_fairness == Fairness.Weak && !ignored.IsSubsetOf(_graph.Movers(step.Target)));
+    private bool EndsStarvation(Step step, HashSet<int> starved) => starved.Contains(step.Process)
+        || (_fairness == Fairness.Weak && !starved.IsSubsetOf(_graph.Movers(step.Target)));
 }

@@ -19,7 +19,7 @@ internal sealed class LassoSearch<TState, TAction>(
 
     /// <summary>The states where a run can end with the property still false.</summary>
     private readonly HashSet<int> _ends = [];
-    private int _expanded;
+    private int _expandedCount;
 
     protected override long OtherBytes => _graph.Bytes;
 
@@ -33,8 +33,9 @@ internal sealed class LassoSearch<TState, TAction>(
             return Follow(ending, loopStart: null);
         }
 
-        // Whether a loop is fair depends on all steps of its states, so these have to be known.
-        bool[] within = [.. _isUnmet.Select((isUnmet, state) => isUnmet && (_processes is null || state < _expanded))];
+        // Whether a loop is fair depends on every step of its states, so a fair loop can use only expanded states.
+        bool[] within =
+            [.. _isUnmet.Select((isUnmet, state) => isUnmet && (_processes is null || state < _expandedCount))];
         var loops = new FairLoops(_graph, within, property.Fairness);
         if (loops.IsEmpty)
         {
@@ -76,7 +77,7 @@ internal sealed class LassoSearch<TState, TAction>(
 
     protected override void Expanded(int index, int steps)
     {
-        _expanded = index + 1;
+        _expandedCount = index + 1;
         if (_isUnmet[index] && CanEndIn(index, steps))
         {
             _ends.Add(index);

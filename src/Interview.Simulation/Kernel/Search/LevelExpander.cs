@@ -91,12 +91,13 @@ internal sealed class LevelExpander<TState, TAction>(
         return true;
     }
 
-    private void Work(Batch batch, StateSpace<TState, TAction> own, KnownStates<TState> found, CancellationToken cancel)
+    private void Work(
+        Batch batch, StateSpace<TState, TAction> threadSpace, KnownStates<TState> knownStates, CancellationToken cancel)
     {
         while (!_isStopped && batch.Claim() is { } number)
         {
             var states = (number * StatesPerPart)..Math.Min((number + 1) * StatesPerPart, batch.Level.Count);
-            PartOf(number).Start(own, found, batch.Room);
+            PartOf(number).Start(threadSpace, knownStates, batch.Room);
             PartOf(number).Expand(batch.Level, states, batch.Index, cancel);
             if (PartOf(number).IsFull)
             {
@@ -115,8 +116,9 @@ internal sealed class LevelExpander<TState, TAction>(
             spaces.Add(another);
         }
 
-        var batch = spaces.Count == 1 ? 1 : spaces.Count * PartsPerThread;
-        _parts = [.. Enumerable.Range(0, 2 * batch).Select(_ => new LevelPart<TState, TAction>())];
+        // There are parts for two batches: one is merged while the next is expanded.
+        var partsPerBatch = spaces.Count == 1 ? 1 : spaces.Count * PartsPerThread;
+        _parts = [.. Enumerable.Range(0, 2 * partsPerBatch).Select(_ => new LevelPart<TState, TAction>())];
         return [.. spaces];
     }
 

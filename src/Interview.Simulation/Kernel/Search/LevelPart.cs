@@ -16,7 +16,7 @@ internal sealed class LevelPart<TState, TAction>
     private readonly ulong[] _fingerprints = new ulong[MaxBatchSize];
 
     /// <summary>The new states in this chunk. The parent field stores each one's index in the found list.</summary>
-    private readonly SeenStates _foundHere = new();
+    private readonly SeenStates _foundInChunk = new();
     private StateSpace<TState, TAction> _space = null!;
     private KnownStates<TState> _known = null!;
     private int _waitingCount;
@@ -25,7 +25,7 @@ internal sealed class LevelPart<TState, TAction>
     /// The lookup batch size. Pending states aren't measured yet, so it grows only while states are small.
     /// </summary>
     private int _batchSize;
-    private long _room;
+    private long _bytesLeft;
 
     /// <summary>The number of states generated, including duplicates.</summary>
     public int Generated { get; private set; }
@@ -40,7 +40,7 @@ internal sealed class LevelPart<TState, TAction>
     public (ExceptionDispatchInfo Thrown, int Index)? Fault { get; private set; }
 
     /// <summary>Whether the chunk exceeded its memory limit.</summary>
-    public bool IsFull => _room < 0;
+    public bool IsFull => _bytesLeft < 0;
 
     /// <summary>Resets the chunk for reuse.</summary>
     /// <param name="space">This thread's own state space.</param>
@@ -49,10 +49,10 @@ internal sealed class LevelPart<TState, TAction>
     public void Start(StateSpace<TState, TAction> space, KnownStates<TState> known, long room)
     {
         _found.Clear();
-        _foundHere.Clear();
+        _foundInChunk.Clear();
         _space = space;
         _known = known;
-        _room = room;
+        _bytesLeft = room;
         Generated = 0;
         Deadlock = SeenStates.None;
         Fault = null;
@@ -91,7 +91,7 @@ internal sealed class LevelPart<TState, TAction>
     private void Expand(in TState state, int index)
     {
         var system = _space.System;
-        var before = Generated;
+        var generatedBefore = Generated;
         _enabled.Clear();
         system.Enabled(state, _enabled);
         foreach (var action in CollectionsMarshal.AsSpan(_enabled))
@@ -111,7 +111,7 @@ internal sealed class LevelPart<TState, TAction>
             }
         }
 
-        if (Generated == before && Deadlock == SeenStates.None && !system.MayEnd(state))
+        if (Generated == generatedBefore && Deadlock == SeenStates.None && !system.MayEnd(state))
         {
             Deadlock = index;
         }
@@ -129,8 +129,8 @@ internal sealed class LevelPart<TState, TAction>
             if (IsNew(next, indexes[i]))
             {
                 var bytes = _space.System.BytesOf(next.State);
-                _room -= bytes;
-                if ((long)bytes * MaxBatchSize > _room)
+                _bytesLeft -= bytes;
+                if ((long)bytes * MaxBatchSize > _bytesLeft)
                 {
                     _batchSize = 1;
                 }
@@ -150,13 +150,13 @@ internal sealed class LevelPart<TState, TAction>
             return _known.Kept.Differs(knownIndex, next.State);
         }
 
-        var localIndex = _foundHere.Find(next.Fingerprint);
+        var localIndex = _foundInChunk.Find(next.Fingerprint);
         if (localIndex != SeenStates.None)
         {
-            return !Found[_foundHere.ParentOf(localIndex)].State.Equals(next.State);
+            return !Found[_foundInChunk.ParentOf(localIndex)].State.Equals(next.State);
         }
 
-        _foundHere.Add(next.Fingerprint, _found.Count);
+        _foundInChunk.Add(next.Fingerprint, _found.Count);
         return true;
     }
 }

@@ -49,24 +49,25 @@ internal sealed class SearchResult<TState, TAction>
     public Lazy<Verdict<TState, TAction>> Deadlocks()
     {
         var space = _space;
-        var way = PathTo(_search.Deadlock);
+        var fingerprints = PathTo(_search.Deadlock);
         var extent = Extent;
         var failure = Failure;
         var property = new Property<TState>("no deadlock", PropertyKind.Never, space.IsDeadlock);
-        return new(() => Verdict(space, property, way, extent, failure));
+        return new(() => Verdict(space, property, fingerprints, extent, failure));
     }
 
     private static Verdict<TState, TAction> Verdict(
         StateSpace<TState, TAction> space,
         Property<TState> property,
-        ulong[]? way,
+        ulong[]? fingerprints,
         SearchExtent extent,
         Failure<TState, TAction>? failure)
     {
         var isReachable = property.Kind == PropertyKind.Reachable;
-        if (way is not null)
+        if (fingerprints is not null)
         {
-            return new(property, isReachable ? Outcome.Witness : Outcome.Violated, space.Follow(way, null), extent);
+            var path = space.Follow(fingerprints, loopStart: null);
+            return new(property, isReachable ? Outcome.Witness : Outcome.Violated, path, extent);
         }
 
         if (failure is not null)

@@ -61,17 +61,17 @@ internal sealed class SeenStates
     /// <summary>The indexes from the initial state to a state.</summary>
     public List<int> PathTo(int index)
     {
-        var way = new List<int>();
+        var path = new List<int>();
         for (var at = index; at != None; at = _parents[at])
         {
-            way.Add(at);
+            path.Add(at);
         }
 
-        way.Reverse();
-        return way;
+        path.Reverse();
+        return path;
     }
 
-    private static int HomeOf(ulong fingerprint, int slotBits) =>
+    private static int HomeSlotOf(ulong fingerprint, int slotBits) =>
         (int)(unchecked(fingerprint * Golden) >> (64 - slotBits));
 
     private static int Capacity(int slotBits) => (1 << slotBits) / 4 * 3;
@@ -81,7 +81,7 @@ internal sealed class SeenStates
     {
         var slots = _slots;
         var fingerprints = _fingerprints;
-        var slot = HomeOf(fingerprint, _slotBits);
+        var slot = HomeSlotOf(fingerprint, _slotBits);
         while (slots[slot] != 0 && fingerprints[slots[slot] - 1] != fingerprint)
         {
             slot = (slot + 1) & (slots.Length - 1);
@@ -99,7 +99,7 @@ internal sealed class SeenStates
         _slots = slots;
         for (var index = 0; index < Count; index++)
         {
-            var slot = HomeOf(_fingerprints[index], _slotBits);
+            var slot = HomeSlotOf(_fingerprints[index], _slotBits);
             while (slots[slot] != 0)
             {
                 slot = (slot + 1) & (slots.Length - 1);
@@ -122,17 +122,17 @@ internal sealed class SeenStates
         public void Find(ReadOnlySpan<ulong> fingerprints, Span<int> indexes)
         {
             // No branch depends on these two loops' reads, so the CPU can overlap them all.
-            Span<ulong> firsts = stackalloc ulong[indexes.Length];
+            Span<ulong> homeFingerprints = stackalloc ulong[indexes.Length];
             for (var i = 0; i < indexes.Length; i++)
             {
-                indexes[i] = _slots[HomeOf(fingerprints[i], _slotBits)];
+                indexes[i] = _slots[HomeSlotOf(fingerprints[i], _slotBits)];
             }
 
             for (var i = 0; i < indexes.Length; i++)
             {
                 // An empty slot gives -1, which the mask turns into 0 without a branch.
                 var index = indexes[i] - 1;
-                firsts[i] = _fingerprints[index & ~(index >> 31)];
+                homeFingerprints[i] = _fingerprints[index & ~(index >> 31)];
             }
 
             for (var i = 0; i < indexes.Length; i++)
@@ -142,7 +142,7 @@ internal sealed class SeenStates
                 {
                     indexes[i] = None;
                 }
-                else if (firsts[i] == fingerprints[i])
+                else if (homeFingerprints[i] == fingerprints[i])
                 {
                     indexes[i] = index;
                 }
@@ -158,7 +158,7 @@ internal sealed class SeenStates
 
         private int Probe(ulong fingerprint)
         {
-            for (var slot = HomeOf(fingerprint, _slotBits); ; slot = (slot + 1) & (_slots.Length - 1))
+            for (var slot = HomeSlotOf(fingerprint, _slotBits); ; slot = (slot + 1) & (_slots.Length - 1))
             {
                 var index = _slots[slot] - 1;
                 if (!Contains(index))

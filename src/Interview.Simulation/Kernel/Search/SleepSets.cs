@@ -15,7 +15,9 @@ internal sealed class SleepSets<TState, TAction>
     private readonly List<TAction> _tried = [];
     private List<TAction[]> _level = [];
     private List<TAction[]> _next = [[]];
-    private int _asleep;
+
+    /// <summary>How many actions at the start of <see cref="_tried"/> form the current state's sleep set.</summary>
+    private int _asleepCount;
 
     public SleepSets(object system)
     {
@@ -40,10 +42,10 @@ internal sealed class SleepSets<TState, TAction>
     {
         _tried.Clear();
         _tried.AddRange(_level[positionInLevel]);
-        _asleep = _tried.Count;
+        _asleepCount = _tried.Count;
     }
 
-    public bool IsAsleep(TAction action) => _tried.IndexOf(action, 0, _asleep) >= 0;
+    public bool IsAsleep(TAction action) => _tried.IndexOf(action, 0, _asleepCount) >= 0;
 
     /// <summary>Notes that an action was taken.</summary>
     /// <param name="state">The state before it.</param>

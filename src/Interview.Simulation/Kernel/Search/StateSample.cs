@@ -11,7 +11,10 @@ internal sealed class StateSample<TState>(ExploreOptions options)
     private const int MaxStates = 4_096;
     private const long MaxBytes = 4 * 1024 * 1024;
 
-    private readonly long _maxBytes = Math.Min(MaxBytes, options.MaxBytes / 16);
+    /// <summary>The sample uses at most the search's memory limit divided by this number.</summary>
+    private const int MemoryLimitDivisor = 16;
+
+    private readonly long _maxBytes = Math.Min(MaxBytes, options.MaxBytes / MemoryLimitDivisor);
     private List<(TState State, int Bytes)> _states = [];
     private long _bytes;
 

@@ -5,7 +5,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
     where TState : IEquatable<TState>
 {
     private readonly Property<TState>[] _properties;
-    private readonly int[] _deciding;
+    private readonly int[] _decidingStates;
     private readonly ExploreOptions _options;
 
     /// <summary>For each AlwaysReachable property, the states that satisfy it.</summary>
@@ -23,10 +23,10 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
     {
         _properties = [.. properties];
         _options = options;
-        _deciding = new int[_properties.Length];
+        _decidingStates = new int[_properties.Length];
         _goals = [.. _properties.Select(each => each.Kind == PropertyKind.AlwaysReachable ? new HashSet<int>() : null)];
         _undecidedCount = _properties.Length;
-        Array.Fill(_deciding, SeenStates.None);
+        Array.Fill(_decidingStates, SeenStates.None);
         if (_goals.Any(goal => goal is not null))
         {
             // AlwaysReachable needs every edge, which sleep sets and parallel expansion don't report.
@@ -52,12 +52,12 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
     {
         var i = Array.IndexOf(_properties, property);
         var goals = _goals[i];
-        if (goals is not null && _deciding[i] == SeenStates.None && end == SearchEnd.Exhausted)
+        if (goals is not null && _decidingStates[i] == SeenStates.None && end == SearchEnd.Exhausted)
         {
             return _graph!.FirstTrapped(Seen.Count, goals);
         }
 
-        return _deciding[i];
+        return _decidingStates[i];
     }
 
     protected override void Found(in TState state, int index)
@@ -68,7 +68,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
             {
                 goal.Add(index);
             }
-            else if (_deciding[i] == SeenStates.None && _properties[i].IsDecidedBy(state))
+            else if (_decidingStates[i] == SeenStates.None && _properties[i].IsDecidedBy(state))
             {
                 Decide(i, index);
                 _isViolated |= _properties[i].Kind != PropertyKind.Reachable;
@@ -80,6 +80,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
 
     protected override void Expanded(int index, int steps)
     {
+        // A state that leads to no other state violates each AlwaysReachable property that it doesn't satisfy.
         if (_graph is null || _graph.Targets(index).ContainsAnyExcept(index))
         {
             return;
@@ -87,7 +88,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
 
         for (var i = 0; i < _properties.Length; i++)
         {
-            if (_deciding[i] == SeenStates.None && _goals[i]?.Contains(index) == false)
+            if (_decidingStates[i] == SeenStates.None && _goals[i]?.Contains(index) == false)
             {
                 Decide(i, index);
             }
@@ -96,7 +97,7 @@ internal sealed class StateSearch<TState, TAction> : BreadthFirst<TState, TActio
 
     private void Decide(int property, int state)
     {
-        _deciding[property] = state;
+        _decidingStates[property] = state;
         _undecidedCount--;
     }
 }

@@ -60,19 +60,19 @@ internal sealed class StateSpace<TState, TAction>
                 System.TryApply(path.Last, enabled[choice], out _);
             }
         }
-        catch (Exception again)
+        catch (Exception replayed)
         {
-            if (again.GetType() != thrown.GetType())
+            if (replayed.GetType() != thrown.GetType())
             {
                 return null;
             }
 
             if (choice < 0)
             {
-                return new(again, path, Choice: null, Action: default);
+                return new(replayed, path, Choice: null, Action: default);
             }
 
-            return new(again, path, choice, enabled[choice]);
+            return new(replayed, path, choice, enabled[choice]);
         }
 
         return null;
@@ -96,10 +96,10 @@ internal sealed class StateSpace<TState, TAction>
             return path.Build();
         }
 
-        var round = fingerprints.Skip(start + 1).ToArray();
+        var loopFingerprints = fingerprints.Skip(start + 1).ToArray();
         while (true)
         {
-            for (var earlier = start; earlier < path.Length; earlier += round.Length)
+            for (var earlier = start; earlier < path.Length; earlier += loopFingerprints.Length)
             {
                 if (path.StateAt(earlier).Equals(path.Last))
                 {
@@ -107,7 +107,7 @@ internal sealed class StateSpace<TState, TAction>
                 }
             }
 
-            StepThrough(path, round, isMeant: null);
+            StepThrough(path, loopFingerprints, isMeant: null);
         }
     }
 

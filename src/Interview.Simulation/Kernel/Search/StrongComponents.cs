@@ -9,29 +9,29 @@ internal sealed class StrongComponents
 {
     private readonly StateGraph _graph;
     private readonly bool[] _within;
-    private readonly int[] _order;
-    private readonly int[] _low;
+    private readonly int[] _visitOrder;
+    private readonly int[] _lowLink;
     private readonly int[] _component;
     private readonly Stack<int> _unassigned = new();
     private readonly Stack<(int State, int NextTarget)> _path = new();
-    private int _visited;
-    private int _components;
+    private int _visitedCount;
+    private int _componentCount;
 
     public StrongComponents(StateGraph graph, bool[] within)
     {
         _graph = graph;
         _within = within;
-        _order = new int[within.Length];
-        _low = new int[within.Length];
+        _visitOrder = new int[within.Length];
+        _lowLink = new int[within.Length];
         _component = new int[within.Length];
     }
 
     /// <summary>The number of each state's component, from 1; 0 for those left out.</summary>
     public int[] Numbers()
     {
-        for (var root = 0; root < _order.Length; root++)
+        for (var root = 0; root < _visitOrder.Length; root++)
         {
-            if (_within[root] && _order[root] == 0)
+            if (_within[root] && _visitOrder[root] == 0)
             {
                 Enter(root);
                 while (_path.TryPop(out var at))
@@ -46,9 +46,9 @@ internal sealed class StrongComponents
 
     private void Enter(int state)
     {
-        _visited++;
-        _order[state] = _visited;
-        _low[state] = _visited;
+        _visitedCount++;
+        _visitOrder[state] = _visitedCount;
+        _lowLink[state] = _visitedCount;
         _unassigned.Push(state);
         _path.Push((state, 0));
     }
@@ -64,7 +64,7 @@ internal sealed class StrongComponents
                 continue;
             }
 
-            if (_order[target] == 0)
+            if (_visitOrder[target] == 0)
             {
                 // Revisit this target after returning, when its low-link value is known.
                 _path.Push((state, next));
@@ -74,11 +74,11 @@ internal sealed class StrongComponents
 
             if (_component[target] == 0)
             {
-                _low[state] = Math.Min(_low[state], _low[target]);
+                _lowLink[state] = Math.Min(_lowLink[state], _lowLink[target]);
             }
         }
 
-        if (_low[state] == _order[state])
+        if (_lowLink[state] == _visitOrder[state])
         {
             Assign(state);
         }
@@ -86,12 +86,12 @@ internal sealed class StrongComponents
 
     private void Assign(int root)
     {
-        _components++;
+        _componentCount++;
         int state;
         do
         {
             state = _unassigned.Pop();
-            _component[state] = _components;
+            _component[state] = _componentCount;
         }
         while (state != root);
     }

@@ -71,10 +71,10 @@ internal sealed class Difference
                 continue;
             }
 
-            var rest = Find(field.GetValue(left), field.GetValue(right));
-            if (rest is not null)
+            var difference = Find(field.GetValue(left), field.GetValue(right));
+            if (difference is not null)
             {
-                return left is IEnumerable ? rest : $".{GetSourceName(field.Name)}{rest}";
+                return left is IEnumerable ? difference : $".{GetSourceName(field.Name)}{difference}";
             }
         }
 
@@ -98,10 +98,10 @@ internal sealed class Difference
 
         for (var i = 0; i < leftList.Count; i++)
         {
-            var rest = Find(leftList[i], rightList[i]);
-            if (rest is not null)
+            var difference = Find(leftList[i], rightList[i]);
+            if (difference is not null)
             {
-                return $"[{i}]{rest}";
+                return $"[{i}]{difference}";
             }
         }
 

@@ -5,13 +5,13 @@ namespace Interview.Simulation.Kernel.Shapes;
 /// <summary>Adds up the bytes of the objects that a value refers to, as a 64-bit process lays them out.</summary>
 internal static class ObjectSize
 {
-    private const int Header = 16;
+    private const int HeaderBytes = 16;
     private const int WordBytes = 8;
 
-    /// <summary>Up to here, it's cheaper to count a shared object twice than to find out that it's shared.</summary>
-    private const int LightBytes = 1_024;
+    /// <summary>Up to this size, it's cheaper to count a shared object twice than to track visited objects.</summary>
+    private const int MaxUntrackedBytes = 1_024;
 
-    private const int LightDepth = 32;
+    private const int MaxUntrackedDepth = 32;
 
     /// <summary>For each system or node, the objects that all its states may share.</summary>
     private static readonly ConditionalWeakTable<object, HashSet<object>> Constants = [];
@@ -27,11 +27,11 @@ internal static class ObjectSize
             return 0;
         }
 
-        var whole = (object)value;
+        var boxed = (object)value;
         var bytes = 0L;
-        if (!TryAddLight(whole, ref bytes, depth: 0))
+        if (!TryAddUntracked(boxed, ref bytes, depth: 0))
         {
-            bytes = Walk(whole, new(ReferenceEqualityComparer.Instance), ConstantsOf(owner, constant));
+            bytes = Walk(boxed, new(ReferenceEqualityComparer.Instance), ConstantsOf(owner, constant));
         }
 
         return (int)Math.Min(bytes, int.MaxValue / 2);
@@ -50,7 +50,7 @@ internal static class ObjectSize
         return known;
     }
 
-    private static bool TryAddLight(object? value, ref long bytes, int depth)
+    private static bool TryAddUntracked(object? value, ref long bytes, int depth)
     {
         if (value is null)
         {
@@ -59,14 +59,14 @@ internal static class ObjectSize
 
         var shape = Shape.Of(value.GetType());
         bytes += ShallowSize(value, shape);
-        if (bytes > LightBytes || depth >= LightDepth)
+        if (bytes > MaxUntrackedBytes || depth >= MaxUntrackedDepth)
         {
             return false;
         }
 
         foreach (var link in shape.Links)
         {
-            if (!TryAddLight(link.GetValue(value), ref bytes, depth + 1))
+            if (!TryAddUntracked(link.GetValue(value), ref bytes, depth + 1))
             {
                 return false;
             }
@@ -76,7 +76,7 @@ internal static class ObjectSize
         {
             foreach (var item in (Array)value)
             {
-                if (!TryAddLight(item, ref bytes, depth + 1))
+                if (!TryAddUntracked(item, ref bytes, depth + 1))
                 {
                     return false;
                 }
@@ -132,9 +132,9 @@ internal static class ObjectSize
         var bytes = value switch
         {
             // A string stores its length, its characters, and a terminating null character.
-            string text => Header + sizeof(int) + (sizeof(char) * (text.Length + 1L)),
-            Array array => Header + WordBytes + (array.LongLength * shape.ItemBytes),
-            _ => Header + Math.Max(shape.Bytes, WordBytes),
+            string text => HeaderBytes + sizeof(int) + (sizeof(char) * (text.Length + 1L)),
+            Array array => HeaderBytes + WordBytes + (array.LongLength * shape.ItemBytes),
+            _ => HeaderBytes + Math.Max(shape.Bytes, WordBytes),
         };
         return RoundUpToWord(bytes);
     }

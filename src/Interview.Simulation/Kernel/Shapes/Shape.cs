@@ -7,7 +7,7 @@ namespace Interview.Simulation.Kernel.Shapes;
 /// <summary>A type's fields and its machine-independent size estimate.</summary>
 internal sealed class Shape
 {
-    private const int Reference = 8;
+    private const int ReferenceBytes = 8;
     private const BindingFlags Declared =
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
@@ -62,10 +62,10 @@ internal sealed class Shape
 
     private static bool HoldsObjects(Type type) => type.IsValueType ? Of(type).Links.Length > 0 : !type.IsPointer;
 
-    private static int InlineSizeOf(Type type) => type.IsValueType ? Of(type).Bytes : Reference;
+    private static int InlineSizeOf(Type type) => type.IsValueType ? Of(type).Bytes : ReferenceBytes;
 
     private static int SizeOf(Type primitive) =>
         primitive == typeof(nint) || primitive == typeof(nuint)
-            ? Reference
+            ? ReferenceBytes
             : RuntimeHelpers.SizeOf(primitive.TypeHandle);
 }

@@ -44,10 +44,11 @@ internal sealed class ExistingRows : ITableModel
 
     private List<string> ListValueColumns(List<string> keyColumns)
     {
-        var selected = _table.Commands.OfType<SqlSelect>().SelectMany(select => select.Columns)
-            .Select(selection => selection.Column).OfType<string>().Where(column => column != "id");
+        var selections = _table.Commands.OfType<SqlSelect>().SelectMany(select => select.Columns);
+        var selected = selections.Select(selection => selection.Column).OfType<string>().Where(name => name != "id");
         var filtered = _table.Commands.SelectMany(command => command.Where).Select(condition => condition.Column);
-        var computedFrom = _table.Commands.OfType<SqlUpdate>().SelectMany(update => update.Assignments)
+        var assignments = _table.Commands.OfType<SqlUpdate>().SelectMany(update => update.Assignments);
+        var computedFrom = assignments
             .SelectMany(assignment => assignment.Value.Names)
             .Where(_table.Rows[0].Values.ContainsKey);
         var declared = _table.Rows.SelectMany(row => row.Declared.Keys);
@@ -61,11 +62,11 @@ internal sealed class ExistingRows : ITableModel
     private void AddVariables(
         RowFinder finder, string column, VariableNames names, Func<SqlCommand, string, FormatException> fail)
     {
-        var withoutTable = names.Declared.Count == 0 ? names.FindByColumn(column) : null;
+        var declaredWithoutTable = names.Declared.Count == 0 ? names.FindByColumn(column) : null;
         var isOnlyRow = finder.UsedRows.Count == 1;
-        if (withoutTable is not null && !isOnlyRow)
+        if (declaredWithoutTable is not null && !isOnlyRow)
         {
-            names.Remove(withoutTable);
+            names.Remove(declaredWithoutTable);
         }
 
         foreach (var row in finder.UsedRows)
@@ -73,10 +74,10 @@ internal sealed class ExistingRows : ITableModel
             var declared = row.Declared.GetValueOrDefault(column);
             if (isOnlyRow)
             {
-                declared ??= withoutTable;
+                declared ??= declaredWithoutTable;
             }
 
-            var initial = (declared ?? withoutTable)?.Initial ?? 0;
+            var initial = (declared ?? declaredWithoutTable)?.Initial ?? 0;
             if (row.Values.GetValueOrDefault(column) is { } value)
             {
                 if (value.Expression is not Literal literal)

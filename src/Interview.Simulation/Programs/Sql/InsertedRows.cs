@@ -7,7 +7,7 @@ internal sealed class InsertedRows : ITableModel
     private readonly SqlTable _table;
     private readonly VariableNames _names;
     private readonly Func<SqlCommand, string, FormatException> _fail;
-    private readonly List<string> _columns;
+    private readonly List<string> _keyColumns;
     private readonly int _uniqueCount;
     private readonly List<(SqlRow Row, RowKey Key, string Marker)> _markers = [];
     private readonly Dictionary<SqlCommand, List<string>> _inserted = new(ReferenceEqualityComparer.Instance);
@@ -22,7 +22,7 @@ internal sealed class InsertedRows : ITableModel
             .ToList();
         if (inserts.Count == 0)
         {
-            // No SQL inserts a row, though "insert seen" may. Its row has the ID 1.
+            // No SQL statement inserts a row, but the short notation's "insert seen" may. That row has the ID 1.
             table.Rows.Clear();
             inserts.Add((new SqlInsert(table.Name, [], []), [CreateRow()]));
         }
@@ -30,13 +30,13 @@ internal sealed class InsertedRows : ITableModel
         var rows = table.Rows.Concat(inserts.SelectMany(entry => entry.Rows)).ToList();
         var unique = FindUniqueKey(rows, [.. inserts.Select(entry => entry.insert)]);
         _uniqueCount = unique.Count;
-        _columns = [.. unique.Union(table.ListKeyColumns(), StringComparer.Ordinal)];
-        if (_columns.Count == 0)
+        _keyColumns = [.. unique.Union(table.ListKeyColumns(), StringComparer.Ordinal)];
+        if (_keyColumns.Count == 0)
         {
-            _columns.AddRange(rows[0].Values.Keys.Where(column => HaveConstants(rows, [column])).Take(1));
+            _keyColumns.AddRange(rows[0].Values.Keys.Where(column => HaveConstants(rows, [column])).Take(1));
         }
 
-        if (_columns.Count == 0 || !HaveConstants(rows, _columns))
+        if (_keyColumns.Count == 0 || !HaveConstants(rows, _keyColumns))
         {
             throw fail(table.Commands.Find(command => command is SqlInsert) ?? table.Commands[0],
                 $"a row of \"{table.Name}\" whose key is computed or missing isn't modeled. "
@@ -72,16 +72,16 @@ internal sealed class InsertedRows : ITableModel
     private string AddMarker(SqlRow row, bool exists, bool isOnlyRow)
     {
         var key = GetKey(row);
-        var same = _markers.Find(marker => _uniqueCount > 0 && marker.Key.UniqueValues == key.UniqueValues);
-        if (same.Marker is not null)
+        var existing = _markers.Find(marker => _uniqueCount > 0 && marker.Key.UniqueValues == key.UniqueValues);
+        if (existing.Marker is not null)
         {
-            if (same.Key != key)
+            if (existing.Key != key)
             {
                 throw _fail(_table.Commands[0],
                     $"rows of \"{_table.Name}\" with the same unique key can be found only by that key.");
             }
 
-            return same.Marker;
+            return existing.Marker;
         }
 
         var name = isOnlyRow ? _table.Name : FormattableString.Invariant($"{_table.Name}_{_markers.Count + 1}");
@@ -121,7 +121,7 @@ internal sealed class InsertedRows : ITableModel
         }
     }
 
-    /// <summary>Finds the unique key that decides between the inserts. It's empty if the table has none.</summary>
+    /// <summary>Returns the columns of the unique key with the fewest distinct values, or an empty list.</summary>
     private IReadOnlyList<string> FindUniqueKey(List<SqlRow> rows, List<SqlInsert> inserts)
     {
         var keys = _table.UniqueKeys.Concat(inserts.Select(insert => insert.ConflictColumns)).ToList();
@@ -131,18 +131,21 @@ internal sealed class InsertedRows : ITableModel
             keys.AddRange(inserts.Where(insert => insert.IgnoresConflicts).Select(insert => insert.Columns));
         }
 
-        // A key that no insert gives a value is generated, and can't collide.
+        // A key that a row gives no value for is generated, so it can't collide.
         return keys
-            .Where(key => key.Count > 0 && key.All(column => rows.TrueForAll(row => row.Values.ContainsKey(column))))
+            .Where(key => key.Count > 0 && HaveValues(rows, key))
             .MinBy(key => CountDistinct(rows, key))
             ?? [];
     }
+
+    private static bool HaveValues(List<SqlRow> rows, IReadOnlyList<string> columns) =>
+        columns.All(column => rows.TrueForAll(row => row.Values.ContainsKey(column)));
 
     private static int CountDistinct(List<SqlRow> rows, IReadOnlyList<string> key) =>
         rows.DistinctBy(row => string.Join('\n', key.Select(row.GetConstant)), StringComparer.Ordinal).Count();
 
     private RowKey GetKey(SqlRow row) =>
-        new([.. _columns.Select(column => (column, row.GetConstant(column)!))]) { UniqueCount = _uniqueCount };
+        new([.. _keyColumns.Select(column => (column, row.GetConstant(column)!))]) { UniqueCount = _uniqueCount };
 
     private Statement TranslateSelect(SqlSelect select)
     {

@@ -13,7 +13,7 @@ internal sealed class RowFinder
         declared.ForEach(AddDeclared);
         if (table.Rows.Count == 0)
         {
-            AddRequested(fail);
+            AddRequestedRows(fail);
         }
 
         NumberRows();
@@ -64,7 +64,7 @@ internal sealed class RowFinder
         return preferred ?? columns.Find(IsUnique) ?? "id";
     }
 
-    // The tables of declared variables are those that ScriptSetup creates.
+    // Lays out a declared variable as ScriptSetup does: as a named row, or as a column of a one-row table.
     private void AddDeclared(SharedVariable variable)
     {
         if (variable.Column is { } column)
@@ -83,7 +83,7 @@ internal sealed class RowFinder
         _table.Rows[0].Declared[variable.Name.ToLowerInvariant()] = variable;
     }
 
-    private void AddRequested(Func<SqlCommand, string, FormatException> fail)
+    private void AddRequestedRows(Func<SqlCommand, string, FormatException> fail)
     {
         foreach (var command in _table.Commands)
         {

@@ -8,7 +8,7 @@ internal sealed partial class SessionParser(LineReader line, SqlSchema schema)
 {
     private const string Table = @"[""`]?(?<table>[a-z_]\w*?)[""`]?";
 
-    /// <summary>Returns null if the line continues with something else.</summary>
+    /// <summary>Reads a fixed-form statement, or returns null if none comes next.</summary>
     public Statement? TryParse()
     {
         if (line.TryTakeAny("begin", "start transaction", "set transaction", "set session transaction") is { } start)
@@ -57,7 +57,7 @@ internal sealed partial class SessionParser(LineReader line, SqlSchema schema)
             throw line.Expected("a level, such as ISOLATION LEVEL REPEATABLE READ");
         }
 
-        // MySQL's START TRANSACTION can't name a level.
+        // MySQL's START TRANSACTION can't name a level, so one without a level is treated as MySQL's.
         var isMySql = schema.IsMySql || keyword != "begin";
         var defaultLevel = isMySql ? IsolationLevel.MySqlRepeatableRead : IsolationLevel.ReadCommitted;
         return new Begin(level ?? defaultLevel);

@@ -7,7 +7,7 @@ internal sealed partial class SqlParser(LineReader line)
 {
     private readonly SqlTermReader _terms = new(line);
 
-    /// <summary>Returns null if the line continues with something else, such as <c>update x = 1</c>.</summary>
+    /// <summary>Reads a SQL command, or returns null if other text comes next, such as <c>update x = 1</c>.</summary>
     public SqlCommand? TryParse()
     {
         if (line.TryTake("select"))
@@ -42,7 +42,7 @@ internal sealed partial class SqlParser(LineReader line)
         return ParseFrom(columns);
     }
 
-    /// <summary>Reads how the app prints a total of locked rows: PostgreSQL needs a subquery for that.</summary>
+    /// <summary>Reads the subquery that the app prints for a total of locked rows, as PostgreSQL requires.</summary>
     private SqlSelect ParseLockedSubquery(List<SqlSelection> columns)
     {
         var select = ParseFrom(columns);
@@ -76,6 +76,8 @@ internal sealed partial class SqlParser(LineReader line)
         {
             selection = new SqlSelection(_terms.ReadName("a column"), LocalNames.FromColumn("sum"), IsSum: true);
             line.Expect(")", "after the column");
+
+            // Skip the end of coalesce(sum(column), 0).
             line.TryTake(", 0 )");
         }
         else
@@ -161,7 +163,7 @@ internal sealed partial class SqlParser(LineReader line)
         return values;
     }
 
-    /// <summary>Returns whether the client goes on if the statement changes no row.</summary>
+    /// <summary>Skips a RETURNING clause, and returns whether "or continue" follows.</summary>
     private bool ReadEnding()
     {
         if (line.TryTake("returning") && !line.TryTake("*"))

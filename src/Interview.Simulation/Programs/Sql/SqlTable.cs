@@ -22,7 +22,7 @@ internal sealed class SqlTable(string name)
 
     public int InitialEvents { get; set; }
 
-    /// <summary>Whether it's created without rows, and clients only read it. Then no row can be assumed.</summary>
+    /// <summary>Whether the table is created empty and only read, so that no row can be assumed to exist.</summary>
     public bool StaysEmpty =>
         DeclaredColumns.Count > 0 && Rows.Count == 0 && Commands.TrueForAll(command => command is SqlSelect);
 

@@ -1,7 +1,7 @@
 namespace Interview.Simulation.Programs.Sql;
 
 /// <summary>Adds one table's variables to a program, with the names that a promise uses.</summary>
-/// <param name="sharedColumns">The columns that other tables have, too.</param>
+/// <param name="sharedColumns">The column names that are updated in more than one table.</param>
 internal sealed class VariableNames(List<SharedVariable> variables, string table, List<string> sharedColumns)
 {
     /// <summary>The variables that were declared for this table, as in <c>shared likes = 0 in posts</c>.</summary>

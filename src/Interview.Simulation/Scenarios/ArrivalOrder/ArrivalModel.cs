@@ -23,8 +23,8 @@ internal sealed class ArrivalModel(Settings settings)
     /// <summary>Returns every possible arrival order, sorted lexicographically.</summary>
     public IEnumerable<ImmutableArray<int>> Orders()
     {
-        var free = ImmutableList.CreateRange(Free);
-        return Permutations(free).Select(order => IsOffline ? order.Add(Device) : order);
+        var events = ImmutableList.CreateRange(UnorderedEvents);
+        return Permutations(events).Select(order => IsOffline ? order.Add(Device) : order);
     }
 
     /// <summary>Delivers the events in the given order and returns the store's outcome.</summary>
@@ -59,7 +59,7 @@ internal sealed class ArrivalModel(Settings settings)
     public Estimate SampleRight(ulong seed)
     {
         var random = new Xoshiro256(seed);
-        var order = Free.ToArray();
+        var order = UnorderedEvents.ToArray();
         var hits = 0;
         for (var trial = 0; trial < Trials; trial++)
         {
@@ -74,18 +74,20 @@ internal sealed class ArrivalModel(Settings settings)
         return new Estimate(hits, Trials);
     }
 
-    private IEnumerable<int> Free => Enumerable.Range(1, Events).Where(number => !IsOffline || number != Device);
+    /// <summary>The events that can arrive in any order. An offline device's event always arrives last.</summary>
+    private IEnumerable<int> UnorderedEvents =>
+        Enumerable.Range(1, Events).Where(number => !IsOffline || number != Device);
 
     private decimal Clock(int number) => number == Device ? number + _skew : number;
 
-    private static IEnumerable<ImmutableArray<int>> Permutations(ImmutableList<int> free)
+    private static IEnumerable<ImmutableArray<int>> Permutations(ImmutableList<int> items)
     {
-        if (free.IsEmpty)
+        if (items.IsEmpty)
         {
             return [[]];
         }
 
-        return free.SelectMany(first => Permutations(free.Remove(first)).Select(rest => rest.Insert(0, first)));
+        return items.SelectMany(first => Permutations(items.Remove(first)).Select(rest => rest.Insert(0, first)));
     }
 }
 

@@ -9,6 +9,8 @@ namespace Interview.Simulation.Scenarios.ArrivalOrder;
 internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalState>(
     new Lane("phone", "client"), new Lane("tablet", "second device"), new Lane("store", "server"))
 {
+    private const int Phone = 0;
+    private const int Tablet = 1;
     private const int Store = 2;
 
     // Changes are numbered from 1, so bits 1 to n are set, and bit 0 is unused.
@@ -43,35 +45,35 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
 
     public override IEnumerable<GuardedCommand<ArrivalState>> Commands(ArrivalState state)
     {
-        var lossy = state.HasLost ? null : state with { HasLost = true };
+        var afterLoss = state.HasLost ? null : state with { HasLost = true };
         foreach (var number in Enumerable.Range(1, model.Events).Where(number => (state.Flying & (1 << number)) != 0))
         {
             yield return Arrive(state, number);
-            yield return Resent($"quantity {number}", state, lossy, (SenderOf(number), Store, $"{number}"));
+            yield return Resent($"quantity {number}", state, afterLoss, (SenderOf(number), Store, $"{number}"));
         }
     }
 
-    private int SenderOf(int number) => number == model.Device ? 1 : 0;
+    private int SenderOf(int number) => number == model.Device ? Tablet : Phone;
 
     private GuardedCommand<ArrivalState> Arrive(ArrivalState state, int number)
     {
         var name = $"quantity {number} arrives";
-        var rest = state.Flying & ~(1 << number);
-        if (model.IsOffline && number == model.Device && rest != 0)
+        var stillInFlight = state.Flying & ~(1 << number);
+        if (model.IsOffline && number == model.Device && stillInFlight != 0)
         {
             return Cannot(name, state, "The tablet is offline until all other changes have arrived.");
         }
 
         if (model.Replaces(number, state.Kept))
         {
-            return Can(name, state with { Flying = rest, Kept = number }, writer =>
+            return Can(name, state with { Flying = stillInFlight, Kept = number }, writer =>
                 writer.Receive(Store, $"{number}", $"The store takes quantity {number}."));
         }
 
         var why = model.Store == ArrivalOrderScenario.WallClock
             ? $"its timestamp, {model.FormatTimestamp(number)}, isn't later than {model.FormatTimestamp(state.Kept)}"
             : $"it already has version {state.Kept}";
-        return Can(name, state with { Flying = rest }, writer =>
+        return Can(name, state with { Flying = stillInFlight }, writer =>
             writer.Receive(Store, $"{number}", $"The store ignores quantity {number}: {why}."));
     }
 }

@@ -42,19 +42,19 @@ internal static class ArrivalTrace
         return trace.Build();
     }
 
-    private static int Arrive(TraceBuilder trace, ArrivalModel model, int sending, int number, int kept)
+    private static int Arrive(TraceBuilder trace, ArrivalModel model, int sendEvent, int number, int kept)
     {
         if (model.Replaces(number, kept))
         {
-            trace.Receive(
-                Store, sending, $"Event {number} arrives and is applied.", new StateChange("state", $"event {number}"));
+            var change = new StateChange("state", $"event {number}");
+            trace.Receive(Store, sendEvent, $"Event {number} arrives and is applied.", change);
             return number;
         }
 
         var why = string.Equals(model.Store, ArrivalOrderScenario.WallClock, StringComparison.Ordinal)
             ? $"its stamp {model.FormatTimestamp(number)} is not above {model.FormatTimestamp(kept)}"
             : $"its number {number} is not above {kept}";
-        trace.Receive(Store, sending, $"Event {number} arrives and is ignored: {why}.");
+        trace.Receive(Store, sendEvent, $"Event {number} arrives and is ignored: {why}.");
         trace.Name($"ignores event {number}");
         return kept;
     }

@@ -12,6 +12,10 @@ namespace Interview.Simulation.Scenarios.Backlog;
 public sealed record BacklogCurve(FluidBacklog Fluid, int TargetSeconds, ImmutableArray<double> Seconds)
 {
     private const double SecondsShownAfter = 60;
+    private const double MinSecondsShown = 10;
+
+    /// <summary>Extends the chart by a tenth past the time at which the queue is empty.</summary>
+    private const double EndMarginFactor = 1.1;
 
     /// <summary>The number of waiting messages at each sample time.</summary>
     public ImmutableArray<double> Waiting => [.. Seconds.Select(Fluid.WaitingAt)];
@@ -30,7 +34,7 @@ public sealed record BacklogCurve(FluidBacklog Fluid, int TargetSeconds, Immutab
         var drained = fluid.BurstSeconds + (fluid.DrainSeconds.Value?.ToDouble() ?? 0);
         var end = fluid.DrainSeconds.Value is null
             ? fluid.BurstSeconds + Math.Max(SecondsShownAfter, fluid.BurstSeconds)
-            : Math.Max(10, Math.Ceiling(drained * 1.1));
+            : Math.Max(MinSecondsShown, Math.Ceiling(drained * EndMarginFactor));
         double[] times = [0, FullAt(fluid), fluid.BurstSeconds, LaterFullAt(fluid), drained, end];
         return new(fluid, model.TargetSeconds, [.. times.Where(time => time <= end).Distinct().Order()]);
     }

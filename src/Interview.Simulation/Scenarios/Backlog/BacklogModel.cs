@@ -44,11 +44,11 @@ internal sealed class BacklogModel
         run.Fact(BacklogScenario.Peak, peak, [.. Fluid.AfterBurst.Steps, .. LaterSteps()]);
         run.Fact(
             BacklogScenario.Drain,
-            Fluid.DrainSeconds.Value is { } drain ? Number.ToFactValue(drain, 2) : new WordValue(Never),
+            Fluid.DrainSeconds.Value is { } drain ? Number.ToFactValue(drain, digits: 2) : new WordValue(Never),
             Fluid.DrainSeconds.Steps);
         run.Fact(
             BacklogScenario.OldestAge,
-            OldestSeconds is { } oldest ? Number.ToFactValue(oldest, 2) : new WordValue(GrowsForever),
+            OldestSeconds is { } oldest ? Number.ToFactValue(oldest, digits: 2) : new WordValue(GrowsForever),
             new FormulaStep(
                 "At the peak, the last message waits for all earlier ones to be processed.",
                 OldestSeconds is { } age ? $"{Peak} / {Fluid.Capacity} = {age} s" : GrowsForever));
@@ -73,7 +73,7 @@ internal sealed class BacklogModel
         var utilisation = Fraction.Of(Fluid.BurstRate, Fluid.Capacity);
         var share = new FormulaStep(
             "The arrival rate divided by the capacity.", $"{Fluid.BurstRate} / {Fluid.Capacity} = {utilisation}");
-        run.Fact(BacklogScenario.Utilisation, Number.ToFactValue(utilisation, 4), share);
+        run.Fact(BacklogScenario.Utilisation, Number.ToFactValue(utilisation, digits: 4), share);
         if (Fluid.BurstRate >= Fluid.Capacity)
         {
             run.Fact(
@@ -86,7 +86,7 @@ internal sealed class BacklogModel
         var time = new SingleServerQueue(Fluid.BurstRate, Fluid.Capacity).MeanTimeInSystem;
         run.Fact(
             BacklogScenario.TimeInSystem,
-            Number.ToFactValue(Fraction.Of(1000, Fluid.Capacity - Fluid.BurstRate), 2),
+            Number.ToFactValue(Fraction.Of(1000, Fluid.Capacity - Fluid.BurstRate), digits: 2),
             [.. time.Steps, new("In milliseconds.", $"1000 / ({Fluid.Capacity} - {Fluid.BurstRate})")]);
     }
 

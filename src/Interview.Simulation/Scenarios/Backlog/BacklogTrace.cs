@@ -11,7 +11,10 @@ internal sealed class BacklogTrace
     private const int Workers = 2;
     private const int Intervals = 4;
 
-    /// <summary>How long to show a backlog that never drains.</summary>
+    private const int MicrosecondsPerSecond = 1_000_000;
+    private const double ToleranceSeconds = 1e-9;
+
+    /// <summary>The minimum time to show a backlog that never drains.</summary>
     private const double MinUndrainedSeconds = 60;
 
     private readonly BacklogModel _model;
@@ -72,8 +75,8 @@ internal sealed class BacklogTrace
     private double GetUndrainedSeconds()
     {
         var growth = _model.Fluid.LaterRate - _model.Fluid.Capacity;
-        var missing = ((double)_model.TargetSeconds * _model.Fluid.Capacity) - _backlog;
-        return growth > 0 ? Math.Max(MinUndrainedSeconds, 1 + (missing / growth)) : MinUndrainedSeconds;
+        var messagesUntilViolation = ((double)_model.TargetSeconds * _model.Fluid.Capacity) - _backlog;
+        return growth > 0 ? Math.Max(MinUndrainedSeconds, 1 + (messagesUntilViolation / growth)) : MinUndrainedSeconds;
     }
 
     private void AddInterval(double until, int rate)
@@ -86,20 +89,22 @@ internal sealed class BacklogTrace
         var worked = _backlog + arrived - unbounded;
         _now = until;
         _backlog = queued;
-        _trace.AtMicroseconds = (long)Math.Round(_now * 1_000_000);
+        _trace.AtMicroseconds = (long)Math.Round(_now * MicrosecondsPerSecond);
         var sent = _trace.Add(
             Producers, TraceEventKind.Send, $"In {Text(seconds)} s the producers send {Messages(arrived)}.");
         var queueText = $"After {Text(_now)} s the queue holds {Messages(queued)}.";
         var refused = unbounded - queued;
+
+        // Mention refused messages only if they round to at least one.
         if (refused > 0.5)
         {
             queueText += $" It refuses {ProseNumber.Of(refused, 0)}.";
         }
 
         _trace.Receive(Queue, sent, queueText, new StateChange("backlog", ProseNumber.Of(queued, 0)));
-        var given = _trace.Add(Queue, TraceEventKind.Send, "The queue hands over its oldest messages.");
-        _trace.Receive(Workers, given, $"The workers have finished {Messages(worked)} in this time.");
-        if (IsViolationPending && queued / capacity >= _model.TargetSeconds - 1e-9)
+        var handOver = _trace.Add(Queue, TraceEventKind.Send, "The queue hands over its oldest messages.");
+        _trace.Receive(Workers, handOver, $"The workers have finished {Messages(worked)} in this time.");
+        if (IsViolationPending && queued / capacity >= _model.TargetSeconds - ToleranceSeconds)
         {
             _hasViolation = true;
             _trace.Add(
@@ -110,7 +115,7 @@ internal sealed class BacklogTrace
 
     private void AddAt(double seconds, int lane, TraceEventKind kind, string text)
     {
-        _trace.AtMicroseconds = (long)Math.Round(seconds * 1_000_000);
+        _trace.AtMicroseconds = (long)Math.Round(seconds * MicrosecondsPerSecond);
         _trace.Add(lane, kind, text);
     }
 

@@ -19,7 +19,17 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
     private const int FirstReader = 3;
     private const int OldPrice = 40;
     private const int NewPrice = 45;
+
+    // A reader's progress, as the number of steps that it has taken.
+    private const int AsksCache = 0;
+    private const int ReadsDatabase = 1;
+    private const int StoresPrice = 2;
     private const int Done = 3;
+
+    // The writer's progress, as the number of steps that it has taken.
+    private const int NothingWritten = 0;
+    private const int DatabaseWritten = 1;
+    private const int CacheWritten = 2;
 
     public override CacheRaceState Initial => new(
         Sequence.Repeat(readers, 0), Sequence.Repeat(readers, 0), Canceled: 0, Writes: 0, Cached: 0, HasLost: false);
@@ -60,9 +70,9 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         return commands;
     }
 
-    private static bool IsStale(CacheRaceState state) => state is { Writes: 2, Cached: OldPrice };
+    private static bool IsStale(CacheRaceState state) => state is { Writes: CacheWritten, Cached: OldPrice };
 
-    private static int Stored(CacheRaceState state) => state.Writes == 0 ? OldPrice : NewPrice;
+    private static int Stored(CacheRaceState state) => state.Writes == NothingWritten ? OldPrice : NewPrice;
 
     private static string Dollars(int price) => price == 0 ? "none" : $"${price}";
 
@@ -74,16 +84,16 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
     private IEnumerable<GuardedCommand<CacheRaceState>> Write(CacheRaceState state)
     {
         var what = IsVersioned ? "the new price" : "the delete";
-        if (state.Writes == 0)
+        if (state.Writes == NothingWritten)
         {
-            yield return Can("the writer changes the price", state with { Writes = 1 }, writer =>
+            yield return Can("the writer changes the price", state with { Writes = DatabaseWritten }, writer =>
             {
                 writer.Exchange(
                     Writer, Database, $"The writer sets the price to ${NewPrice}.", "The database commits it.");
                 writer.Send(Writer, "change", $"The writer sends {what} to the cache.");
             });
         }
-        else if (state.Writes == 1)
+        else if (state.Writes == DatabaseWritten)
         {
             var begun = Enumerable.Range(0, readers).Where(reader => state.Steps[reader] > 0);
             var canceledBits = begun.Sum(reader => 1 << reader);
@@ -95,7 +105,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
             };
             yield return Can(
                 $"{what} reaches the cache",
-                state with { Writes = 2, Cached = IsVersioned ? NewPrice : 0, Canceled = canceledBits },
+                state with { Writes = CacheWritten, Cached = IsVersioned ? NewPrice : 0, Canceled = canceledBits },
                 writer => writer.Receive(Cache, "change", $"The cache {action}."));
             yield return Resent(
                 what, state, state.HasLost ? null : state with { HasLost = true }, (Writer, Cache, "change"));
@@ -109,13 +119,13 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         var done = state with { Steps = state.Steps.With(reader, Done) };
         switch (state.Steps[reader])
         {
-            case 0:
+            case AsksCache:
                 yield return AskCache(state, reader, who);
                 break;
-            case 1:
+            case ReadsDatabase:
                 var reads = $"{who} reads the database";
                 var price = Stored(state);
-                yield return Can(reads, WithReader(state, reader, 2, price), writer =>
+                yield return Can(reads, WithReader(state, reader, StoresPrice, price), writer =>
                 {
                     writer.Call(lane, Database, (
                         Sentence(reads), "The database looks up the price.", $"The database answers ${price}.",
@@ -123,7 +133,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
                     writer.Send(lane, who, Sentence($"{who} sends ${price} to the cache"));
                 });
                 break;
-            case 2:
+            case StoresPrice:
                 var lost = $"the price from {who} is lost";
                 yield return Store(done, reader, who);
                 yield return Needless(Can(lost, done, writer => writer.Drop(Cache, who, Sentence(lost))));
@@ -142,7 +152,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
                 Sentence(asks), "It's a hit.", $"The cache answers ${state.Cached}.", Sentence($"{who} is done"))));
         }
 
-        return Can(asks, WithReader(state, reader, step: 1, price: 0), writer => writer.Call(lane, Cache, (
+        return Can(asks, WithReader(state, reader, ReadsDatabase, price: 0), writer => writer.Call(lane, Cache, (
             Sentence(asks), "It's a miss.", "The cache answers that it has no price.",
             Sentence($"{who} has to ask the database"))));
     }

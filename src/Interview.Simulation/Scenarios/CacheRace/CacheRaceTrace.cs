@@ -9,7 +9,7 @@ internal sealed class CacheRaceTrace
     private const int Writer = 1;
     private const int Cache = 2;
     private const int Database = 3;
-    private const long Second = 1_000_000;
+    private const long MicrosecondsPerSecond = 1_000_000;
 
     private readonly StaleTimes _times;
     private readonly TraceBuilder _trace = new(
@@ -90,7 +90,7 @@ internal sealed class CacheRaceTrace
     {
         if (_times.IsVersionForgotten)
         {
-            _trace.AtMicroseconds = _times.Ttl * Second;
+            _trace.AtMicroseconds = _times.Ttl * MicrosecondsPerSecond;
             _trace.Add(Cache, TraceEventKind.Timer, "The $45 expires, and its version with it.", Price("none"));
         }
 
@@ -102,7 +102,7 @@ internal sealed class CacheRaceTrace
 
     private void Store()
     {
-        _trace.AtMicroseconds = _times.Stall * Second;
+        _trace.AtMicroseconds = _times.Stall * MicrosecondsPerSecond;
         const string Sending = "The reader stores $40 in the cache.";
         if (_times.IsStored)
         {
@@ -123,7 +123,7 @@ internal sealed class CacheRaceTrace
     {
         if (!_times.Holds)
         {
-            _trace.AtMicroseconds = (_times.Stall + StaleTimes.MaxSeconds) * Second;
+            _trace.AtMicroseconds = (_times.Stall + StaleTimes.MaxSeconds) * MicrosecondsPerSecond;
             _trace.Add(Cache, TraceEventKind.Violation, "A minute later, the cache still has the old price.");
         }
         else if (_times.IsDeletedAgain)
@@ -132,14 +132,14 @@ internal sealed class CacheRaceTrace
         }
         else
         {
-            _trace.AtMicroseconds = (_times.Stall + _times.Ttl) * Second;
+            _trace.AtMicroseconds = (_times.Stall + _times.Ttl) * MicrosecondsPerSecond;
             _trace.Add(Cache, TraceEventKind.Timer, "The old price expires.", Price("none"));
         }
     }
 
     private void DeleteAgain(string result)
     {
-        _trace.AtMicroseconds = _times.Again * Second;
+        _trace.AtMicroseconds = _times.Again * MicrosecondsPerSecond;
         _trace.Deliver(Writer, Cache, "The writer deletes the price from the cache again.", result, Price("none"));
         _trace.Deliver(Cache, Writer, "The cache confirms it.", "The writer is done.");
     }

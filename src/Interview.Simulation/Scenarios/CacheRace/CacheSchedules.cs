@@ -26,8 +26,9 @@ internal sealed class CacheSchedules
     public static ScheduleEnds Count(Settings settings)
     {
         var schedules = new CacheSchedules(settings.Text(CacheRaceScenario.Policy));
-        var readers = Enumerable.Repeat(new Reader(0, 0, IsCanceled: false), settings.Whole(CacheRaceScenario.Readers));
-        schedules.Visit(new Moment([.. readers], 0, 0, IsRejected: false));
+        var initialReader = new Reader(Step: 0, Price: 0, IsCanceled: false);
+        var readers = Enumerable.Repeat(initialReader, settings.Whole(CacheRaceScenario.Readers));
+        schedules.Visit(new Moment([.. readers], WriterStep: 0, Cached: 0, IsRejected: false));
         return new ScheduleEnds(schedules._schedules, schedules._stale, schedules._rejected);
     }
 

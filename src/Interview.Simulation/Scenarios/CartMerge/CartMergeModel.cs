@@ -30,8 +30,8 @@ internal sealed class CartMergeModel
         Merged = Kind switch
         {
             CartMergeScenario.Union => Sorted(Phone.Union(Laptop, StringComparer.Ordinal)),
-            CartMergeScenario.LwwPhone => Newer(phone: 2, laptop: 1),
-            CartMergeScenario.LwwLaptop => Newer(phone: 1, laptop: 2),
+            CartMergeScenario.LwwPhone => LastWriterWins(phoneTime: 2, laptopTime: 1),
+            CartMergeScenario.LwwLaptop => LastWriterWins(phoneTime: 1, laptopTime: 2),
             _ => Sorted(phone.Merge(laptop).Elements),
         };
     }
@@ -68,9 +68,9 @@ internal sealed class CartMergeModel
 
     public static string Format(ImmutableArray<string> items) => $"{{{string.Join(", ", items)}}}";
 
-    private ImmutableArray<string> Newer(int phone, int laptop) =>
-        new LwwRegister<ImmutableArray<string>, Stamp>(Phone, new Stamp(phone, PhoneReplica))
-            .Write(Laptop, new Stamp(laptop, LaptopReplica)).Value;
+    private ImmutableArray<string> LastWriterWins(int phoneTime, int laptopTime) =>
+        new LwwRegister<ImmutableArray<string>, Stamp>(Phone, new Stamp(phoneTime, PhoneReplica))
+            .Write(Laptop, new Stamp(laptopTime, LaptopReplica)).Value;
 
     private static ImmutableArray<string> Sorted(IEnumerable<string> items)
     {

@@ -14,7 +14,7 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
     private const int Laptop = 1;
 
     public override CartState Initial { get; } = new(
-        HasRemoved: false, 0, IsApart: true, AtLaptop: false, AtPhone: false, Losses: 1);
+        HasRemoved: false, Added: 0, IsApart: true, AtLaptop: false, AtPhone: false, Losses: 1);
 
     public override ImmutableArray<Promise<CartState>> Promises =>
     [
@@ -109,15 +109,15 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
             yield break;
         }
 
-        var who = Lanes[to].Id;
+        var receiver = Lanes[to].Id;
         var from = to == Laptop ? Phone : Laptop;
-        var other = Lanes[from].Id;
+        var sender = Lanes[from].Id;
         var message = $"to {Lanes[to].Id}";
         yield return Can(
-            $"the {who} merges the cart of the {other}",
+            $"the {receiver} merges the cart of the {sender}",
             to == Laptop ? state with { AtLaptop = true } : state with { AtPhone = true },
-            writer => writer.Receive(to, message, $"The {who} merges both carts: {model.Cart}."));
-        var lost = $"the cart of the {other} is lost on its way to the {who}";
+            writer => writer.Receive(to, message, $"The {receiver} merges both carts: {model.Cart}."));
+        var lost = $"the cart of the {sender} is lost on its way to the {receiver}";
         if (state.Losses == 0)
         {
             yield return Cannot(lost, state, "This run can lose only one message.");
@@ -127,7 +127,7 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
         yield return Can(lost, state with { Losses = 0 }, writer =>
         {
             writer.Drop(to, message, Sentence(lost));
-            writer.Send(from, message, $"The {other} sends its cart once more.");
+            writer.Send(from, message, $"The {sender} sends its cart once more.");
         });
     }
 }
