@@ -48,8 +48,8 @@ public sealed record Estimate
         {
             var spread = Z * Z / Trials;
             var center = (Share + (spread / 2)) / (1 + spread);
-            var half = Math.Sqrt((Share * (1 - Share) * spread) + (spread * spread / 4)) / (1 + spread);
-            return new Interval(Hits == 0 ? 0 : center - half, Hits == Trials ? 1 : center + half);
+            var halfWidth = Math.Sqrt((Share * (1 - Share) * spread) + (spread * spread / 4)) / (1 + spread);
+            return new Interval(Hits == 0 ? 0 : center - halfWidth, Hits == Trials ? 1 : center + halfWidth);
         }
     }
 

@@ -11,6 +11,7 @@ namespace Interview.Simulation.Clocks;
 /// </remarks>
 public sealed class CausalOrder
 {
+    /// <summary>For each event, its own index and the indexes of all events that happened before it.</summary>
     private readonly ImmutableArray<ImmutableHashSet<int>> _pasts;
 
     private CausalOrder(ImmutableArray<ImmutableHashSet<int>> pasts)
@@ -27,9 +28,9 @@ public sealed class CausalOrder
 
     /// <summary>Computes the happened-before relation for a script.</summary>
     public static CausalOrder Of(EventScript script) => new(script.Stamps<ImmutableHashSet<int>>(
-        _ => [],
-        (index, before) => before.Add(index),
-        (index, before, sent) => before.Union(sent).Add(index)));
+        start: _ => [],
+        tick: (index, past) => past.Add(index),
+        receive: (index, past, senderPast) => past.Union(senderPast).Add(index)));
 
     /// <summary>Whether an event happened before another and may have influenced it.</summary>
     /// <param name="first">The index of the first event.</param>

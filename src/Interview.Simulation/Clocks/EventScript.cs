@@ -95,27 +95,27 @@ public sealed class EventScript
             return null;
         }
 
-        var sending =
+        var sendIndexes =
             Enumerable.Range(0, Events.Length).Where(index => AreEqual(Events[index].Sends, message)).ToArray();
-        if (sending.Length == 0)
+        if (sendIndexes.Length == 0)
         {
             throw ScriptCursor.Fault(position, $"\"{message}\" is received and never sent.");
         }
 
-        return sending[0];
+        return sendIndexes[0];
     }
 
-    private List<int> SortCausally(IReadOnlyList<(ScriptEvent Event, int Position)> written)
+    private Queue<int> QueueEventsOf(int process) =>
+        new(Enumerable.Range(0, Events.Length).Where(index => Events[index].Process == process));
+
+    private List<int> SortCausally(IReadOnlyList<(ScriptEvent Event, int Position)> parsedEvents)
     {
-        var waiting = Enumerable.Range(0, Processes.Length)
-            .Select(process => new Queue<int>(
-                Enumerable.Range(0, Events.Length).Where(index => Events[index].Process == process)))
-            .ToArray();
+        var waiting = Enumerable.Range(0, Processes.Length).Select(QueueEventsOf).ToArray();
         var order = new List<int>();
         var done = new bool[Events.Length];
         while (order.Count < Events.Length)
         {
-            var before = order.Count;
+            var countBeforeRound = order.Count;
             foreach (var events in waiting)
             {
                 if (!events.TryPeek(out var index))
@@ -131,11 +131,11 @@ public sealed class EventScript
                 }
             }
 
-            if (order.Count == before)
+            if (order.Count == countBeforeRound)
             {
                 var stuck = waiting.Where(events => events.Count > 0).Min(events => events.Peek());
                 throw ScriptCursor.Fault(
-                    written[stuck].Position,
+                    parsedEvents[stuck].Position,
                     $"\"{Events[stuck].Receives}\" is received before it could have been sent.");
             }
         }

@@ -12,11 +12,13 @@ internal sealed class ClientTimeline(ClientHistory history)
 
     private readonly ImmutableArray<RecordedOperation>.Builder _placed =
         ImmutableArray.CreateBuilder<RecordedOperation>();
-    private readonly int[] _called = new int[history.Clients.Count];
+
+    /// <summary>For each client, the number of its calls that are placed.</summary>
+    private readonly int[] _callCounts = new int[history.Clients.Count];
 
     /// <summary>For each client, the index of the placed call whose return isn't placed yet, if any.</summary>
     private readonly int[] _open = [.. Enumerable.Repeat(None, history.Clients.Count)];
-    private long _place;
+    private long _nextPosition;
 
     public ImmutableArray<RecordedOperation> Operations()
     {
@@ -30,7 +32,7 @@ internal sealed class ClientTimeline(ClientHistory history)
 
     private bool TryPlaceNext()
     {
-        for (var client = 0; client < _called.Length; client++)
+        for (var client = 0; client < _callCounts.Length; client++)
         {
             if (HasOpenCall(client) && CanReturn(client))
             {
@@ -51,33 +53,33 @@ internal sealed class ClientTimeline(ClientHistory history)
     private void PlaceCall(int client)
     {
         var operation = NextCall(client);
-        _called[client]++;
+        _callCounts[client]++;
         _open[client] = operation.Result is null ? None : _placed.Count;
-        _placed.Add(new(client, operation.Operation, _place, operation.Result, Return: null));
-        _place++;
+        _placed.Add(new(client, operation.Operation, _nextPosition, operation.Result, Return: null));
+        _nextPosition++;
     }
 
     private void PlaceReturn(int client)
     {
         var index = _open[client];
-        _placed[index] = _placed[index] with { Return = _place };
-        _place++;
+        _placed[index] = _placed[index] with { Return = _nextPosition };
+        _nextPosition++;
         _open[client] = None;
     }
 
     private bool HasOpenCall(int client) => _open[client] != None;
 
-    private bool HasNextCall(int client) => _called[client] < history.Clients[client].Count;
+    private bool HasNextCall(int client) => _callCounts[client] < history.Clients[client].Count;
 
-    private ClientOperation NextCall(int client) => history.Clients[client][_called[client]];
+    private ClientOperation NextCall(int client) => history.Clients[client][_callCounts[client]];
 
     /// <summary>Whether every operation that the client's next call has seen has returned.</summary>
     private bool CanCall(int client)
     {
         var seen = NextCall(client).Seen;
-        for (var other = 0; other < _called.Length; other++)
+        for (var other = 0; other < _callCounts.Length; other++)
         {
-            if (seen[other] >= Returned(other))
+            if (seen[other] >= CountEnded(other))
             {
                 return false;
             }
@@ -89,8 +91,8 @@ internal sealed class ClientTimeline(ClientHistory history)
     /// <summary>Whether every call that didn't see this return has been placed.</summary>
     private bool CanReturn(int client)
     {
-        var index = _called[client] - 1;
-        for (var other = 0; other < _called.Length; other++)
+        var index = _callCounts[client] - 1;
+        for (var other = 0; other < _callCounts.Length; other++)
         {
             if (other != client && HasNextCall(other) && NextCall(other).Seen[client] < index)
             {
@@ -102,5 +104,5 @@ internal sealed class ClientTimeline(ClientHistory history)
     }
 
     /// <summary>Returns the number of a client's operations that have ended.</summary>
-    private int Returned(int client) => HasOpenCall(client) ? _called[client] - 1 : _called[client];
+    private int CountEnded(int client) => HasOpenCall(client) ? _callCounts[client] - 1 : _callCounts[client];
 }

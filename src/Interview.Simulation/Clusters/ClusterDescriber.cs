@@ -13,7 +13,7 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
         node as INarratedNode<TState, TMessage> ?? new DefaultDescriber<TState, TMessage>();
 
     /// <summary>A lazy cache of process names, which long traces look up often.</summary>
-    private readonly string?[] _lanes = new string?[options.Processes];
+    private readonly string?[] _laneNames = new string?[options.Processes];
 
     public static TraceEventKind KindOf(ClusterActionKind kind) => kind switch
     {
@@ -27,12 +27,12 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
 
     public string Lane(int process)
     {
-        if (process < 0 || process >= _lanes.Length)
+        if (process < 0 || process >= _laneNames.Length)
         {
             return Node.Lane(process).Id;
         }
 
-        return _lanes[process] ??= Node.Lane(process).Id;
+        return _laneNames[process] ??= Node.Lane(process).Id;
     }
 
     public string Name(ScheduledFault fault) => fault.Kind switch
@@ -76,11 +76,11 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
     {
         var receivers = Enumerable.Range(0, options.Processes)
             .Where(to => cuts.Heard(to, options.Processes) < options.Processes)
-            .Select(to => $"{Lane(to)} does not hear {string.Join(", ", Unheard(cuts, to))}");
+            .Select(to => $"{Lane(to)} does not hear {string.Join(", ", ListBlockedSenders(cuts, to))}");
         return $"links are cut: {string.Join("; ", receivers)}";
     }
 
-    private IEnumerable<string> Unheard(Cuts cuts, int to) =>
+    private IEnumerable<string> ListBlockedSenders(Cuts cuts, int to) =>
         Enumerable.Range(0, options.Processes).Where(from => cuts.IsCut(from, to)).Select(Lane);
 
     public string DescribeReason(ClusterAction action, ClusterGuard guard)

@@ -8,9 +8,9 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     where TMessage : IEquatable<TMessage>
 {
     private readonly InFlightMessages<TMessage> _messages = new(network);
-    private readonly Parts<TState> _states = new(node);
-    private readonly Parts<ClientHistory> _histories = new(node);
-    private readonly Parts<Surroundings> _allSurroundings = new(node);
+    private readonly Parts<TState> _stateCache = new(node);
+    private readonly Parts<ClientHistory> _historyCache = new(node);
+    private readonly Parts<Surroundings> _surroundingsCache = new(node);
     private Part<TState>[] _nodes = [];
     private Part<ClientHistory>? _history;
     private Part<Surroundings>? _surroundings;
@@ -23,7 +23,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     {
         _messages.Load([]);
         _nodes = Array.ConvertAll([.. nodes.Items], PartOf);
-        _history = _histories.Intern(history, history.Digest);
+        _history = _historyCache.Intern(history, history.Digest);
         _surroundings = null;
         Surroundings = new();
     }
@@ -67,7 +67,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         _messages.Load([]);
         Array.ForEach(messages, _messages.Send);
         _nodes = nodes;
-        _history = _histories.Intern(history, history.Digest);
+        _history = _historyCache.Intern(history, history.Digest);
         _surroundings = null;
         Surroundings = surroundings;
         return Finish();
@@ -85,7 +85,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         if (reaction.Client.Length > 0)
         {
             var history = _history!.Value.After(process, reaction.Client);
-            _history = _histories.Intern(history, history.Digest);
+            _history = _historyCache.Intern(history, history.Digest);
         }
 
         foreach (var request in reaction.Timers)
@@ -122,7 +122,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
         var messages = _messages.ToArray();
         if (_surroundings is null || !ReferenceEquals(_surroundings.Value, Surroundings))
         {
-            _surroundings = _allSurroundings.Intern(Surroundings, Surroundings.Digest());
+            _surroundings = _surroundingsCache.Intern(Surroundings, Surroundings.Digest());
         }
 
         return new(_nodes, messages, _history!, _surroundings);
@@ -132,7 +132,7 @@ internal sealed class ClusterDraft<TState, TMessage>(INode<TState, TMessage> nod
     {
         var digest = new Fingerprint();
         node.AddTo(state, digest);
-        return _states.Intern(state, digest.SignedValue);
+        return _stateCache.Intern(state, digest.SignedValue);
     }
 
     public Part<Envelope<TMessage>> CreateEnvelope(int from, int to, in TMessage message)

@@ -19,6 +19,9 @@ internal enum ClusterGuard
 /// <summary>Lists a cluster's candidate actions and determines which are enabled.</summary>
 internal static class ClusterGuards
 {
+    /// <summary>The budget for actions that aren't faults, and so are never used up.</summary>
+    private const int NoLimit = FaultBudget.Unlimited;
+
     /// <summary>Adds all candidate actions, enabled or not, in <see cref="ClusterActionKind"/> order.</summary>
     public static void Candidates<TState, TMessage>(
         ClusterState<TState, TMessage> state, ClusterOptions options, List<ClusterAction> into)
@@ -26,7 +29,7 @@ internal static class ClusterGuards
         where TMessage : IEquatable<TMessage>
     {
         var budget = options.Faults;
-        AddMessages(ClusterActionKind.Deliver, budget: 1, state, into);
+        AddMessages(ClusterActionKind.Deliver, NoLimit, state, into);
         AddMessages(ClusterActionKind.Drop, budget.Drop, state, into);
         AddMessages(ClusterActionKind.Duplicate, budget.Duplicate, state, into);
         foreach (var timer in state.Timers)
@@ -40,19 +43,19 @@ internal static class ClusterGuards
         {
             for (var i = 0; i < options.Partitions.Length; i++)
             {
-                into.Add(new ClusterAction(ClusterActionKind.Partition, 0, i));
+                into.Add(new ClusterAction(ClusterActionKind.Partition, Process: 0, Other: i));
             }
         }
 
         if (!state.Cuts.IsNone)
         {
-            into.Add(new ClusterAction(ClusterActionKind.Heal, 0));
+            into.Add(new ClusterAction(ClusterActionKind.Heal, Process: 0));
         }
 
         AddProcesses(ClusterActionKind.Pause, budget.Pause, options, into);
         if (state.PausedMask != 0)
         {
-            AddProcesses(ClusterActionKind.Resume, budget: 1, options, into);
+            AddProcesses(ClusterActionKind.Resume, NoLimit, options, into);
         }
 
         AddProcesses(ClusterActionKind.ClockJump, budget.ClockJump, options, into);
@@ -134,7 +137,7 @@ internal static class ClusterGuards
         where TState : IEquatable<TState>
         where TMessage : IEquatable<TMessage>
     {
-        var guard = CheckMessage(state, action, network, budget: 1);
+        var guard = CheckMessage(state, action, network, NoLimit);
         if (guard != ClusterGuard.Open)
         {
             return guard;

@@ -41,25 +41,26 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
         _effects.Clear();
         var state = before.NodeParts[action.Process].Value;
         var process = action.Process;
-        var reacts = _reactions.React(before, action, _effects, out var reached);
+        var ranHandler = _reactions.React(before, action, _effects, out var nextState);
         switch (action.Kind)
         {
             case ClusterActionKind.Deliver:
-                var (arrived, sending) = Take(action, stays: _system.Options.Network == Network.UnorderedDuplicating);
-                _writer.Receive(process, arrived.From, arrived.Message, sending, state, reached);
+                var canArriveAgain = _system.Options.Network == Network.UnorderedDuplicating;
+                var (arrived, sending) = Take(action, staysInFlight: canArriveAgain);
+                _writer.Receive(process, arrived.From, arrived.Message, sending, state, nextState);
                 break;
             case ClusterActionKind.FireTimer:
-                _writer.Timer(process, action.Other, state, reached);
+                _writer.Timer(process, action.Other, state, nextState);
                 break;
             case ClusterActionKind.Restart:
-                _writer.Restart(process, state, reached);
+                _writer.Restart(process, state, nextState);
                 break;
             case ClusterActionKind.Drop:
-                var (lost, sent) = Take(action, stays: false);
+                var (lost, sent) = Take(action, staysInFlight: false);
                 _writer.Drop(process, lost.From, lost.Message, sent);
                 break;
             case ClusterActionKind.Duplicate:
-                _inFlight.Add(Take(action, stays: true));
+                _inFlight.Add(Take(action, staysInFlight: true));
                 _writer.AddEvent(process, TraceEventKind.Local, _describer.Name(before, action));
                 break;
             default:
@@ -68,7 +69,7 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
                 break;
         }
 
-        if (reacts)
+        if (ranHandler)
         {
             RecordEffects(process);
         }
@@ -88,11 +89,11 @@ internal sealed class ClusterNarrator<TState, TMessage> : INarrator<ClusterState
     }
 
     /// <summary>Returns the oldest in-flight message that matches an action.</summary>
-    private (Envelope<TMessage> Message, int Sending) Take(ClusterAction action, bool stays)
+    private (Envelope<TMessage> Message, int Sending) Take(ClusterAction action, bool staysInFlight)
     {
         var index = _inFlight.FindIndex(item => item.Message.Matches(action));
         var found = _inFlight[index];
-        if (!stays)
+        if (!staysInFlight)
         {
             _inFlight.RemoveAt(index);
         }

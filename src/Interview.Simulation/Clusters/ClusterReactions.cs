@@ -32,11 +32,11 @@ internal sealed class ClusterReactions<TState, TMessage>(INode<TState, TMessage>
         var clock = state.ClockJumps.Count == 0 ? 0 : state.ClockJumps[action.Process] * options.JumpMicroseconds;
         if (action.Kind == ClusterActionKind.FireTimer)
         {
-            return new(InputKind.Timer, action.Process, default!, action.Other, clock);
+            return new(InputKind.Timer, From: action.Process, Message: default!, Timer: action.Other, clock);
         }
 
         var message = state.MessageParts[state.IndexOf(action)].Value.Message;
-        return new(InputKind.Deliver, action.Other, message, 0, clock);
+        return new(InputKind.Deliver, From: action.Other, message, Timer: 0, clock);
     }
 
     /// <summary>Whether the process ignores the input, so that it doesn't count as a step.</summary>
@@ -45,6 +45,7 @@ internal sealed class ClusterReactions<TState, TMessage>(INode<TState, TMessage>
     {
         var hasNoEffects = action.Kind switch
         {
+            // On an ordered network, even an ignored message is a step, because it unblocks the next one.
             ClusterActionKind.Deliver => effects.IsEmpty && options.Network != Network.Ordered,
             ClusterActionKind.FireTimer => effects.OnlySets(action.Other),
             _ => false,

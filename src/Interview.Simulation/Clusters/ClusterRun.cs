@@ -19,7 +19,7 @@ public sealed class ClusterRun<TState, TMessage>(ClusterSystem<TState, TMessage>
     /// <summary>The current cluster state.</summary>
     public ClusterState<TState, TMessage> State { get; private set; } = system.Initial;
 
-    /// <summary>For each step so far the index of its action among those enabled.</summary>
+    /// <summary>The index of each step's action among the actions that were enabled at that step.</summary>
     public ImmutableArray<ushort> Choices => _choices.ToImmutable();
 
     /// <summary>The trace so far.</summary>

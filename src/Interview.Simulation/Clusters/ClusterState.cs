@@ -9,7 +9,8 @@ namespace Interview.Simulation.Clusters;
 /// <typeparam name="TState">The state of one process.</typeparam>
 /// <typeparam name="TMessage">The message type.</typeparam>
 /// <remarks>
-/// Only <see cref="ClusterSystem{TState, TMessage}"/> creates instances, so callers can't set any property.
+/// Only <see cref="ClusterSystem{TState, TMessage}"/> creates instances, so callers can't set any property. The
+/// properties with empty <c>init</c> accessors are computed from the state's parts.
 /// </remarks>
 public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TState, TMessage>>
     where TState : IEquatable<TState>

@@ -14,7 +14,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     private const int MaxProcesses = 6;
 
     /// <summary>Symmetry is checked for the first N states, and for about one in N after that.</summary>
-    private const int Sample = 256;
+    private const int SampleInterval = 256;
 
     /// <summary>The index of the renumbering that changes nothing.</summary>
     private const int Identity = 0;
@@ -22,10 +22,10 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     private readonly ClusterSystem<TState, TMessage> _system;
     private readonly ClusterDraft<TState, TMessage> _draft;
     private readonly Renumbering[] _renumberings;
-    private readonly Images<TState> _nodes;
-    private readonly Images<Envelope<TMessage>> _messages;
-    private readonly List<int> _least = [];
-    private long _states;
+    private readonly RenumberedParts<TState> _nodes;
+    private readonly RenumberedParts<Envelope<TMessage>> _messages;
+    private readonly List<int> _bestRenumberings = [];
+    private long _statesSeen;
 
     public ClusterSymmetry(ClusterSystem<TState, TMessage> system, ClusterDraft<TState, TMessage> draft)
     {
@@ -46,30 +46,31 @@ internal sealed class ClusterSymmetry<TState, TMessage>
 
     public ClusterState<TState, TMessage> Canonical(ClusterState<TState, TMessage> state)
     {
-        var isSampled = _states < Sample || state.Digest % Sample == 0;
-        _states++;
+        var isSampled = _statesSeen < SampleInterval || state.Digest % SampleInterval == 0;
+        _statesSeen++;
         if (isSampled)
         {
             ThrowIfAsymmetric(state);
         }
 
-        _least.Clear();
-        _least.Add(Identity);
+        _bestRenumberings.Clear();
+        _bestRenumberings.Add(Identity);
         for (var renumbering = 1; renumbering < _renumberings.Length; renumbering++)
         {
-            var order = CompareProcesses(state, renumbering, _least[0]);
+            var order = CompareProcesses(state, renumbering, _bestRenumberings[0]);
             if (order < 0)
             {
-                _least.Clear();
+                _bestRenumberings.Clear();
             }
 
             if (order <= 0)
             {
-                _least.Add(renumbering);
+                _bestRenumberings.Add(renumbering);
             }
         }
 
-        return _least.Select(renumbering => Renumber(state, renumbering)).MinBy(candidate => candidate.Digest)!;
+        var candidates = _bestRenumberings.Select(index => Renumber(state, index));
+        return candidates.MinBy(candidate => candidate.Digest)!;
     }
 
     private int CompareProcesses(ClusterState<TState, TMessage> state, int left, int right)
@@ -103,7 +104,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
             _renumberings[renumbering].SurroundingsOf(state.SurroundingsPart.Value));
     }
 
-    /// <summary>Swapping two processes before the next step has to be the same as swapping them after it.</summary>
+    /// <summary>Throws unless swapping two processes gives the same states before a step as after it.</summary>
     private void ThrowIfAsymmetric(ClusterState<TState, TMessage> state)
     {
         var successors = Successors(state);
@@ -153,7 +154,7 @@ internal sealed class ClusterSymmetry<TState, TMessage>
     }
 
     /// <summary>Caches the renumbered versions of parts. The cache is cleared when full.</summary>
-    private sealed class Images<T>(Renumbering[] all, Func<T, Renumbering, Part<T>> renumber)
+    private sealed class RenumberedParts<T>(Renumbering[] all, Func<T, Renumbering, Part<T>> renumber)
         where T : IEquatable<T>
     {
         private const int MaxEntries = 1 << 18;
@@ -162,18 +163,18 @@ internal sealed class ClusterSymmetry<TState, TMessage>
 
         public Part<T> Of(Part<T> part, int renumbering)
         {
-            if (!_known.TryGetValue(part, out var images))
+            if (!_known.TryGetValue(part, out var renumbered))
             {
                 if (_known.Count * all.Length > MaxEntries)
                 {
                     _known.Clear();
                 }
 
-                images = new Part<T>?[all.Length];
-                _known[part] = images;
+                renumbered = new Part<T>?[all.Length];
+                _known[part] = renumbered;
             }
 
-            return images[renumbering] ??= renumber(part.Value, all[renumbering]);
+            return renumbered[renumbering] ??= renumber(part.Value, all[renumbering]);
         }
     }
 }

@@ -10,25 +10,25 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     where TMessage : IEquatable<TMessage>
 {
     private readonly ClusterDescriber<TState, TMessage> _describer;
-    private readonly List<StateChange>[] _shown;
-    private readonly long[] _operations;
+    private readonly List<StateChange>[] _variables;
+    private readonly long[] _openOperations;
     private readonly List<StateChange> _changes = [];
-    private List<StateChange> _next = [];
+    private List<StateChange> _nextVariables = [];
 
     public ClusterTraceWriter(ClusterDescriber<TState, TMessage> describer, int processes)
     {
         _describer = describer;
-        _operations = new long[processes];
-        _shown = new List<StateChange>[processes];
+        _openOperations = new long[processes];
+        _variables = new List<StateChange>[processes];
         Trace = new TraceBuilder([.. Enumerable.Range(0, processes).Select(describer.Node.Lane)]);
     }
 
     private ClusterTraceWriter(ClusterTraceWriter<TState, TMessage> other)
     {
         _describer = other._describer;
-        _operations = [.. other._operations];
+        _openOperations = [.. other._openOperations];
         Trace = other.Trace.Copy();
-        _shown = Array.ConvertAll(other._shown, shown => new List<StateChange>(shown));
+        _variables = Array.ConvertAll(other._variables, variables => new List<StateChange>(variables));
     }
 
     public TraceBuilder Trace { get; }
@@ -38,12 +38,15 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     /// <summary>Records a process's first start, unless it exposes no variables.</summary>
     public void Start(int process, in TState state)
     {
-        _shown[process] = [];
-        _describer.Node.Describe(process, state, _shown[process]);
-        if (_shown[process].Count > 0)
+        _variables[process] = [];
+        _describer.Node.Describe(process, state, _variables[process]);
+        if (_variables[process].Count > 0)
         {
             Trace.Add(
-                process, TraceEventKind.Local, Sentence($"{_describer.Lane(process)} starts"), [.. _shown[process]]);
+                process,
+                TraceEventKind.Local,
+                Sentence($"{_describer.Lane(process)} starts"),
+                [.. _variables[process]]);
         }
     }
 
@@ -122,13 +125,13 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     {
         if (!clientEvent.IsReturn)
         {
-            _operations[process] = clientEvent.Value;
+            _openOperations[process] = clientEvent.Value;
         }
 
-        var operation = _describer.Node.DescribeOperation(_operations[process]);
+        var operation = _describer.Node.DescribeOperation(_openOperations[process]);
         if (clientEvent.IsReturn)
         {
-            var result = _describer.Node.DescribeResult(_operations[process], clientEvent.Value);
+            var result = _describer.Node.DescribeResult(_openOperations[process], clientEvent.Value);
             AddEvent(process, TraceEventKind.Return, $"{_describer.Lane(process)} gets {result} for {operation}");
         }
         else
@@ -146,21 +149,21 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
             return [];
         }
 
-        var shown = _shown[process];
-        _next.Clear();
+        var previous = _variables[process];
+        _nextVariables.Clear();
         _changes.Clear();
-        _describer.Node.Describe(process, after, _next);
-        for (var i = 0; i < _next.Count; i++)
+        _describer.Node.Describe(process, after, _nextVariables);
+        for (var i = 0; i < _nextVariables.Count; i++)
         {
-            if (i >= shown.Count || _next[i] != shown[i])
+            if (i >= previous.Count || _nextVariables[i] != previous[i])
             {
-                _changes.Add(_next[i]);
+                _changes.Add(_nextVariables[i]);
             }
         }
 
         // Swap the two lists, so that the old one is reused for the next step.
-        _shown[process] = _next;
-        _next = shown;
+        _variables[process] = _nextVariables;
+        _nextVariables = previous;
         return [.. _changes];
     }
 }

@@ -7,6 +7,7 @@ namespace Interview.Simulation.Clusters;
 /// <remarks>Supports up to 64 processes.</remarks>
 public readonly record struct Cuts
 {
+    /// <summary>For each receiver, a bitmask of the senders that can't reach it; empty if no link is cut.</summary>
     private readonly Sequence<ulong> _blockedSenders;
 
     private Cuts(Sequence<ulong> blockedSenders)

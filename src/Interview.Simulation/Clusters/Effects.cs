@@ -110,7 +110,7 @@ public sealed class Effects<TMessage>
     internal bool OnlySets(int timer) =>
         _sent.Count + _client.Count == 0
         && _timers.Count > 0
-        && _timers.TrueForAll(other => other.IsSet && other.Timer == timer);
+        && _timers.TrueForAll(request => request.IsSet && request.Timer == timer);
 
     /// <summary>Clears the effects for the next step. Intended for custom drivers, not for nodes.</summary>
     public void Clear()

@@ -15,7 +15,7 @@ internal sealed class ReactionCache<TState, TMessage>(
 
     private const int MaxBytes = 32 * 1024 * 1024;
 
-    private readonly Dictionary<Input, Reaction<TState, TMessage>> _known = [];
+    private readonly Dictionary<CacheKey, Reaction<TState, TMessage>> _cache = [];
     private readonly Effects<TMessage> _effects = new();
     private long _bytes;
 
@@ -29,15 +29,15 @@ internal sealed class ReactionCache<TState, TMessage>(
 
         var before = state.NodeParts[action.Process];
         var jumps = state.ClockJumps.Count == 0 ? 0 : state.ClockJumps[action.Process];
-        var input = new Input(before.Digest, action, jumps);
-        if (_known.TryGetValue(input, out var known) && before.Equals(known.Before))
+        var key = new CacheKey(before.Digest, action, jumps);
+        if (_cache.TryGetValue(key, out var cached) && before.Equals(cached.Before))
         {
-            return known;
+            return cached;
         }
 
-        if (_known.Count == MaxEntries || _bytes > MaxBytes)
+        if (_cache.Count == MaxEntries || _bytes > MaxBytes)
         {
-            _known.Clear();
+            _cache.Clear();
             _bytes = 0;
         }
 
@@ -45,14 +45,14 @@ internal sealed class ReactionCache<TState, TMessage>(
         reactions.React(state, action, _effects, out var after);
         var isWithoutEffect = reactions.IsWithoutEffect(state, action, after, _effects);
         var reaction = draft.ReactionOf(action.Process, before, after, _effects, isWithoutEffect);
-        _known[input] = reaction;
+        _cache[key] = reaction;
         _bytes += reaction.After.Bytes + reaction.Sent.Sum(sent => (long)sent.Bytes);
         return reaction;
     }
 
     /// <summary>The cache key: everything that a reaction depends on.</summary>
     [StructLayout(LayoutKind.Auto)]
-    private readonly record struct Input(ulong State, ClusterAction Action, int ClockJumps)
+    private readonly record struct CacheKey(ulong State, ClusterAction Action, int ClockJumps)
     {
         public override int GetHashCode() => unchecked(
             (int)SplitMix64.Mix(State ^ Action.Digest ^ (ulong)((Action.Other << 16) + (Action.Process << 8))));

@@ -3,20 +3,21 @@ namespace Interview.Simulation.Clusters;
 /// <summary>A permutation of a cluster's process indexes.</summary>
 internal sealed class Renumbering
 {
-    private readonly int[] _new;
-    private readonly int[] _old;
+    private readonly int[] _newIndexes;
+    private readonly int[] _oldIndexes;
 
     private Renumbering(int[] numbers)
     {
-        _new = numbers;
-        _old = [.. Enumerable.Range(0, numbers.Length).OrderBy(process => numbers[process])];
+        _newIndexes = numbers;
+        _oldIndexes = [.. Enumerable.Range(0, numbers.Length).OrderBy(process => numbers[process])];
     }
 
     /// <summary>The new index of each process.</summary>
-    public ReadOnlySpan<int> Numbers => _new;
+    public ReadOnlySpan<int> Numbers => _newIndexes;
 
     /// <summary>Whether this only swaps two adjacent processes. Such swaps generate all permutations.</summary>
-    public bool IsSwap => _new.Index().Sum(item => Math.Abs(item.Item - item.Index)) == 2;
+    /// <remarks>Only such a swap moves the processes by a total distance of 2.</remarks>
+    public bool IsSwap => _newIndexes.Index().Sum(item => Math.Abs(item.Item - item.Index)) == 2;
 
     /// <summary>Returns all permutations of a range of processes, starting with the identity.</summary>
     public static Renumbering[] All(int processes, int first, int count)
@@ -28,7 +29,7 @@ internal sealed class Renumbering
     }
 
     /// <summary>Returns the original index of the process with a given new index.</summary>
-    public int OldOf(int number) => _old[number];
+    public int OldOf(int number) => _oldIndexes[number];
 
     public ClientHistory HistoryOf(ClientHistory history) => new([.. Permute(history.Clients).Select(PermuteSeen)]);
 
@@ -36,7 +37,7 @@ internal sealed class Renumbering
     {
         Timers =
         [
-            .. surroundings.Timers.Select(timer => timer with { Process = _new[timer.Process] })
+            .. surroundings.Timers.Select(timer => timer with { Process = _newIndexes[timer.Process] })
                 .OrderBy(timer => timer.Process),
         ],
         Cuts = Permute(surroundings.Cuts),
@@ -67,17 +68,17 @@ internal sealed class Renumbering
         [.. operations.Select(operation => operation with { Seen = Permute(operation.Seen) })];
 
     private Cuts Permute(Cuts cuts) =>
-        cuts.IsNone ? cuts : Cuts.Where(_new.Length, (from, to) => cuts.IsCut(_old[from], _old[to]));
+        cuts.IsNone ? cuts : Cuts.Where(_newIndexes.Length, (from, to) => cuts.IsCut(OldOf(from), OldOf(to)));
 
-    private Sequence<T> Permute<T>(Sequence<T> byProcess) => [.. _old.Select(process => byProcess[process])];
+    private Sequence<T> Permute<T>(Sequence<T> byProcess) => [.. _oldIndexes.Select(process => byProcess[process])];
 
     private ulong Permute(ulong bits)
     {
         var moved = 0UL;
-        for (var process = 0; process < _new.Length; process++)
+        for (var process = 0; process < _newIndexes.Length; process++)
         {
             var bit = (bits >> process) & 1;
-            moved |= bit << _new[process];
+            moved |= bit << _newIndexes[process];
         }
 
         return moved;

@@ -61,7 +61,7 @@ internal sealed record Surroundings
             ClusterActionKind.Heal => after with { Cuts = Cuts.None },
             ClusterActionKind.Pause => after with { Paused = Paused | processBit },
             ClusterActionKind.Resume => after with { Paused = Paused & ~processBit },
-            ClusterActionKind.ClockJump => after with { ClockJumps = Jumped(action.Process, options.Processes) },
+            ClusterActionKind.ClockJump => after with { ClockJumps = AddJump(action.Process, options.Processes) },
             _ => after,
         };
     }
@@ -85,7 +85,7 @@ internal sealed record Surroundings
         return this with { Timers = Sequence.Over(timers) };
     }
 
-    private Sequence<int> Jumped(int process, int processes)
+    private Sequence<int> AddJump(int process, int processes)
     {
         var jumps = ClockJumps.Count == 0 ? Sequence.Repeat(processes, 0) : ClockJumps;
         return jumps.With(process, jumps[process] + 1);

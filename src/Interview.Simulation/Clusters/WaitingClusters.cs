@@ -17,6 +17,8 @@ internal sealed class WaitingClusters<TState, TMessage>(int processes) : Waiting
 
     /// <summary>The digests of the parts already included in the memory estimate.</summary>
     private readonly HashSet<ulong> _counted = [];
+
+    /// <summary>A token for the current search level, which marks the parts that it has already counted.</summary>
     private object _level = new();
 
     public override int Count => _entries.Count;

@@ -24,10 +24,10 @@ internal static class BacklogCheck
                 continue;
             }
 
-            var unknown = queues.Find(queue => queue.IsFifo is null);
-            yield return unknown is null
+            var unknownOrderQueue = queues.Find(queue => queue.IsFifo is null);
+            yield return unknownOrderQueue is null
                 ? new(DesignRule.Blocked, queues[0], urgent.Flow)
-                : new(DesignRule.MayBeBlocked, unknown, urgent.Flow);
+                : new(DesignRule.MayBeBlocked, unknownOrderQueue, urgent.Flow);
         }
     }
 
@@ -36,7 +36,7 @@ internal static class BacklogCheck
         FindBacklogPath(paths) is { } bulk ? paths.SelectMany(urgent => ListSharedQueues(bulk, urgent)) : [];
 
     public static RoutedFlow? FindBacklogPath(IReadOnlyList<RoutedFlow> paths) =>
-        paths.FirstOrDefault(path => path is { Flow.Backlog: not null, Home: not null });
+        paths.FirstOrDefault(path => path.Flow.Backlog is not null && path.Home is not null);
 
     private static List<DesignBox> ListSharedQueues(RoutedFlow bulk, RoutedFlow urgent)
     {

@@ -27,6 +27,8 @@ internal sealed class BoxLoad(DesignBox box, double copies, Demand[] demands, Fu
     private Limit[] ListLimits(double shards, double copiesPerShard)
     {
         var machines = shards * copiesPerShard;
+
+        // Every copy of a service takes writes, but only the leader of a store's shard does.
         var writers = box.Kind == BoxKind.Service ? machines : shards;
         return
         [
@@ -36,10 +38,11 @@ internal sealed class BoxLoad(DesignBox box, double copies, Demand[] demands, Fu
                 CreateTerm(LoadUnit.Read, machines, demand => demand.IsRead ? demand.Rate : 0)),
             CreateLimit(
                 DesignRule.HotKey,
-                CreateTerm(LoadUnit.Key, 1, demand => demand.IsRead ? 0 : demand.HotKeyRate),
+                CreateTerm(LoadUnit.Key, machines: 1, demand => demand.IsRead ? 0 : demand.HotKeyRate),
                 CreateTerm(LoadUnit.Read, copiesPerShard, demand => demand.IsRead ? demand.HotKeyRate : 0)),
             CreateLimit(DesignRule.Space, CreateTerm(LoadUnit.Bytes, shards, demand => demand.Bytes)),
-            CreateLimit(DesignRule.Connections, CreateTerm(LoadUnit.Connections, machines, each => each.Connections)),
+            CreateLimit(
+                DesignRule.Connections, CreateTerm(LoadUnit.Connections, machines, demand => demand.Connections)),
             CreateLimit(DesignRule.Bandwidth, CreateTerm(LoadUnit.Bandwidth, machines, demand => demand.BitRate)),
         ];
     }
@@ -63,14 +66,19 @@ internal sealed record LimitTerm(LoadUnit Unit, double Load, double Machines, do
 
 internal sealed record BoxResult(DesignBox Box, BoxLoad Best, BoxLoad Worst)
 {
-    /// <summary>Its share of the budget. Without a count, that's the least that could do, with a spare.</summary>
+    private const int SpareCopies = 1;
+
+    /// <summary>
+    /// The machines that the box counts against the budget. A missing count is taken as the fewest that could carry the
+    /// load, plus a spare copy.
+    /// </summary>
     public double Machines
     {
         get
         {
             if (Box.Kind == BoxKind.Service)
             {
-                return Box.Copies ?? (Best.Need + 1);
+                return Box.Copies ?? (Best.Need + SpareCopies);
             }
 
             var shards = Box.Shards ?? Best.Need;
@@ -80,7 +88,7 @@ internal sealed record BoxResult(DesignBox Box, BoxLoad Best, BoxLoad Worst)
                 shards = Math.Min(shards, Worst.Need);
             }
 
-            return shards * (Box.Copies ?? 2);
+            return shards * (Box.Copies ?? (1 + SpareCopies));
         }
     }
 }

@@ -15,7 +15,7 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
 
     public double Machines => AtPeak.Boxes.Sum(box => box.Machines);
 
-    /// <summary>What every check finds at the declared peak. One that several checks find is listed for each.</summary>
+    /// <summary>The findings of all checks at the declared peak, repeated for each check that reports them.</summary>
     public IReadOnlyList<DesignFinding> AllFindings => field ??=
     [
         .. Enum.GetValues<DesignCheck>().SelectMany(RunCheck, (check, finding) => finding with { Check = check }),
@@ -37,18 +37,21 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
         .Where(box => box is { SameAs: null, Kind: not BoxKind.Client })
         .Except(Paths.SelectMany(path => path.Stops));
 
-    /// <summary>The scenarios that the design invites, each with the box that it's about. They aren't faults.</summary>
+    /// <summary>The failure scenarios to ask about, each with the box that it concerns. They aren't faults.</summary>
     public IEnumerable<(string Scenario, DesignBox Box)> Questions => Paths
         .Select(path => (path.Flow.Scenario, Box: path.Home))
-        .Concat(Paths.SelectMany(ListPatterns))
-        .Where(question => question is (not null, not null))
+        .Concat(Paths.SelectMany(ListScenarios))
+        .Where(question => question.Scenario is not null && question.Box is not null)
         .DistinctBy(question => question.Scenario, StringComparer.Ordinal)
         .Select(question => (question.Scenario!, question.Box!));
 
     public Bounds<double>? FindCapacity(BoxKind kind, LoadUnit unit) =>
         capacities.FirstOrDefault(capacity => capacity.Kind == kind && capacity.Unit == unit)?.Range;
 
-    /// <summary>The findings in a situation, and then those of the checks that apply at its traffic, too.</summary>
+    /// <summary>
+    /// Lists the findings under the given conditions, followed by those of the standard checks. Below peak traffic, the
+    /// checks' findings that depend on traffic are left out.
+    /// </summary>
     public IEnumerable<DesignFinding> ListFindings(Conditions conditions)
     {
         var inSituation = Run(conditions).Findings;
@@ -114,14 +117,14 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
 
     private RoutedFlow? FindPath(string? id) => Paths.FirstOrDefault(path => path.Flow.Id == id);
 
-    private IEnumerable<(string? Scenario, DesignBox? Box)> ListPatterns(RoutedFlow path)
+    private IEnumerable<(string? Scenario, DesignBox? Box)> ListScenarios(RoutedFlow path)
     {
         var flow = path.Flow;
         var queue = path.Stops.Find(box => box.Kind == BoxKind.Queue);
         var replicated = path.Stops.FindLast(box => box is { Kind: BoxKind.Database, Copies: > 1 });
-        var savesFirst = FindPath(flow.After) is { Flow.IsDurable: true }
-            && path.Stops is [{ Kind: BoxKind.Service }, ..];
-        if (savesFirst)
+        var followsDurableWrite = FindPath(flow.After) is { Flow.IsDurable: true };
+        var startsAtService = path.Stops.Count > 0 && path.Stops[0].Kind == BoxKind.Service;
+        if (followsDurableWrite && startsAtService)
         {
             yield return ("dual-write", queue);
         }

@@ -28,6 +28,7 @@ internal sealed class RoutedFlow
     public DesignBox? Home { get; }
 
     /// <summary>Lists the load that the flow puts on each box with machines.</summary>
+    /// <remarks>At best, a queue flattens the peak of writes to their mean rate, and later boxes get batches.</remarks>
     public IEnumerable<(DesignBox Box, Demand Demand)> ListDemands(Conditions conditions, bool isBest)
     {
         var rate = Flow.Rate * Flow.Peak * conditions.Traffic;
@@ -42,7 +43,7 @@ internal sealed class RoutedFlow
                 var batches = Math.Max(isQueued ? 0 : 1, Flow.Items / BatchSize);
                 var paysPerItem = PaysPerItem(box);
                 Bounds<double> cost = paysPerItem ? new(batches, Flow.Items) : new(1, batches);
-                yield return (box, new Demand(Flow.Reads is not null, rate * missRate * cost.Get(isBest))
+                yield return (box, new Demand(IsRead: Flow.Reads is not null, rate * missRate * cost.Get(isBest))
                 {
                     IsBatched = paysPerItem && isBest && batches < Flow.Items,
                     HotKeyRate = paysPerItem && box.HoldsData ? hotKeyRate : 0,
@@ -143,6 +144,7 @@ internal sealed class RoutedFlow
 
     private bool Passes(BoxKind kind) => Stops.Exists(box => box.Kind == kind);
 
+    /// <summary>Whether a box handles each item of a request separately in the worst case.</summary>
     private bool PaysPerItem(DesignBox box)
     {
         var isCachedRead = Flow.Reads is not null && box.IsCache;

@@ -2,14 +2,17 @@ namespace Interview.Simulation.Designs;
 
 /// <summary>What a design has to carry.</summary>
 /// <param name="Budget">The most machines that it may use.</param>
-/// <param name="Flows">The first one is the main write.</param>
+/// <param name="Flows">The kinds of requests. The first is the main write.</param>
 internal sealed record Workload(int Budget, bool SurvivesZone, IReadOnlyList<Flow> Flows)
 {
     /// <summary>The alternatives for a decision that a drawing can't show, such as push or pull.</summary>
     public IReadOnlyList<WorkloadOption> Options { get; init; } = [];
 
-    public IEnumerable<Flow> GetFlows(string? choice) =>
-        (Options.FirstOrDefault(option => option.Id == choice)?.Flows ?? Flows).Where(flow => flow.Rate > 0);
+    public IEnumerable<Flow> GetFlows(string? choice)
+    {
+        var flows = Options.FirstOrDefault(option => option.Id == choice)?.Flows ?? Flows;
+        return flows.Where(flow => flow.Rate > 0);
+    }
 }
 
 internal sealed record WorkloadOption(string Id, string Name, IReadOnlyList<Flow> Flows);

@@ -14,20 +14,22 @@ internal sealed class EventQueue<TMessage>
 
     private Key[] _heap = new Key[InitialCapacity];
     private Pending<TMessage>[] _entries = new Pending<TMessage>[InitialCapacity];
-    private int[] _free = new int[InitialCapacity];
+
+    /// <summary>The unused indexes of <see cref="_entries"/>, stored from position <see cref="_count"/> on.</summary>
+    private int[] _freeSlots = new int[InitialCapacity];
     private int _count;
     private long _order;
 
     public EventQueue()
     {
-        AddFreeSlots(_free, 0);
+        AddFreeSlots(_freeSlots, 0);
     }
 
     private EventQueue(EventQueue<TMessage> other)
     {
         _heap = [.. other._heap];
         _entries = [.. other._entries];
-        _free = [.. other._free];
+        _freeSlots = [.. other._freeSlots];
         _count = other._count;
         _order = other._order;
     }
@@ -48,6 +50,8 @@ internal sealed class EventQueue<TMessage>
     public void AddFirst(long at, in Pending<TMessage> entry)
     {
         _order++;
+
+        // Ties go to the lowest order, and this negative one is lower than any so far.
         Add(at, -_order, entry);
     }
 
@@ -57,7 +61,7 @@ internal sealed class EventQueue<TMessage>
         var taken = _entries[slot];
         _entries[slot] = default;
         _count--;
-        _free[_count] = slot;
+        _freeSlots[_count] = slot;
         SiftDown(_heap[_count]);
         return taken;
     }
@@ -84,11 +88,11 @@ internal sealed class EventQueue<TMessage>
         {
             Array.Resize(ref _heap, 2 * _count);
             Array.Resize(ref _entries, 2 * _count);
-            Array.Resize(ref _free, 2 * _count);
-            AddFreeSlots(_free, _count);
+            Array.Resize(ref _freeSlots, 2 * _count);
+            AddFreeSlots(_freeSlots, _count);
         }
 
-        var slot = _free[_count];
+        var slot = _freeSlots[_count];
         _entries[slot] = entry;
         SiftUp(new Key(at, order, slot), _count);
         _count++;

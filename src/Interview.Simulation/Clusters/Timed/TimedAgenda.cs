@@ -92,7 +92,8 @@ internal sealed class TimedAgenda<TMessage>
 
         var deadline = _surroundings.GetDeadline(process, now, delay);
         var ticket = _timers.Set(process, request.Timer, deadline);
-        if (ticket != 0 && deadline != TimedSurroundings.Never)
+        var needsQueueEntry = ticket != 0 && deadline != TimedSurroundings.Never;
+        if (needsQueueEntry)
         {
             _queue.Add(
                 deadline,
@@ -105,8 +106,10 @@ internal sealed class TimedAgenda<TMessage>
     /// <summary>Determines whether a dequeued timer fires, and requeues it if it was postponed.</summary>
     public bool Fires(in Pending<TMessage> pending, long now)
     {
-        var (fires, deadline, ticket) = _timers.TakeOut(pending.Process, pending.From, pending.Ticket, now);
-        if (ticket != 0)
+        var timer = pending.From;
+        var (fires, deadline, ticket) = _timers.TakeOut(pending.Process, timer, pending.Ticket, now);
+        var isPostponed = ticket != 0;
+        if (isPostponed)
         {
             _queue.Add(deadline, pending with { Ticket = ticket });
         }

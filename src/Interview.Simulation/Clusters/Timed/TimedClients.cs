@@ -8,6 +8,8 @@ internal sealed class TimedClients
     private const int None = -1;
 
     private readonly List<RecordedOperation> _operations = [];
+
+    /// <summary>For each client, the index of its pending operation, or <see cref="None"/>.</summary>
     private readonly int[] _open;
 
     public TimedClients(int processes)

@@ -7,18 +7,18 @@ internal sealed class TimedLinks
 {
     private readonly int _processes;
     private readonly Latency[]? _latencies;
-    private readonly Latency _latency;
+    private readonly Latency _defaultLatency;
     private readonly long[]? _lastArrivals;
 
     public TimedLinks(TimedOptions options)
     {
         _processes = options.Processes;
-        _latency = options.Latency;
+        _defaultLatency = options.Latency;
         _lastArrivals = options.Network == Network.Ordered ? new long[_processes * _processes] : null;
         if (!options.Links.IsEmpty)
         {
             _latencies = new Latency[_processes * _processes];
-            Array.Fill(_latencies, _latency);
+            Array.Fill(_latencies, _defaultLatency);
             foreach (var link in options.Links)
             {
                 _latencies[(link.From * _processes) + link.To] = link.Latency;
@@ -30,7 +30,7 @@ internal sealed class TimedLinks
     {
         _processes = other._processes;
         _latencies = other._latencies;
-        _latency = other._latency;
+        _defaultLatency = other._defaultLatency;
         _lastArrivals = other._lastArrivals is { } times ? [.. times] : null;
     }
 
@@ -40,7 +40,7 @@ internal sealed class TimedLinks
     public long Arrival(int from, int to, long now, Xoshiro256 random)
     {
         var link = (from * _processes) + to;
-        var latency = _latencies?[link] ?? _latency;
+        var latency = _latencies?[link] ?? _defaultLatency;
         var arrival = now + latency.Draw(random);
         if (_lastArrivals is not null)
         {

@@ -74,7 +74,7 @@ internal sealed class TimedProcesses<TState, TMessage>
     {
         var process = arrived.Process;
         var input = new Input<TMessage>(
-            InputKind.Deliver, arrived.From, arrived.Message, 0, _surroundings.Reading(process, now));
+            InputKind.Deliver, arrived.From, arrived.Message, Timer: 0, _surroundings.Reading(process, now));
         _effects.Clear();
         var after = _node.On(process, _states[process], input, _effects);
         _recorder?.Deliver(arrived, _states[process], after, _effects);

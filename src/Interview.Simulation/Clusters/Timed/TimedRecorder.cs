@@ -126,7 +126,8 @@ internal sealed class TimedRecorder<TState, TMessage>
                 action = action with { Other = GetOrAddPartition(fault.Cuts) };
                 if (isCutAlready)
                 {
-                    _choices.Add(new ClusterAction(ClusterActionKind.Heal, 0));
+                    // An untimed cluster has to heal before another partition can start.
+                    _choices.Add(new ClusterAction(ClusterActionKind.Heal, Process: 0));
                 }
             }
 

@@ -195,7 +195,7 @@ public sealed class TimedRun<TState, TMessage>
             return false;
         }
 
-        _processes.Fire(process, pending.From, Now);
+        _processes.Fire(process, timer: pending.From, Now);
         return true;
     }
 

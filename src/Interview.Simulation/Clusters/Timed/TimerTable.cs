@@ -11,8 +11,11 @@ namespace Interview.Simulation.Clusters.Timed;
 /// </remarks>
 internal sealed class TimerTable
 {
+    /// <summary>Means that there's no queue entry. A ticket identifies a timer's current entry, from 1 up.</summary>
+    private const int NoTicket = 0;
+
     private readonly Dictionary<int, Timer>[] _timers;
-    private int _tickets;
+    private int _lastTicket;
 
     public TimerTable(int processes)
     {
@@ -26,22 +29,22 @@ internal sealed class TimerTable
     private TimerTable(TimerTable other)
     {
         _timers = Array.ConvertAll(other._timers, timers => new Dictionary<int, Timer>(timers));
-        _tickets = other._tickets;
+        _lastTicket = other._lastTicket;
     }
 
     public TimerTable Copy() => new(this);
 
     /// <summary>Sets a timer.</summary>
-    /// <returns>The ticket with which to queue it for that time, or 0 where an earlier entry will do.</returns>
+    /// <returns>The ticket for a new queue entry, or 0 if an existing entry is due by the deadline.</returns>
     public int Set(int process, int number, long deadline)
     {
         ref var timer = ref CollectionsMarshal.GetValueRefOrAddDefault(_timers[process], number, out _);
         timer.IsSet = true;
         timer.Deadline = deadline;
-        var hasEarlierEntry = timer.Ticket != 0 && timer.QueuedFor <= deadline;
+        var hasEarlierEntry = timer.Ticket != NoTicket && timer.QueuedFor <= deadline;
         if (hasEarlierEntry)
         {
-            return 0;
+            return NoTicket;
         }
 
         return IssueTicket(ref timer);
@@ -73,7 +76,7 @@ internal sealed class TimerTable
 
     /// <summary>Handles a dequeued timer entry.</summary>
     /// <returns>
-    /// Whether the timer fires now, and otherwise a time and a ticket with which to queue it again, or ticket 0.
+    /// Whether the timer fires now. For a postponed timer, also its new deadline and ticket; otherwise the ticket is 0.
     /// </returns>
     public (bool Fires, long Deadline, int Ticket) TakeOut(int process, int number, int ticket, long now)
     {
@@ -90,7 +93,7 @@ internal sealed class TimerTable
 
         var fires = timer.IsSet;
         _timers[process].Remove(number);
-        return (fires, 0, 0);
+        return (fires, 0, NoTicket);
     }
 
     /// <summary>Returns the IDs of a process's pending timers.</summary>
@@ -99,8 +102,8 @@ internal sealed class TimerTable
 
     private int IssueTicket(ref Timer timer)
     {
-        _tickets++;
-        timer.Ticket = _tickets;
+        _lastTicket++;
+        timer.Ticket = _lastTicket;
         timer.QueuedFor = timer.Deadline;
         return timer.Ticket;
     }

@@ -19,7 +19,8 @@ namespace Interview.Simulation.Clusters.Protocols.AbdRegister;
 public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(servers)
 {
     /// <inheritdoc/>
-    protected override AbdServer StartServer(int self) => new(new Sequencer(0, self), RegisterValue.Empty, null);
+    protected override AbdServer StartServer(int self) =>
+        new(new Sequencer(Clock: 0, self), RegisterValue.Empty, Phase: null);
 
     /// <inheritdoc/>
     protected override AbdServer OnServer(
@@ -29,8 +30,10 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
         in RegisterMessage<AbdMessage> message,
         Effects<RegisterMessage<AbdMessage>> effects) => message.Kind switch
         {
-            RegisterMessageKind.Put => Begin(self, state, new(message.Request, from, message.Value, []), effects),
-            RegisterMessageKind.Get => Begin(self, state, new(message.Request, from, null, []), effects),
+            RegisterMessageKind.Put =>
+                Begin(self, state, new(message.Request, from, Write: message.Value, Responses: []), effects),
+            RegisterMessageKind.Get =>
+                Begin(self, state, new(message.Request, from, Write: null, Responses: []), effects),
             RegisterMessageKind.Internal => OnServer(self, state, from, message.Internal, effects),
             _ => state,
         };
@@ -159,12 +162,12 @@ public sealed class AbdNode(int servers) : RegisterNode<AbdServer, AbdMessage>(s
             return state with { Phase = query with { Responses = responses } };
         }
 
-        var settled = query.Write is { } value
+        var toStore = query.Write is { } value
             ? new AbdResponse(new Sequencer(newest.Sequencer.Clock + 1, self), value)
             : newest;
-        Broadcast(self, new AbdMessage(AbdMessageKind.Record, query.Request, settled), effects);
-        char? read = query.Write is null ? settled.Value : null;
-        return state.Adopt(settled.Sequencer, settled.Value) with
+        Broadcast(self, new AbdMessage(AbdMessageKind.Record, query.Request, toStore), effects);
+        char? read = query.Write is null ? toStore.Value : null;
+        return state.Adopt(toStore.Sequencer, toStore.Value) with
         {
             Phase = new AbdRecord(query.Request, query.Client, read, 1UL << self),
         };

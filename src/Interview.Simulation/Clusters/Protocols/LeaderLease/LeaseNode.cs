@@ -43,7 +43,7 @@ public sealed class LeaseNode(LeaseOptions options)
         }
 
         effects.SetTimer(RetryTimer, 0, Options.RetryMicroseconds);
-        return new LeaseHolder(0, 0, IsHolding: false);
+        return new LeaseHolder(Round: 0, Grants: 0, IsHolding: false);
     }
 
     /// <inheritdoc/>
@@ -51,10 +51,12 @@ public sealed class LeaseNode(LeaseOptions options)
         int self, in LeaseProcess state, in Input<LeaseMessage> input, Effects<LeaseMessage> effects) =>
         (state, input.Kind) switch
         {
-            (LeaseGrantor node, InputKind.Deliver) => Grant(node, input.From, input.Message, effects),
+            (LeaseGrantor grantor, InputKind.Deliver) => Grant(grantor, input.From, input.Message, effects),
+
+            // A grantor's only timer is the expiry of its promise.
             (LeaseGrantor, _) => new LeaseGrantor(LeaseGrantor.Nobody),
-            (LeaseHolder node, InputKind.Deliver) => CountGrant(node, input.From, input.Message),
-            (LeaseHolder node, _) when input.Timer == RetryTimer => RequestLease(node, effects),
+            (LeaseHolder holder, InputKind.Deliver) => CountGrant(holder, input.From, input.Message),
+            (LeaseHolder holder, _) when input.Timer == RetryTimer => RequestLease(holder, effects),
             _ => EndRound((LeaseHolder)state, effects),
         };
 
@@ -64,7 +66,7 @@ public sealed class LeaseNode(LeaseOptions options)
         if (crashed is LeaseHolder holder)
         {
             effects.SetTimer(RetryTimer, 0, Options.RetryMicroseconds);
-            return new LeaseHolder(holder.Round, 0, IsHolding: false);
+            return new LeaseHolder(holder.Round, Grants: 0, IsHolding: false);
         }
 
         if (!Options.WaitsAfterCrash)
@@ -146,7 +148,7 @@ public sealed class LeaseNode(LeaseOptions options)
         }
 
         effects.SetTimer(ExpiryTimer, Options.UsableMicroseconds, Options.UsableMicroseconds);
-        return new(state.Round + 1, 0, IsHolding: false);
+        return new(state.Round + 1, Grants: 0, IsHolding: false);
     }
 
     /// <summary>Ends the round, so that late grants are ignored.</summary>

@@ -20,7 +20,7 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
 
     /// <inheritdoc/>
     protected override PaxosServer StartServer(int self) =>
-        new(default, null, _noPromises, 0, null, IsDecided: false);
+        new(Ballot: default, Proposal: null, _noPromises, Accepts: 0, Accepted: null, IsDecided: false);
 
     /// <inheritdoc/>
     protected override PaxosServer OnServer(
@@ -91,7 +91,7 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
         int self, PaxosServer state, Proposal proposal, Effects<RegisterMessage<PaxosMessage>> effects)
     {
         var ballot = new Ballot(state.Ballot.Round + 1, self);
-        Broadcast(self, new PaxosMessage(PaxosMessageKind.Prepare, ballot, null, null), effects);
+        Broadcast(self, new PaxosMessage(PaxosMessageKind.Prepare, ballot, Accepted: null, Proposal: null), effects);
         return state with
         {
             Ballot = ballot,
@@ -132,13 +132,13 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
         int self, PaxosServer state, int from, Promise promise, Effects<RegisterMessage<PaxosMessage>> effects)
     {
         var promises = state.Promises.With(from, promise);
-        var promised = 0;
+        var promiseCount = 0;
         AcceptedProposal? highest = null;
         foreach (var other in promises)
         {
             if (other is not null)
             {
-                promised++;
+                promiseCount++;
             }
 
             if (other?.Accepted is not { } accepted)
@@ -152,13 +152,14 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
             }
         }
 
-        if (promised != Majority)
+        if (promiseCount != Majority)
         {
             return state with { Promises = promises };
         }
 
+        // An accepted proposal may already be chosen, so the one with the highest ballot replaces this server's own.
         var proposal = highest?.Proposal ?? state.Proposal!.Value;
-        Broadcast(self, new PaxosMessage(PaxosMessageKind.Accept, state.Ballot, null, proposal), effects);
+        Broadcast(self, new PaxosMessage(PaxosMessageKind.Accept, state.Ballot, Accepted: null, proposal), effects);
         return state with
         {
             Promises = promises,
@@ -178,7 +179,7 @@ public sealed class PaxosNode(int servers) : RegisterNode<PaxosServer, PaxosMess
         }
 
         var chosen = state.Proposal!.Value;
-        Broadcast(self, new PaxosMessage(PaxosMessageKind.Decided, state.Ballot, null, chosen), effects);
+        Broadcast(self, new PaxosMessage(PaxosMessageKind.Decided, state.Ballot, Accepted: null, chosen), effects);
         effects.Send(chosen.Client, Written(chosen.Request));
         return state with { Accepts = accepts, IsDecided = true };
     }

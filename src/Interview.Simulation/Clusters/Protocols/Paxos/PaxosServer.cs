@@ -8,7 +8,7 @@ namespace Interview.Simulation.Clusters.Protocols.Paxos;
 /// <param name="Promises">What each server promised in its ballot, or null.</param>
 /// <param name="Accepts">A bitmask of the servers that accepted this server's proposal.</param>
 /// <param name="Accepted">The proposal that it accepted last, or null.</param>
-/// <param name="IsDecided">Whether it knows that this proposal is chosen.</param>
+/// <param name="IsDecided">Whether the server knows that its accepted proposal is chosen.</param>
 public sealed record PaxosServer(
     Ballot Ballot,
     Proposal? Proposal,

@@ -50,13 +50,13 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
         {
             var alreadyAccepted = (1UL << _options.AcceptedBy) - 1;
             var others = _options.AllAcceptors & ~alreadyAccepted;
-            Send(others, new SynodMessage(SynodMessageKind.Accept, 1, 0, X), effects);
-            return SynodProcess.Proposer(1, X) with { IsAccepting = true };
+            Send(others, new SynodMessage(SynodMessageKind.Accept, Round: 1, AcceptedRound: 0, X), effects);
+            return SynodProcess.Proposer(round: 1, X) with { IsAccepting = true };
         }
 
         if (self == SecondProposer)
         {
-            return SynodProcess.Proposer(2, Y);
+            return SynodProcess.Proposer(round: 2, Y);
         }
 
         return StartAcceptor(self, effects);
@@ -156,17 +156,23 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
 
     private SynodProcess StartAcceptor(int self, Effects<SynodMessage> effects)
     {
-        var state = new SynodProcess(0, 0, SynodProcess.NoValue, 0, IsAccepting: false, SynodProcess.NoValue);
+        var state = new SynodProcess(
+            Round: 0,
+            AcceptedRound: 0,
+            Value: SynodProcess.NoValue,
+            Heard: 0,
+            IsAccepting: false,
+            Chosen: SynodProcess.NoValue);
         if (self < _options.AcceptedBy)
         {
-            effects.Send(FirstProposer, new SynodMessage(SynodMessageKind.Accepted, 1, 0, X));
+            effects.Send(FirstProposer, new SynodMessage(SynodMessageKind.Accepted, Round: 1, AcceptedRound: 0, X));
             state = state with { Round = 1, AcceptedRound = 1, Value = X };
         }
 
         if (Includes(_options.Answering, self))
         {
             effects.Send(
-                SecondProposer, new SynodMessage(SynodMessageKind.Promise, 2, state.AcceptedRound, state.Value));
+                SecondProposer, new SynodMessage(SynodMessageKind.Promise, Round: 2, state.AcceptedRound, state.Value));
             state = state with { Round = 2 };
         }
 
@@ -201,7 +207,8 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
     {
         var isMajority = BitOperations.PopCount(_options.Answering) >= _options.Majority;
         var acceptors = isMajority ? _options.Answering : _options.AllAcceptors;
-        Send(acceptors, new SynodMessage(SynodMessageKind.Prepare, state.Round, 0, SynodProcess.NoValue), effects);
+        var prepare = new SynodMessage(SynodMessageKind.Prepare, state.Round, AcceptedRound: 0, SynodProcess.NoValue);
+        Send(acceptors, prepare, effects);
         return state;
     }
 
@@ -220,7 +227,7 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
 
         effects.Note($"A majority has promised: {next.Value} is proposed in round {next.Round}.");
         effects.NameNote("proposes");
-        Send(next.Heard, new SynodMessage(SynodMessageKind.Accept, next.Round, 0, next.Value), effects);
+        Send(next.Heard, new SynodMessage(SynodMessageKind.Accept, next.Round, AcceptedRound: 0, next.Value), effects);
         return next with { Heard = 0, IsAccepting = true };
     }
 

@@ -18,7 +18,8 @@ public readonly record struct SynodProcess(
     /// <summary>The placeholder for a missing value.</summary>
     public const char NoValue = '-';
 
-    internal static SynodProcess Proposer(int round, char value) => new(round, 0, value, 0, false, NoValue);
+    internal static SynodProcess Proposer(int round, char value) =>
+        new(round, AcceptedRound: 0, value, Heard: 0, IsAccepting: false, Chosen: NoValue);
 }
 
 /// <summary>A message between a proposer and an acceptor.</summary>

@@ -35,7 +35,7 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
     {
         if (self < Options.Replicas)
         {
-            var replica = new Replica(0, 0, []);
+            var replica = new Replica(Epoch: 0, LogEpoch: 0, Log: []);
             if (self == 0)
             {
                 return _replication.Lead(replica, effects);
@@ -46,12 +46,12 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
 
         if (self == Options.Monitor)
         {
-            SetSuspicionTimer(0, effects);
-            return new Monitor(0, 0);
+            SetSuspicionTimer(epoch: 0, effects);
+            return new Monitor(Epoch: 0, Primary: 0);
         }
 
-        SetWriteTimer(0, effects);
-        return new ReplicationClient(0, 0, []);
+        SetWriteTimer(sent: 0, effects);
+        return new ReplicationClient(Sent: 0, Target: 0, Acknowledged: []);
     }
 
     /// <inheritdoc/>
@@ -63,9 +63,9 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         {
             (Replica node, InputKind.Deliver) => _replication.OnMessage(self, node, input.From, input.Message, effects),
             (Replica node, _) => _replication.SendHeartbeat(node, effects),
-            (Monitor node, InputKind.Deliver) => MonitorAfter(node, input.From, input.Message, effects),
+            (Monitor node, InputKind.Deliver) => OnMonitorMessage(node, input.From, input.Message, effects),
             (Monitor node, _) => Seal(node, effects),
-            (ReplicationClient node, InputKind.Deliver) => ClientAfter(node, input.Message),
+            (ReplicationClient node, InputKind.Deliver) => OnClientMessage(node, input.Message),
             _ => Write((ReplicationClient)state, effects),
         };
 
@@ -143,7 +143,7 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
         return new Monitor(epoch, state.Primary);
     }
 
-    private Monitor MonitorAfter(
+    private Monitor OnMonitorMessage(
         Monitor state, int from, in ReplicationMessage message, Effects<ReplicationMessage> effects)
     {
         if (message.Kind == ReplicationMessageKind.Heartbeat)
@@ -197,12 +197,12 @@ public sealed class PrimaryBackupNode(ReplicationOptions options)
     private ReplicationClient Write(ReplicationClient state, Effects<ReplicationMessage> effects)
     {
         var number = state.Sent + 1;
-        effects.Send(state.Target, new(ReplicationMessageKind.Write, 0, number));
+        effects.Send(state.Target, new(ReplicationMessageKind.Write, Epoch: 0, number));
         SetWriteTimer(number, effects);
         return state with { Sent = number };
     }
 
-    private static ReplicationClient ClientAfter(ReplicationClient state, in ReplicationMessage message)
+    private static ReplicationClient OnClientMessage(ReplicationClient state, in ReplicationMessage message)
     {
         if (message.Kind == ReplicationMessageKind.Moved)
         {

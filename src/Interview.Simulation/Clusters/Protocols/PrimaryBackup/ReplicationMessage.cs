@@ -5,8 +5,10 @@ namespace Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 /// <summary>A message in the primary-backup protocol.</summary>
 /// <param name="Kind">The message kind.</param>
 /// <param name="Epoch">The message's epoch, or the epoch of a replica's log.</param>
-/// <param name="Number">The number of a write or a count of writes.</param>
-/// <param name="Log">In <see cref="ReplicationMessageKind.Ship"/> the primary's log.</param>
+/// <param name="Number">
+/// The number of a write, a count of writes, or, for <see cref="ReplicationMessageKind.Moved"/>, the primary's index.
+/// </param>
+/// <param name="Log">For <see cref="ReplicationMessageKind.Ship"/>, the primary's log.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct ReplicationMessage(
     ReplicationMessageKind Kind, int Epoch = 0, int Number = 0, Sequence<int> Log = default);

@@ -14,9 +14,9 @@ internal sealed record ElectionCheck(bool PersistsVote, ElectionFault Fault)
     public const int Servers = 3;
     public const int Term = 5;
 
-    private const int First = 0;
+    private const int FirstCandidate = 0;
     private const int Voter = 1;
-    private const int Second = 2;
+    private const int SecondCandidate = 2;
 
     private static readonly ConcurrentDictionary<ElectionCheck, bool> Results = [];
 
@@ -27,18 +27,20 @@ internal sealed record ElectionCheck(bool PersistsVote, ElectionFault Fault)
     public ImmutableArray<ElectionStep> PlayExample()
     {
         var recorder = new ElectionRecorder(new ClusterRun<RaftProcess, RaftMessage>(CreateCluster()));
-        recorder.Take(new(ClusterActionKind.FireTimer, First, RaftNode.ElectionTimer));
-        recorder.Take(new(ClusterActionKind.FireTimer, Second, RaftNode.ElectionTimer));
-        var request = recorder.FindMessage(First, Voter)!.Value;
-        recorder.Take(new(ClusterActionKind.Duplicate, Voter, First, request.Digest));
-        recorder.AskForVote(First, Voter);
+        recorder.Take(new(ClusterActionKind.FireTimer, FirstCandidate, RaftNode.ElectionTimer));
+        recorder.Take(new(ClusterActionKind.FireTimer, SecondCandidate, RaftNode.ElectionTimer));
+        var request = recorder.FindMessage(FirstCandidate, Voter)!.Value;
+        recorder.Take(new(ClusterActionKind.Duplicate, Voter, FirstCandidate, request.Digest));
+        recorder.AskForVote(FirstCandidate, Voter);
 
         // Only the actions that the fault's budget allows have an effect.
         recorder.Take(new(ClusterActionKind.Crash, Voter));
         recorder.Take(new(ClusterActionKind.Restart, Voter));
-        recorder.Take(new(ClusterActionKind.Partition, 0, Second));
-        recorder.AskForVote(First, Voter);
-        recorder.AskForVote(Second, Voter);
+
+        // By default, the partition with a server's index isolates that server.
+        recorder.Take(new(ClusterActionKind.Partition, Process: 0, Other: SecondCandidate));
+        recorder.AskForVote(FirstCandidate, Voter);
+        recorder.AskForVote(SecondCandidate, Voter);
         return [.. recorder.Steps];
     }
 
@@ -76,13 +78,16 @@ internal sealed record ElectionCheck(bool PersistsVote, ElectionFault Fault)
         };
     }
 
-    /// <summary>Later terms would go on forever, and can't add a leader to this one.</summary>
+    /// <summary>
+    /// Limits the search to one term, because later terms are unbounded and can't add a leader to this one. With no
+    /// fault, it also allows only one candidate.
+    /// </summary>
     private bool IsWithinElection(RaftState state)
     {
         for (var index = 0; index < Servers; index++)
         {
             var server = (RaftServer)state.Nodes[index];
-            var isRival = index != First && server.VotedFor == index;
+            var isRival = index != FirstCandidate && server.VotedFor == index;
             if (server.Term > Term || (isRival && Fault == ElectionFault.None))
             {
                 return false;

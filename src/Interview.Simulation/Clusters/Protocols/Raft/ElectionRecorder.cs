@@ -29,7 +29,7 @@ internal sealed class ElectionRecorder(ClusterRun<RaftProcess, RaftMessage> run)
         .Cast<Envelope<RaftMessage>?>()
         .FirstOrDefault();
 
-    /// <summary>A message is recorded even if it's blocked, or changes nothing.</summary>
+    /// <summary>Tries to deliver a vote message, and records the step even if it's blocked or has no effect.</summary>
     private void Deliver(int from, int to)
     {
         if (FindMessage(from, to) is { } envelope)

@@ -51,10 +51,10 @@ internal sealed class RaftCalls(RaftOptions options)
         Deliver(servers, command.Client, server, new ClientRequest(command));
 
     private Sequence<RaftServer> Fire(Sequence<RaftServer> servers, int server, int timer) =>
-        On(servers, server, new(InputKind.Timer, server, default!, timer, 0));
+        On(servers, server, new(InputKind.Timer, server, Message: default!, timer, AtMicroseconds: 0));
 
     private Sequence<RaftServer> Deliver(Sequence<RaftServer> servers, int from, int to, RaftMessage message) =>
-        On(servers, to, new(InputKind.Deliver, from, message, 0, 0));
+        On(servers, to, new(InputKind.Deliver, from, message, Timer: 0, AtMicroseconds: 0));
 
     private Sequence<RaftServer> On(Sequence<RaftServer> servers, int server, Input<RaftMessage> input)
     {

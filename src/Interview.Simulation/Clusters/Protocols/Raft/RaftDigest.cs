@@ -60,6 +60,7 @@ internal static class RaftDigest
 
     private static void Add(Fingerprint digest, AppendRequest message)
     {
+        // The 2 identifies the message type.
         digest.Add(2).Add(message.Term).Add(message.PreviousIndex).Add(message.PreviousTerm).Add(message.Commit)
             .Add(message.Round).Add(message.SentAt).Add(message.Entries.Count);
         foreach (var entry in message.Entries)

@@ -71,14 +71,14 @@ internal sealed class RaftElections(RaftOptions options, RaftReplication replica
     public RaftServer OnVoteReply(RaftStep step, RaftServer server, VoteReply reply)
     {
         var expectedRole = reply.IsTrial ? RaftRole.Trial : RaftRole.Candidate;
-        var term = reply.IsTrial ? server.Term + 1 : server.Term;
+        var electionTerm = reply.IsTrial ? server.Term + 1 : server.Term;
         var isRefusedFromLaterTerm = !reply.IsGranted && reply.Term > server.Term;
-        if (reply.Term > term || isRefusedFromLaterTerm)
+        if (reply.Term > electionTerm || isRefusedFromLaterTerm)
         {
             return replication.StepDown(server, reply.Term, step.Effects);
         }
 
-        if (!reply.IsGranted || server.Role != expectedRole || reply.Term != term)
+        if (!reply.IsGranted || server.Role != expectedRole || reply.Term != electionTerm)
         {
             return server;
         }

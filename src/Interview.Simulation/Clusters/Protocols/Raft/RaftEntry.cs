@@ -17,7 +17,7 @@ public readonly record struct RaftEntry(int Term, RaftCommand Command);
 public readonly record struct RaftCommand(RaftCommandKind Kind, long Value, int Client, int Serial)
 {
     /// <summary>The empty command that a new leader appends to start its term.</summary>
-    public static RaftCommand NoOp { get; } = new(RaftCommandKind.NoOp, 0, -1, 0);
+    public static RaftCommand NoOp { get; } = new(RaftCommandKind.NoOp, Value: 0, Client: -1, Serial: 0);
 
     /// <summary>The command's kind and value, encoded as an operation for client histories.</summary>
     /// <remarks>The lowest two bits hold the kind.</remarks>

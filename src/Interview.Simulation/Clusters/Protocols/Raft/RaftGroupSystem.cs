@@ -23,9 +23,9 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
             return [new("answered", state.IsAnswered ? "yes" : "no")];
         }
 
-        var shown = new List<StateChange>();
-        Calls.Node.Describe(lane, state.Servers[lane], shown);
-        return shown;
+        var variables = new List<StateChange>();
+        Calls.Node.Describe(lane, state.Servers[lane], variables);
+        return variables;
     }
 
     public override void Begin(TraceWriter writer)

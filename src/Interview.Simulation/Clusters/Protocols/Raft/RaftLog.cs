@@ -41,7 +41,7 @@ public sealed class RaftLog : IEquatable<RaftLog>
     /// <summary>The entry at an index.</summary>
     /// <param name="index">From 1 to <see cref="LastIndex"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no such entry.</exception>
-    public RaftEntry this[int index] => Find(index, from: 1)._last;
+    public RaftEntry this[int index] => FindPrefix(index, minIndex: 1)._last;
 
     /// <summary>Creates a log of no-op entries with the given terms, as papers draw logs.</summary>
     /// <param name="terms">The terms of the entries, in order; each at least 1 and not below the one before.</param>
@@ -60,7 +60,7 @@ public sealed class RaftLog : IEquatable<RaftLog>
     /// <summary>Returns the term of the entry at an index, or 0 for index 0.</summary>
     /// <param name="index">From 0 to <see cref="LastIndex"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">The index is outside the log.</exception>
-    public int TermAt(int index) => Find(index, from: 0).LastTerm;
+    public int TermAt(int index) => FindPrefix(index, minIndex: 0).LastTerm;
 
     /// <summary>Returns the log with an entry appended.</summary>
     /// <param name="entry">The entry; its term is at least 1 and not below that of the last one.</param>
@@ -82,7 +82,7 @@ public sealed class RaftLog : IEquatable<RaftLog>
     /// <summary>Returns the prefix of the log up to and including an index.</summary>
     /// <param name="index">The last index to keep, from 0 to <see cref="LastIndex"/>.</param>
     /// <exception cref="ArgumentOutOfRangeException">The index is outside the log.</exception>
-    public RaftLog UpTo(int index) => Find(index, from: 0);
+    public RaftLog UpTo(int index) => FindPrefix(index, minIndex: 0);
 
     /// <summary>Returns the entries after an index, in order.</summary>
     /// <param name="index">From 0 to <see cref="LastIndex"/>.</param>
@@ -94,7 +94,7 @@ public sealed class RaftLog : IEquatable<RaftLog>
             return [];
         }
 
-        var end = Find(index, from: 0);
+        var end = FindPrefix(index, minIndex: 0);
         var entries = ImmutableArray.CreateBuilder<RaftEntry>(LastIndex - index);
         for (var log = this; !ReferenceEquals(log, end); log = log._before!)
         {
@@ -192,12 +192,12 @@ public sealed class RaftLog : IEquatable<RaftLog>
 
     internal void AddTo(Fingerprint digest) => digest.Add((long)_digest);
 
-    private RaftLog Find(int index, int from)
+    private RaftLog FindPrefix(int index, int minIndex)
     {
-        if (index < from || index > LastIndex)
+        if (index < minIndex || index > LastIndex)
         {
             throw new ArgumentOutOfRangeException(
-                nameof(index), index, $"The index must be from {from} to {LastIndex}.");
+                nameof(index), index, $"The index must be from {minIndex} to {LastIndex}.");
         }
 
         var log = this;

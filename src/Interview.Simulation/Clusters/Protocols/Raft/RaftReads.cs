@@ -36,15 +36,15 @@ internal static class RaftReads
             return leader;
         }
 
-        Span<int> reached = stackalloc int[options.Servers];
-        for (var i = 0; i < reached.Length; i++)
+        Span<int> rounds = stackalloc int[options.Servers];
+        for (var i = 0; i < rounds.Length; i++)
         {
-            reached[i] = i == self ? leadership.Round : leadership.Progress[i].Round;
+            rounds[i] = i == self ? leadership.Round : leadership.Progress[i].Round;
         }
 
-        var confirmed = RaftRules.ReachedByMajority<int>(reached);
+        var confirmedRound = RaftRules.ReachedByMajority<int>(rounds);
         var answered = 0;
-        while (answered < leadership.Reads.Count && leadership.Reads[answered].Round <= confirmed)
+        while (answered < leadership.Reads.Count && leadership.Reads[answered].Round <= confirmedRound)
         {
             var read = leadership.Reads[answered];
             effects.Send(read.Client, new ClientReply(read.Serial, leader.Register.Value));

@@ -40,7 +40,7 @@ internal sealed class RaftReplication(RaftOptions options)
     /// <summary>Sends each follower its missing entries, without changing the leader's state.</summary>
     public void Replicate(int self, RaftServer leader, long at, Effects<RaftMessage> effects)
     {
-        AppendRequest? last = null;
+        AppendRequest? request = null;
         for (var other = 0; other < options.Servers; other++)
         {
             if (other == self)
@@ -50,12 +50,12 @@ internal sealed class RaftReplication(RaftOptions options)
 
             // Most followers are at the same index, so they share one message.
             var previous = leader.Leadership!.Progress[other].Next - 1;
-            if (last?.PreviousIndex != previous)
+            if (request?.PreviousIndex != previous)
             {
-                last = Request(leader, previous, at);
+                request = Request(leader, previous, at);
             }
 
-            effects.Send(other, last);
+            effects.Send(other, request);
         }
     }
 
@@ -71,7 +71,8 @@ internal sealed class RaftReplication(RaftOptions options)
     {
         if (request.Term < server.Term)
         {
-            step.Effects.Send(step.From, new AppendReply(server.Term, IsAccepted: false, 0, 0, 0));
+            step.Effects.Send(
+                step.From, new AppendReply(server.Term, IsAccepted: false, Index: 0, Round: 0, SentAt: 0));
             return server;
         }
 
@@ -87,11 +88,11 @@ internal sealed class RaftReplication(RaftOptions options)
 
         SetElectionTimer(options, server.HearsLeader, step.Effects);
         var log = server.Log.TakeOver(request.PreviousIndex, request.PreviousTerm, request.Entries);
-        var reached = log is null
+        var replyIndex = log is null
             ? Math.Min(request.PreviousIndex - 1, server.Log.LastIndex)
             : request.PreviousIndex + request.Entries.Count;
         step.Effects.Send(
-            step.From, new AppendReply(server.Term, log is not null, reached, request.Round, request.SentAt));
+            step.From, new AppendReply(server.Term, log is not null, replyIndex, request.Round, request.SentAt));
         if (log is null)
         {
             return server;
@@ -102,7 +103,7 @@ internal sealed class RaftReplication(RaftOptions options)
             server = server with { Log = log };
         }
 
-        return Apply(server, Math.Min(request.Commit, reached));
+        return Apply(server, Math.Min(request.Commit, replyIndex));
     }
 
     /// <summary>Handles an AppendEntries reply.</summary>
@@ -118,10 +119,10 @@ internal sealed class RaftReplication(RaftOptions options)
             return server;
         }
 
-        var known = leadership.Progress[step.From];
-        var progress = UpdateProgress(known, reply);
+        var oldProgress = leadership.Progress[step.From];
+        var progress = UpdateProgress(oldProgress, reply);
         var leader = server;
-        if (progress != known)
+        if (progress != oldProgress)
         {
             var allProgress = leadership.Progress.With(step.From, progress);
             leader = server with { Leadership = leadership with { Progress = allProgress } };
@@ -132,7 +133,7 @@ internal sealed class RaftReplication(RaftOptions options)
             step.Effects.Send(step.From, Request(leader, progress.Next - 1, step.At));
         }
 
-        if (progress.Match != known.Match)
+        if (progress.Match != oldProgress.Match)
         {
             leader = AdvanceCommit(step.Self, leader, step.Effects);
         }
@@ -161,14 +162,17 @@ internal sealed class RaftReplication(RaftOptions options)
         };
     }
 
-    private RaftProgress UpdateProgress(RaftProgress known, AppendReply reply)
+    private RaftProgress UpdateProgress(RaftProgress oldProgress, AppendReply reply)
     {
-        var match = reply.IsAccepted ? Math.Max(known.Match, reply.Index) : known.Match;
-        var next = reply.IsAccepted ? Math.Max(known.Next, match + 1) : Math.Min(known.Next, reply.Index + 1);
+        var match = reply.IsAccepted ? Math.Max(oldProgress.Match, reply.Index) : oldProgress.Match;
+        var next = reply.IsAccepted
+            ? Math.Max(oldProgress.Next, match + 1)
+            : Math.Min(oldProgress.Next, reply.Index + 1);
         var confirmedAt = options.Reads == ReadMode.Lease
-            ? Math.Max(known.ConfirmedAt, reply.SentAt)
+            ? Math.Max(oldProgress.ConfirmedAt, reply.SentAt)
             : RaftProgress.Never;
-        return new RaftProgress(Math.Max(next, match + 1), match, Math.Max(known.Round, reply.Round), confirmedAt);
+        var round = Math.Max(oldProgress.Round, reply.Round);
+        return new RaftProgress(Math.Max(next, match + 1), match, round, confirmedAt);
     }
 
     private AppendRequest Request(RaftServer leader, int previous, long at) => new(
@@ -183,14 +187,14 @@ internal sealed class RaftReplication(RaftOptions options)
     private RaftServer AdvanceCommit(int self, RaftServer leader, Effects<RaftMessage> effects)
     {
         var progress = leader.Leadership!.Progress;
-        Span<int> reached = stackalloc int[progress.Count];
-        for (var i = 0; i < reached.Length; i++)
+        Span<int> matchIndexes = stackalloc int[progress.Count];
+        for (var i = 0; i < matchIndexes.Length; i++)
         {
-            reached[i] = i == self ? leader.Log.LastIndex : progress[i].Match;
+            matchIndexes[i] = i == self ? leader.Log.LastIndex : progress[i].Match;
         }
 
-        var commit = RaftRules.Commit(
-            leader.Log, leader.Term, leader.Commit, RaftRules.ReachedByMajority<int>(reached), options.CommitRule);
+        var onMajority = RaftRules.ReachedByMajority<int>(matchIndexes);
+        var commit = RaftRules.Commit(leader.Log, leader.Term, leader.Commit, onMajority, options.CommitRule);
         var applied = Apply(leader, commit);
         for (var index = leader.Commit + 1; index <= commit; index++)
         {

@@ -23,7 +23,7 @@ public static class RaftSafety
 
     /// <summary>Checks election safety: each term has at most one leader.</summary>
     /// <param name="processes">The states of all processes.</param>
-    public static bool HasOneLeaderATerm(ReadOnlySpan<RaftProcess> processes) => ForPairs(
+    public static bool HasOneLeaderATerm(ReadOnlySpan<RaftProcess> processes) => AllPairs(
         processes,
         (left, right) => left.Term != right.Term || left.Role != RaftRole.Leader || right.Role != RaftRole.Leader);
 
@@ -31,22 +31,22 @@ public static class RaftSafety
     /// Checks log matching: logs that share an entry's index and term are identical up to that index.
     /// </summary>
     /// <param name="processes">The states of all processes.</param>
-    public static bool HasMatchingLogs(ReadOnlySpan<RaftProcess> processes) => ForPairs(
+    public static bool HasMatchingLogs(ReadOnlySpan<RaftProcess> processes) => AllPairs(
         processes, (left, right) => Match(left.Log, right.Log));
 
     /// <summary>Checks leader completeness: a leader has every entry committed in its term or earlier.</summary>
     /// <param name="processes">The states of all processes.</param>
-    public static bool HasCompleteLeaders(ReadOnlySpan<RaftProcess> processes) => ForPairs(
+    public static bool HasCompleteLeaders(ReadOnlySpan<RaftProcess> processes) => AllPairs(
         processes, (left, right) => IsComplete(left, right) && IsComplete(right, left));
 
     /// <summary>Checks state machine safety: any two servers agree on the entries that both have applied.</summary>
     /// <param name="processes">The states of all processes.</param>
-    public static bool AgreesOnCommitted(ReadOnlySpan<RaftProcess> processes) => ForPairs(
+    public static bool AgreesOnCommitted(ReadOnlySpan<RaftProcess> processes) => AllPairs(
         processes,
         (left, right) =>
         {
-            var both = Math.Min(left.Commit, right.Commit);
-            return left.Log.UpTo(both).Equals(right.Log.UpTo(both));
+            var commonCommit = Math.Min(left.Commit, right.Commit);
+            return left.Log.UpTo(commonCommit).Equals(right.Log.UpTo(commonCommit));
         });
 
     private static bool Match(RaftLog left, RaftLog right)
@@ -75,7 +75,7 @@ public static class RaftSafety
             && leader.Log.UpTo(other.Commit).Equals(other.Log.UpTo(other.Commit));
     }
 
-    private static bool ForPairs(ReadOnlySpan<RaftProcess> processes, Func<RaftServer, RaftServer, bool> holds)
+    private static bool AllPairs(ReadOnlySpan<RaftProcess> processes, Func<RaftServer, RaftServer, bool> holds)
     {
         for (var i = 0; i < processes.Length; i++)
         {

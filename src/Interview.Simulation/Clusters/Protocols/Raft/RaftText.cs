@@ -78,7 +78,7 @@ internal sealed class RaftText(RaftOptions options)
     };
 
     /// <summary>Formats a serial number after a prefix, or returns empty if deduplication is off.</summary>
-    private string Serial(string before, int serial) => options.Deduplicate ? Text($"{before} {serial}") : string.Empty;
+    private string Serial(string prefix, int serial) => options.Deduplicate ? Text($"{prefix} {serial}") : string.Empty;
 
     /// <summary>Formats a log's terms, truncating a long log to its last entries.</summary>
     private static string DescribeLog(RaftLog log) => log.LastIndex switch

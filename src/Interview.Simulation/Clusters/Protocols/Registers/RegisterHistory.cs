@@ -30,15 +30,17 @@ public static class RegisterHistory
     public static bool IsLinearizable(ClientHistory history)
     {
         ref var slot = ref Verdicts[history.Digest % (ulong)Verdicts.Length];
-        var known = slot;
-        if (known is null || !known.History.Equals(history))
+
+        // Another thread can replace the slot's entry, so it's read only once.
+        var cached = slot;
+        if (cached is null || !cached.History.Equals(history))
         {
             var isLinearizable = Consistency.Linearizable(Model, Of(history.OnOneLine())).IsLegal;
-            known = new Verdict(history, isLinearizable);
-            slot = known;
+            cached = new Verdict(history, isLinearizable);
+            slot = cached;
         }
 
-        return known.IsLinearizable;
+        return cached.IsLinearizable;
     }
 
     private static Operation<Request, string> OperationOf(RecordedOperation operation)

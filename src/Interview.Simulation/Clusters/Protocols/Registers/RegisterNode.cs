@@ -22,7 +22,8 @@ public abstract class RegisterNode<TServer, TInternal>
     where TServer : class, IEquatable<TServer>
     where TInternal : struct, IEquatable<TInternal>
 {
-    private const int Read = 0;
+    private const int ReadOperation = 0;
+    private const int WriteResult = 0;
 
     /// <summary>Initializes a register with the given number of servers.</summary>
     /// <param name="servers">The number of servers, which are indexed first; from 1 to 63.</param>
@@ -49,7 +50,7 @@ public abstract class RegisterNode<TServer, TInternal>
 
         var letter = (char)('A' + self - Servers);
         effects.Invoke(letter);
-        effects.Send(self % Servers, new(RegisterMessageKind.Put, self, letter, default));
+        effects.Send(self % Servers, new(RegisterMessageKind.Put, Request: self, letter, Internal: default));
         return new(null, new RegisterClient(Begun: 1, Awaited: self));
     }
 
@@ -122,11 +123,11 @@ public abstract class RegisterNode<TServer, TInternal>
 
     /// <inheritdoc/>
     public string DescribeOperation(long operation) =>
-        operation == Read ? "its read" : $"its write of {(char)operation}";
+        operation == ReadOperation ? "its read" : $"its write of {(char)operation}";
 
     /// <inheritdoc/>
     public string DescribeResult(long operation, long result) =>
-        operation == Read ? $"{(char)result}" : "an acknowledgement";
+        operation == ReadOperation ? $"{(char)result}" : "an acknowledgement";
 
     /// <inheritdoc/>
     public string? WhyIgnored(
@@ -242,8 +243,8 @@ public abstract class RegisterNode<TServer, TInternal>
         switch (message.Kind)
         {
             case RegisterMessageKind.PutOk:
-                effects.Return(0);
-                effects.Invoke(Read);
+                effects.Return(WriteResult);
+                effects.Invoke(ReadOperation);
                 var request = 2 * self;
                 effects.Send(
                     (self + 1) % Servers, new(RegisterMessageKind.Get, request, RegisterValue.Empty, default));

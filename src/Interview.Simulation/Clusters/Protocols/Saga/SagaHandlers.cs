@@ -3,8 +3,13 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 /// <summary>A service's handlers for saga commands.</summary>
 internal sealed class SagaHandlers(SagaOptions options)
 {
+    /// <summary>The ID of the timer that ends a compensation attempt with success.</summary>
     public const int Succeeds = 2;
+
+    /// <summary>The ID of the timer that ends a compensation attempt with failure.</summary>
     public const int Fails = 3;
+
+    private const int OrchestratorIndex = 0;
 
     public SagaService OnMessage(
         int self, SagaService state, int from, in SagaMessage message, Effects<SagaMessage> effects)
@@ -38,12 +43,12 @@ internal sealed class SagaHandlers(SagaOptions options)
         if (timer == Succeeds)
         {
             effects.CancelTimer(Fails);
-            effects.Send(0, new(SagaMessageKind.Undone, self));
+            effects.Send(OrchestratorIndex, new(SagaMessageKind.Undone, self));
             return state with { Effect = SagaEffect.Undone, IsUndoing = false };
         }
 
         effects.CancelTimer(Succeeds);
-        effects.Send(0, new(SagaMessageKind.UndoFailed, self));
+        effects.Send(OrchestratorIndex, new(SagaMessageKind.UndoFailed, self));
         return state with { Failures = state.Failures + 1, IsUndoing = false };
     }
 

@@ -18,6 +18,7 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 public sealed class SagaNode(SagaOptions options)
     : INode<SagaProcess, SagaMessage>, INarratedNode<SagaProcess, SagaMessage>
 {
+    private const int OrchestratorIndex = 0;
     private const int ResendTimer = 0;
     private const int ReadTimer = 1;
 
@@ -30,14 +31,14 @@ public sealed class SagaNode(SagaOptions options)
     /// <inheritdoc/>
     public SagaProcess Start(int self, Effects<SagaMessage> effects)
     {
-        if (self == 0)
+        if (self == OrchestratorIndex)
         {
-            return SendCommand(new(SagaStage.Forward, 1), effects);
+            return SendCommand(new(SagaStage.Forward, Step: 1), effects);
         }
 
         if (self <= Options.Steps)
         {
-            return new SagaService(SagaEffect.Nothing, 0, IsUndoing: false);
+            return new SagaService(SagaEffect.Nothing, Failures: 0, IsUndoing: false);
         }
 
         effects.SetTimer(ReadTimer, Options.ReadMicroseconds, Options.ReadMicroseconds);
@@ -51,10 +52,10 @@ public sealed class SagaNode(SagaOptions options)
         {
             case SagaOrchestrator { IsOver: true }:
                 return state;
-            case SagaOrchestrator waiting when input.Kind == InputKind.Timer:
-                return SendCommand(waiting, effects);
-            case SagaOrchestrator waiting:
-                var after = _orchestration.OnReply(waiting, input.Message);
+            case SagaOrchestrator orchestrator when input.Kind == InputKind.Timer:
+                return SendCommand(orchestrator, effects);
+            case SagaOrchestrator orchestrator:
+                var after = _orchestration.OnReply(orchestrator, input.Message);
                 if (after is null)
                 {
                     return state;
@@ -73,7 +74,7 @@ public sealed class SagaNode(SagaOptions options)
     /// <inheritdoc/>
     public SagaProcess Restart(int self, in SagaProcess crashed, Effects<SagaMessage> effects) => crashed switch
     {
-        SagaOrchestrator { IsOver: false } waiting => SendCommand(waiting, effects),
+        SagaOrchestrator { IsOver: false } orchestrator => SendCommand(orchestrator, effects),
         SagaService service => service with { IsUndoing = false },
         _ => crashed,
     };
@@ -102,7 +103,7 @@ public sealed class SagaNode(SagaOptions options)
     /// <inheritdoc/>
     public Lane Lane(int self)
     {
-        if (self == 0)
+        if (self == OrchestratorIndex)
         {
             return new("O", "orchestrator");
         }
@@ -153,7 +154,7 @@ public sealed class SagaNode(SagaOptions options)
     {
         if (input.Kind == InputKind.Timer)
         {
-            effects.Send(1, new(SagaMessageKind.Read, 1));
+            effects.Send(to: 1, new(SagaMessageKind.Read, Step: 1));
             return state;
         }
 

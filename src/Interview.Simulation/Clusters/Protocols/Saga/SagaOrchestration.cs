@@ -3,6 +3,9 @@ namespace Interview.Simulation.Clusters.Protocols.Saga;
 /// <summary>The orchestrator's state transitions.</summary>
 internal sealed class SagaOrchestration(SagaOptions options)
 {
+    /// <summary>The step number of a saga that has ended.</summary>
+    private const int NoStep = 0;
+
     /// <summary>Returns the command for the orchestrator's current stage and step.</summary>
     public static SagaMessage Command(SagaOrchestrator state)
     {
@@ -27,19 +30,19 @@ internal sealed class SagaOrchestration(SagaOptions options)
         {
             (SagaStage.Forward, SagaMessageKind.Done) when state.Step < options.Steps =>
                 state with { Step = state.Step + 1 },
-            (SagaStage.Forward, SagaMessageKind.Done) when options.PendingStates => new(SagaStage.Confirming, 1),
-            (SagaStage.Forward, SagaMessageKind.Done) => new(SagaStage.Done, 0),
+            (SagaStage.Forward, SagaMessageKind.Done) when options.PendingStates => new(SagaStage.Confirming, Step: 1),
+            (SagaStage.Forward, SagaMessageKind.Done) => new(SagaStage.Done, NoStep),
             (SagaStage.Forward, SagaMessageKind.Refused) => GoBackTo(state.Step - 1),
             (SagaStage.Backward, SagaMessageKind.Undone) => GoBackTo(state.Step - 1),
             (SagaStage.Backward, SagaMessageKind.UndoFailed) when options.Retries => state,
-            (SagaStage.Backward, SagaMessageKind.UndoFailed) => new(SagaStage.GaveUp, 0),
+            (SagaStage.Backward, SagaMessageKind.UndoFailed) => new(SagaStage.GaveUp, NoStep),
             (SagaStage.Confirming, SagaMessageKind.Confirmed) when state.Step < options.Steps =>
                 state with { Step = state.Step + 1 },
-            (SagaStage.Confirming, SagaMessageKind.Confirmed) => new(SagaStage.Done, 0),
+            (SagaStage.Confirming, SagaMessageKind.Confirmed) => new(SagaStage.Done, NoStep),
             _ => null,
         };
     }
 
     private static SagaOrchestrator GoBackTo(int step) =>
-        step == 0 ? new(SagaStage.Compensated, 0) : new(SagaStage.Backward, step);
+        step == 0 ? new(SagaStage.Compensated, NoStep) : new(SagaStage.Backward, step);
 }

@@ -214,18 +214,18 @@ public sealed class SwimNode(SwimOptions options)
     {
         for (var member = 0; member < views.Count; member++)
         {
-            var heard = views[member];
-            if (member != self && heard.Overrides(state.Views[member]))
+            var received = views[member];
+            if (member != self && received.Overrides(state.Views[member]))
             {
-                state = state with { Views = state.Views.With(member, heard) };
-                state = SetStatus(state, member, heard.Status, effects);
+                state = state with { Views = state.Views.With(member, received) };
+                state = SetStatus(state, member, received.Status, effects);
             }
             else if (member == self
-                && heard.Status == SwimStatus.Suspected
-                && heard.Incarnation >= state.Views[self].Incarnation)
+                && received.Status == SwimStatus.Suspected
+                && received.Incarnation >= state.Views[self].Incarnation)
             {
-                effects.Note($"{Name(self)} is suspected, and begins incarnation {heard.Incarnation + 1}.");
-                state = state with { Views = state.Views.With(self, new(SwimStatus.Alive, heard.Incarnation + 1)) };
+                effects.Note($"{Name(self)} is suspected, and begins incarnation {received.Incarnation + 1}.");
+                state = state with { Views = state.Views.With(self, new(SwimStatus.Alive, received.Incarnation + 1)) };
             }
         }
 

@@ -5,16 +5,21 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// <summary>Coordinator logic: collects votes, logs the decision on a majority, and announces it.</summary>
 internal sealed class CommitCoordinator(CommitOptions options)
 {
+    /// <summary>The first coordinator's initial ballot, which is the only one that collects votes.</summary>
+    private const int VotingBallot = 0;
+
+    private const int NoBallot = -1;
+
     public static Coordinator Start(int self, CommitOptions options, Effects<CommitMessage> effects)
     {
-        var state = new Coordinator(Promised: 0, LoggedIn: -1, CommitDecision.None);
+        var state = new Coordinator(Promised: 0, LoggedIn: NoBallot, CommitDecision.None);
         if (self > 0)
         {
             return state;
         }
 
         effects.SetTimer(CommitNode.StepTimer, options.StepMicroseconds, options.StepMicroseconds);
-        return state with { Ballot = 0 };
+        return state with { Ballot = VotingBallot };
     }
 
     public Coordinator OnTimer(int self, Coordinator state, int timer, Effects<CommitMessage> effects)
@@ -24,7 +29,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
             return state switch
             {
                 { Outcome: not CommitDecision.None } => state,
-                { Ballot: 0, Proposal: CommitDecision.None } => Propose(self, state, CommitDecision.Abort, effects),
+                _ when IsCollectingVotes(state) => Propose(self, state, CommitDecision.Abort, effects),
                 _ => TakeOver(self, state, effects),
             };
         }
@@ -32,8 +37,10 @@ internal sealed class CommitCoordinator(CommitOptions options)
         return state switch
         {
             { Outcome: not CommitDecision.None } => NotifyNext(state, effects),
-            { Ballot: 0 } when state.Asked < options.Participants => Ask(self, state, effects),
-            { Ballot: 0, Proposal: CommitDecision.None } => Propose(self, state, CommitDecision.Commit, effects),
+            { Ballot: VotingBallot } when state.Asked < options.Participants => Ask(self, state, effects),
+
+            // After the last Prepare, the step timer is set again only when every participant has voted yes.
+            _ when IsCollectingVotes(state) => Propose(self, state, CommitDecision.Commit, effects),
             _ => state,
         };
     }
@@ -43,8 +50,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
         message.Kind switch
         {
             CommitMessageKind.Yes => CountVote(state, from, effects),
-            CommitMessageKind.No when state is { Ballot: 0, Proposal: CommitDecision.None } =>
-                Propose(self, state, CommitDecision.Abort, effects),
+            CommitMessageKind.No when IsCollectingVotes(state) => Propose(self, state, CommitDecision.Abort, effects),
             CommitMessageKind.Ask => Answer(self, state, from, effects),
             CommitMessageKind.Join => Join(state, from, message.Ballot, effects),
             CommitMessageKind.Joined => OnJoined(self, state, from, message, effects),
@@ -59,6 +65,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
     /// <summary>Starts a higher ballot that proposes the logged decision, or abort if there is none.</summary>
     public Coordinator TakeOver(int self, Coordinator state, Effects<CommitMessage> effects)
     {
+        // A ballot modulo the number of coordinators is its leader's index, so no two coordinators share a ballot.
         var ballot = Math.Max(state.Promised, state.Ballot) + 1;
         while (ballot % options.Coordinators != self)
         {
@@ -99,7 +106,7 @@ internal sealed class CommitCoordinator(CommitOptions options)
 
     private Coordinator CountVote(Coordinator state, int from, Effects<CommitMessage> effects)
     {
-        if (state is not { Ballot: 0, Proposal: CommitDecision.None })
+        if (!IsCollectingVotes(state))
         {
             return state;
         }
@@ -119,7 +126,8 @@ internal sealed class CommitCoordinator(CommitOptions options)
     {
         if (state.Promised > state.Ballot)
         {
-            return state with { Ballot = -1, IsAsked = false };
+            // This coordinator has joined another's higher ballot, so it gives up its own.
+            return state with { Ballot = NoBallot, IsAsked = false };
         }
 
         effects.CancelTimer(CommitNode.StepTimer);
@@ -244,6 +252,9 @@ internal sealed class CommitCoordinator(CommitOptions options)
         effects.Send(from, new(CommitMessageKind.HasLogged, CommitDecision.None, message.Ballot));
         return state with { Promised = message.Ballot, LoggedIn = message.Ballot, Logged = message.Decision };
     }
+
+    private static bool IsCollectingVotes(Coordinator state) =>
+        state is { Ballot: VotingBallot, Proposal: CommitDecision.None };
 
     private static bool IsAwaited(Coordinator state, in CommitMessage message) =>
         message.Ballot == state.Ballot

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 /// <param name="Kind">The message kind.</param>
 /// <param name="Decision">The decision, if the message carries one.</param>
 /// <param name="Ballot">The coordinators' Paxos ballot.</param>
-/// <param name="LoggedIn">In <see cref="CommitMessageKind.Joined"/> the ballot of the logged decision, or -1.</param>
+/// <param name="LoggedIn">For <see cref="CommitMessageKind.Joined"/>, the ballot of the logged decision, or -1.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct CommitMessage(
     CommitMessageKind Kind, CommitDecision Decision = CommitDecision.None, int Ballot = 0, int LoggedIn = -1);

@@ -27,9 +27,9 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     public static bool AllAgree(ReadOnlySpan<ThreePhaseProcess> processes)
     {
         var seen = 0;
-        foreach (var process in processes[1..])
+        foreach (var participant in processes[1..])
         {
-            seen |= Bit(process.Phase);
+            seen |= Bit(participant.Phase);
         }
 
         return !Has(seen, ThreePhase.Committed) || !Has(seen, ThreePhase.Aborted);
@@ -86,7 +86,7 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
         effects.SetTimer(timer, time, time);
     }
 
-    /// <summary>The coordinator sends the message of its phase to one more participant.</summary>
+    /// <summary>Asks the next participant to prepare or, after the vote, to enter the coordinator's phase.</summary>
     private ThreePhaseProcess SendNext(ThreePhaseProcess state, Effects<ThreePhaseMessage> effects)
     {
         var phase = state.Phase == ThreePhase.Working ? ThreePhase.Prepared : state.Phase;
