@@ -32,19 +32,22 @@ internal sealed record NearValue(string Text, decimal Distance)
 
     private static ImmutableArray<NearValue> Numbers(decimal min, decimal max, string present, bool isWhole)
     {
-        var now = decimal.Parse(present, NumberStyles.Number, CultureInfo.InvariantCulture);
-        var coarse = Math.Max(isWhole ? 1 : 0, RoundStep(max - min));
-        var fine = isWhole ? 1 : coarse / 10;
-        var first = Math.Ceiling(min / coarse) * coarse;
-        var round = Enumerable.Range(0, (int)((max - first) / coarse) + 1).Select(step => first + (step * coarse));
-        var close = Enumerable.Range(-NeighborsPerSide, (2 * NeighborsPerSide) + 1).Select(step => now + (step * fine));
+        var current = decimal.Parse(present, NumberStyles.Number, CultureInfo.InvariantCulture);
+        var coarseStep = Math.Max(isWhole ? 1 : 0, RoundStep(max - min));
+        var fineStep = isWhole ? 1 : coarseStep / 10;
+        var firstRoundNumber = Math.Ceiling(min / coarseStep) * coarseStep;
+        var roundNumbers = Enumerable.Range(0, (int)((max - firstRoundNumber) / coarseStep) + 1)
+            .Select(step => firstRoundNumber + (step * coarseStep));
+        var neighbors = Enumerable.Range(-NeighborsPerSide, (2 * NeighborsPerSide) + 1)
+            .Select(step => current + (step * fineStep));
+        var candidates = roundNumbers.Concat(neighbors).Append(min).Append(max)
+            .Where(number => number >= min && number <= max && number != current)
+            .Distinct()
+            .Order();
         return
         [
-            .. round.Concat(close).Append(min).Append(max)
-                .Where(number => number >= min && number <= max && number != now)
-                .Distinct()
-                .Order()
-                .Select(number => new NearValue(Format(number), Math.Abs(number - now) / (max - min)))
+            .. candidates
+                .Select(number => new NearValue(Format(number), Math.Abs(number - current) / (max - min)))
                 .OrderBy(value => value.Distance),
         ];
     }

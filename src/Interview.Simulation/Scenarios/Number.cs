@@ -37,8 +37,9 @@ internal static class Number
 
     /// <summary>Converts a double to a fact value, rounding away floating-point error.</summary>
     /// <param name="digits">The number of decimals to show for a non-integer.</param>
-    public static FactValue ToFactValue(double number, int digits) => ToFactValue(Fraction.Near(number, 12), digits);
+    public static FactValue ToFactValue(double number, int digits) =>
+        ToFactValue(Fraction.Near(number, significantDigits: 12), digits);
 
     /// <summary>Converts a count to a fact value.</summary>
-    public static FactValue ToFactValue(long number) => ToFactValue(Fraction.Of(number, 1), 0);
+    public static FactValue ToFactValue(long number) => ToFactValue(Fraction.Of(number, 1), digits: 0);
 }

@@ -17,14 +17,11 @@ public static class Playing
     {
         var last = run.Trace.Events.Length;
         var brokenAt = run.Trace.FirstViolation() is { } violation ? violation + 1 : last;
-        var playback = new RecordedPlayback(
-            run.Trace,
-            [
-                .. run.Verdicts.Select(verdict => new PropertyStatus(
-                    new ModelProperty(verdict.Invariant.Name, PropertyKind.Always),
-                    verdict.Holds ? PropertyStanding.Open : PropertyStanding.Broken,
-                    verdict.Holds ? null : brokenAt)),
-            ]);
+        var statuses = run.Verdicts.Select(verdict => new PropertyStatus(
+            new ModelProperty(verdict.Invariant.Name, PropertyKind.Always),
+            verdict.Holds ? PropertyStanding.Open : PropertyStanding.Broken,
+            verdict.Holds ? null : brokenAt));
+        var playback = new RecordedPlayback(run.Trace, [.. statuses]);
         playback.GoTo(last);
         return playback;
     }

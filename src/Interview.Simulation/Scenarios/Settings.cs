@@ -30,11 +30,8 @@ public sealed class Settings : IEquatable<Settings>
 
     /// <summary>Parses settings from a query string. Invalid values are replaced and reported.</summary>
     /// <param name="query">Names and values such as <c>n=3&amp;w=2</c>; empty for the default settings.</param>
-    public static SettingsReading Read(IScenario scenario, string query) => Read(
-        scenario,
-        query.Split('&', StringSplitOptions.RemoveEmptyEntries)
-            .Select(pair => pair.Split('=', 2))
-            .Select(pair => KeyValuePair.Create(Unescape(pair[0]), pair.Length > 1 ? Unescape(pair[1]) : "")));
+    public static SettingsReading Read(IScenario scenario, string query) =>
+        Read(scenario, query.Split('&', StringSplitOptions.RemoveEmptyEntries).Select(ParsePair));
 
     /// <summary>Returns a copy with one value changed. An invalid value is replaced and reported.</summary>
     /// <param name="name">The parameter's name.</param>
@@ -87,6 +84,12 @@ public sealed class Settings : IEquatable<Settings>
             .Where(name => !changes.Any(change => string.Equals(change.Key, name, StringComparison.Ordinal)))
             .Select(name => KeyValuePair.Create(name, Text(name)));
         return new SettingsReader(_scenario, words).Read(changes.Concat(unchanged));
+    }
+
+    private static KeyValuePair<string, string> ParsePair(string pair)
+    {
+        var parts = pair.Split('=', 2);
+        return KeyValuePair.Create(Unescape(parts[0]), parts.Length > 1 ? Unescape(parts[1]) : "");
     }
 
     private static string Unescape(string text) => Uri.UnescapeDataString(text.Replace('+', ' '));

@@ -44,9 +44,10 @@ internal sealed class SettingsNearby(IScenario scenario, Settings settings)
     /// <summary>Applies changes to the settings, or returns null if the values are incompatible.</summary>
     private (Settings Settings, ImmutableArray<SettingChange> Changes)? TryApply(IEnumerable<Change> changes)
     {
-        ImmutableArray<SettingChange> made = [.. changes.Select(ToSettingChange)];
-        var reading = settings.With([.. made.Select(change => KeyValuePair.Create(change.Parameter.Name, change.To))]);
-        return reading.Notices.IsEmpty ? (reading.Settings, made) : null;
+        ImmutableArray<SettingChange> settingChanges = [.. changes.Select(ToSettingChange)];
+        var newValues = settingChanges.Select(change => KeyValuePair.Create(change.Parameter.Name, change.To));
+        var reading = settings.With([.. newValues]);
+        return reading.Notices.IsEmpty ? (reading.Settings, settingChanges) : null;
     }
 
     private SettingChange ToSettingChange(Change change)

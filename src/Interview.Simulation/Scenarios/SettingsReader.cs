@@ -10,7 +10,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
     private const int MaxQuotedLength = 40;
 
     private readonly Dictionary<string, string> _given = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, int> _wholes = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _wholeNumbers = new(StringComparer.Ordinal);
     private readonly ImmutableArray<string>.Builder _notices = ImmutableArray.CreateBuilder<string>();
 
     public SettingsReading Read(IEnumerable<KeyValuePair<string, string>> given)
@@ -53,15 +53,16 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
 
     private string ReadWhole(WholeNumber parameter, string? text)
     {
-        var bound = parameter.AtMost is { } other && _wholes[other] < parameter.Max ? other : null;
-        var largest = bound is null ? parameter.Max : _wholes[bound];
+        // An earlier parameter, named by AtMost, limits this one if its value is below this one's own maximum.
+        var limitedBy = parameter.AtMost is { } other && _wholeNumbers[other] < parameter.Max ? other : null;
+        var largest = limitedBy is null ? parameter.Max : _wholeNumbers[limitedBy];
         var fallback = Math.Min(parameter.Default, largest);
-        var value = text is null ? fallback : ParseAndClamp(parameter, largest, bound, fallback, text);
-        _wholes.Add(parameter.Name, value);
+        var value = text is null ? fallback : ParseAndClamp(parameter, largest, limitedBy, fallback, text);
+        _wholeNumbers.Add(parameter.Name, value);
         return value.ToString(CultureInfo.InvariantCulture);
     }
 
-    private int ParseAndClamp(WholeNumber parameter, int largest, string? bound, int fallback, string text)
+    private int ParseAndClamp(WholeNumber parameter, int largest, string? limitedBy, int fallback, string text)
     {
         var name = GetDisplayName(parameter.Name);
         if (ParseWhole(text) is not { } number)
@@ -71,7 +72,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
         }
 
         var value = (int)Math.Clamp(number, parameter.Min, largest);
-        var boundText = bound is null ? string.Empty : $"with {GetDisplayName(bound)} = {largest} ";
+        var boundText = limitedBy is null ? string.Empty : $"with {GetDisplayName(limitedBy)} = {largest} ";
         if (value != number && words is not null)
         {
             _notices.Add($"{name} was {Truncate(text)}; {boundText}{DescribeRange(parameter.Min, largest, value)}");
@@ -121,6 +122,7 @@ internal sealed class SettingsReader(IScenario scenario, SettingWords? words)
     private static string FormatNumber(decimal number) =>
         number.ToString("0.############", CultureInfo.InvariantCulture);
 
+    /// <summary>Returns the text if it's one of the values, or else the first value, which is the default.</summary>
     private string ReadOption(Parameter parameter, ImmutableArray<string> values, string? text)
     {
         if (text is null)

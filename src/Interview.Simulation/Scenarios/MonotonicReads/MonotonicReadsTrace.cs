@@ -7,16 +7,16 @@ namespace Interview.Simulation.Scenarios.MonotonicReads;
 internal static class MonotonicReadsTrace
 {
     private const int Client = 0;
-    private const long Second = 1_000_000;
+    private const long MicrosecondsPerSecond = 1_000_000;
 
     public static Trace Build(MonotonicReadsModel model)
     {
         var trace = new TraceBuilder(
             [new Lane("client", "client"), new Lane("A", "replica"), new Lane("B", "replica")]);
-        var behind = model.Verdict.Breaches.ToDictionary(breach => breach.Later);
+        var breachByRead = model.Verdict.Breaches.ToDictionary(breach => breach.Later);
         foreach (var (i, read) in model.Shown.Index())
         {
-            trace.AtMicroseconds = read.Second * Second;
+            trace.AtMicroseconds = read.Second * MicrosecondsPerSecond;
             var before = i == 0 ? read : model.Shown[i - 1];
             if (model.Routing == MonotonicReadsScenario.StickyFailover && read.Asked != before.Asked)
             {
@@ -24,7 +24,7 @@ internal static class MonotonicReadsTrace
             }
 
             Read(trace, model, read);
-            if (behind.TryGetValue(i, out var breach))
+            if (breachByRead.TryGetValue(i, out var breach))
             {
                 trace.Add(
                     Client,
@@ -39,23 +39,23 @@ internal static class MonotonicReadsTrace
     private static void Read(TraceBuilder trace, MonotonicReadsModel model, CountRead read)
     {
         var asked = Name(read.Asked);
-        var answers = Name(read.Answers);
+        var responder = Name(read.Answers);
         var sent = trace.Add(Client, TraceEventKind.Send, $"Second {read.Second}: the client asks {asked}.");
         if (read.Asked != read.Answers)
         {
-            var behind = read.Second - model.LagOf(read.Asked);
+            var count = read.Second - model.LagOf(read.Asked);
             trace.Receive(
-                Lane(read.Asked), sent, $"{asked} is at {behind}, behind what the client has seen.", At(behind));
-            sent = trace.Add(Lane(read.Asked), TraceEventKind.Send, $"{asked} passes the read on to {answers}.");
+                Lane(read.Asked), sent, $"{asked} is at {count}, behind what the client has seen.", CountChange(count));
+            sent = trace.Add(Lane(read.Asked), TraceEventKind.Send, $"{asked} passes the read on to {responder}.");
         }
 
-        trace.Receive(Lane(read.Answers), sent, $"{answers} looks up the count.", At(read.Value));
-        var answered = trace.Add(Lane(read.Answers), TraceEventKind.Send, $"{answers} answers {read.Value}.");
+        trace.Receive(Lane(read.Answers), sent, $"{responder} looks up the count.", CountChange(read.Value));
+        var answered = trace.Add(Lane(read.Answers), TraceEventKind.Send, $"{responder} answers {read.Value}.");
         trace.Receive(
-            Client, answered, $"The client sees {read.Value}.", new StateChange("seen", At(read.Value).Value));
+            Client, answered, $"The client sees {read.Value}.", new StateChange("seen", CountChange(read.Value).Value));
     }
 
-    private static StateChange At(int count) => new("count", count.ToString(CultureInfo.InvariantCulture));
+    private static StateChange CountChange(int count) => new("count", count.ToString(CultureInfo.InvariantCulture));
 
     private static int Lane(int replica) => 1 + replica;
 

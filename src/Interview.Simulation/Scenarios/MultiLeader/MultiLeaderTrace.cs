@@ -17,13 +17,15 @@ internal sealed class MultiLeaderTrace
         new Lane("C2", "client in the east"),
     ]);
 
-    private readonly long _delay;
-    private readonly long _gap;
+    private readonly long _delayMicroseconds;
+    private readonly long _gapMicroseconds;
 
     private MultiLeaderTrace(int delayMs, Xoshiro256 random)
     {
-        _delay = 1000L * delayMs;
-        _gap = 1 + random.Below((int)_delay - 1);
+        _delayMicroseconds = 1000L * delayMs;
+
+        // The second write comes after the first, but before the first reaches the other region.
+        _gapMicroseconds = 1 + random.Below((int)_delayMicroseconds - 1);
     }
 
     public static Trace Build(string policy, int delayMs, Xoshiro256 random)
@@ -46,12 +48,12 @@ internal sealed class MultiLeaderTrace
         SetTime(0);
         Write(ClientWest, West, "eggs");
         var toEast = _trace.Add(West, TraceEventKind.Send, "The west sends eggs to the east.");
-        SetTime(_gap);
+        SetTime(_gapMicroseconds);
         Write(ClientEast, East, "milk");
         var toWest = _trace.Add(East, TraceEventKind.Send, "The east sends milk to the west.");
-        SetTime(_delay);
+        SetTime(_delayMicroseconds);
         Receive(East, toEast, own: "milk", ConflictPolicies.Resolve(policy, incoming: "eggs", latest: "milk"));
-        SetTime(_gap + _delay);
+        SetTime(_gapMicroseconds + _delayMicroseconds);
         Receive(West, toWest, own: "eggs", ConflictPolicies.Resolve(policy, incoming: "milk", latest: "milk"));
         var (kind, ending) = policy switch
         {
@@ -84,14 +86,14 @@ internal sealed class MultiLeaderTrace
     {
         SetTime(0);
         Write(ClientWest, West, "eggs");
-        SetTime(_gap);
+        SetTime(_gapMicroseconds);
         var asked = _trace.Add(ClientEast, TraceEventKind.Send, "C2 asks the east to write milk.");
         _trace.Receive(East, asked, "The east is not the home of the key.");
         var forwarded = _trace.Add(East, TraceEventKind.Send, "The east passes the write of milk on to the west.");
-        SetTime(_gap + _delay);
+        SetTime(_gapMicroseconds + _delayMicroseconds);
         _trace.Receive(West, forwarded, "The west orders milk after eggs.", Value("milk"));
         var done = _trace.Add(West, TraceEventKind.Send, "The west answers that milk follows eggs.");
-        SetTime(_gap + (2 * _delay));
+        SetTime(_gapMicroseconds + (2 * _delayMicroseconds));
         _trace.Receive(East, done, "The east learns the order of both writes.", Value("milk"));
         var ack = _trace.Add(East, TraceEventKind.Send, "The east acknowledges milk to C2.");
         _trace.Receive(ClientEast, ack, "C2 knows that its write came after that of eggs.");

@@ -14,8 +14,11 @@ internal sealed record TwoLeaderState(
     CopyStep Eggs, CopyStep Milk, bool IsMilkLater, bool KnewOther, int Cuts, bool IsCut) : IDigested
 {
     /// <summary>Whether the writes are concurrent, and a region has received both.</summary>
-    public bool HasMet => !KnewOther && (Eggs, Milk) is
-        (CopyStep.Everywhere, not CopyStep.None) or (not CopyStep.None, CopyStep.Everywhere);
+    public bool HasMet => !KnewOther && (EastHasBoth || WestHasBoth);
+
+    private bool EastHasBoth => Eggs == CopyStep.Everywhere && Milk != CopyStep.None;
+
+    private bool WestHasBoth => Milk == CopyStep.Everywhere && Eggs != CopyStep.None;
 
     public void AddTo(Fingerprint digest) => digest
         .Add((int)Eggs).Add((int)Milk).Add(IsMilkLater ? 1 : 0).Add(KnewOther ? 1 : 0).Add(Cuts).Add(IsCut ? 1 : 0);

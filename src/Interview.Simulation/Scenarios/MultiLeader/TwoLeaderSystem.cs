@@ -57,7 +57,7 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
             yield return Copy(state, isEggs: false);
         }
 
-        yield return Cut(state);
+        yield return CutOrHealLink(state);
     }
 
     private static string Item(bool isEggs) => isEggs ? "eggs" : "milk";
@@ -161,7 +161,7 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
             to, item, $"The {Lanes[to].Id} receives {item} and holds {ValueAt(next, isWest: to == West)} now."));
     }
 
-    private static GuardedCommand<TwoLeaderState> Cut(TwoLeaderState state) => state switch
+    private static GuardedCommand<TwoLeaderState> CutOrHealLink(TwoLeaderState state) => state switch
     {
         { IsCut: true } => Can("the link works again", state with { IsCut = false }, West, TraceEventKind.Heal),
         { Cuts: 0 } => Cannot("the link is cut", state, "The link can only be cut once per run."),

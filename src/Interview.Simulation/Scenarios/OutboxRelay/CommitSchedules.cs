@@ -10,9 +10,13 @@ internal static class CommitSchedules
     /// <summary>Counts all interleavings, by outcome.</summary>
     /// <param name="relay">How the relay finds events.</param>
     /// <param name="transactions">How many transactions there are; each inserts one event.</param>
-    public static CommittedOrders Count(string relay, int transactions) =>
-        CountOutcomes(
-            new Moment(Sequence.Repeat(transactions, 0), 0, [], [], HasLooked: false, IsHeldBack: false), relay);
+    public static CommittedOrders Count(string relay, int transactions)
+    {
+        var initial = new Moment(
+            Sequence.Repeat(transactions, 0), Inserted: 0, Committed: [], Published: [], HasLooked: false,
+            IsHeldBack: false);
+        return CountOutcomes(initial, relay);
+    }
 
     private static CommittedOrders CountOutcomes(Moment now, string relay)
     {
@@ -27,9 +31,10 @@ internal static class CommitSchedules
 
         if (!now.HasLooked)
         {
-            var seen = Poll(now, relay);
-            var isHeldBack = seen.Published.Count < now.Committed.Count;
-            outcomes = outcomes.Plus(CountOutcomes(seen with { HasLooked = true, IsHeldBack = isHeldBack }, relay));
+            var afterPoll = Poll(now, relay);
+            var isHeldBack = afterPoll.Published.Count < now.Committed.Count;
+            var next = afterPoll with { HasLooked = true, IsHeldBack = isHeldBack };
+            outcomes = outcomes.Plus(CountOutcomes(next, relay));
         }
 
         if (outcomes.Orders > 0)
@@ -37,8 +42,9 @@ internal static class CommitSchedules
             return outcomes;
         }
 
+        // No step is left, so this is one complete interleaving. The relay polls for the last time.
         var isSkipped = Poll(now, relay).Published.Count < now.Numbers.Count;
-        return new(1, isSkipped ? 1 : 0, now.IsHeldBack ? 1 : 0);
+        return new(Orders: 1, Skipped: isSkipped ? 1 : 0, HeldBack: now.IsHeldBack ? 1 : 0);
     }
 
     private static Moment Step(Moment now, int transaction)
@@ -71,7 +77,9 @@ internal static class CommitSchedules
     }
 
     /// <summary>The progress of the transactions and the relay.</summary>
-    /// <param name="Numbers">For each transaction, the number of its event; 0 before it has inserted one.</param>
+    /// <param name="Numbers">
+    /// For each transaction, the number of its event: 0 before the insert, and <see cref="Done"/> after the commit.
+    /// </param>
     /// <param name="Inserted">How many events have been inserted.</param>
     /// <param name="Committed">The numbers of the committed events, in the order of their commits.</param>
     /// <param name="Published">The numbers of the published events.</param>

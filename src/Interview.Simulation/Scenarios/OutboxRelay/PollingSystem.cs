@@ -13,7 +13,7 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
     new("outbox", "table"), new("A", "relay"), new("broker", "broker"),
 ])
 {
-    public override PollingState Initial => new(Sequence.Repeat(transactions, 0), [], []);
+    public override PollingState Initial => new(Sequence.Repeat(transactions, 0), Committed: [], Published: []);
 
     public override ImmutableArray<Promise<PollingState>> Promises =>
     [
@@ -64,6 +64,7 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
         return list.Length == 0 ? "none" : list;
     }
 
+    /// <summary>Returns the unpublished events that a relay that polls by number has already passed.</summary>
     private IEnumerable<int> Skipped(PollingState state) => state.Committed.Except(state.Published)
         .Where(number => relay == OutboxRelayScenario.ByNumber && state.Published.Any(other => other > number));
 

@@ -15,9 +15,10 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
 ])
 {
     private const int Outbox = 0;
+    private const int RelayA = 1;
 
     public override PublishingState Initial => new(
-        Sequence.Repeat(relays + 1, 0), Arrived: 0, Marked: 0, [], HasCrashed: false, HasLost: false);
+        Sequence.Repeat(relays + 1, 0), Arrived: 0, Marked: 0, Log: [], HasCrashed: false, HasLost: false);
 
     public override ImmutableArray<Promise<PublishingState>> Promises =>
     [
@@ -85,7 +86,7 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
 
         var relayName = $"Relay {Lanes[relay].Id}";
         var name = $"relay {Lanes[relay].Id} takes event {number}";
-        if (!isShared && relay > 1)
+        if (!isShared && relay > RelayA)
         {
             yield return Cannot(name, state, "All events of this payment belong to relay A.");
             yield break;
@@ -109,7 +110,7 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
             state with { Arrived = SetBit(state.Arrived, relay), Log = state.Log.Add(number) },
             writer => writer.Receive(Broker, $"{relay}", $"The broker gets event {number}{again}."));
         var afterLoss = state.HasLost ? null : state with { HasLost = true };
-        yield return Resent($"event {number}", state, afterLoss, (relay, Broker, $"{relay}"));
+        yield return Resent($"event {number}", state, afterLoss, (From: relay, To: Broker, Message: $"{relay}"));
         yield return Cannot(
             $"relay {Lanes[relay].Id} crashes", state, "Here, a relay crashes only after the broker has its event.");
     }

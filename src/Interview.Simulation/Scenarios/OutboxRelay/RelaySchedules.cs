@@ -12,7 +12,7 @@ internal static class RelaySchedules
     /// <param name="relays">How many relays and events there are.</param>
     public static PublishedOrders Count(string relay, int relays)
     {
-        var initial = new Moment(Sequence.Repeat(relays, 0), 0, 0, IsWrong: false);
+        var initial = new Moment(Sequence.Repeat(relays, 0), Next: 0, Latest: 0, IsWrong: false);
         return CountOutcomes(initial, relay == OutboxRelayScenario.Shared);
     }
 
@@ -33,7 +33,8 @@ internal static class RelaySchedules
             return outcomes;
         }
 
-        return new(1, now.IsWrong ? 1 : 0);
+        // No step is left, so this is one complete interleaving.
+        return new(Orders: 1, Wrong: now.IsWrong ? 1 : 0);
     }
 
     private static Moment Step(Moment now, int relay, bool isShared)
@@ -55,7 +56,9 @@ internal static class RelaySchedules
     }
 
     /// <summary>The progress of the relays.</summary>
-    /// <param name="Taken">For each relay, the event that it has taken; 0 for none yet.</param>
+    /// <param name="Taken">
+    /// For each relay, the event that it has taken: 0 for none yet, and <see cref="Done"/> after it has published.
+    /// </param>
     /// <param name="Next">How many events have been taken.</param>
     /// <param name="Latest">The latest event that has been published.</param>
     /// <param name="IsWrong">Whether an event was published after a later one.</param>

@@ -42,7 +42,7 @@ internal static class PartitionFacts
         var share = Fraction.Of(served, model.Nodes);
         var unserved = (model.Nodes - served) * model.Seconds;
         var votes = model.Sides.Select((_, side) => $"{PartitionModel.Name(side)} {model.VotesOf(side)}");
-        var counted = new FormulaStep(
+        var votesStep = new FormulaStep(
             model.OnlyMajority ? "Only a side with a majority accepts writes." : model.WhyProgress,
             $"votes: {string.Join(", ", votes)}; majority {model.Majority}");
         run
@@ -50,11 +50,11 @@ internal static class PartitionFacts
                 Majority.Name,
                 new WholeValue(model.Majority),
                 new FormulaStep("More than half of all votes.", $"floor({model.Votes} / 2) + 1 = {model.Majority}"))
-            .Fact(Writers.Name, new WordValue(DescribeWriters(model)), counted)
+            .Fact(Writers.Name, new WordValue(DescribeWriters(model)), votesStep)
             .Fact(
                 Served.Name,
                 new FractionValue(share),
-                counted,
+                votesStep,
                 new FormulaStep(
                     "A client is served if its node's side answers.",
                     $"{served} / {model.Nodes} = {share}"))

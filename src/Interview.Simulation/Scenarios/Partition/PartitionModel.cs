@@ -36,8 +36,7 @@ internal sealed record PartitionModel(
     public bool Progresses => !Writers.IsEmpty;
 
     /// <summary>The zero-based indexes of keys with acknowledged writes on more than one side.</summary>
-    public ImmutableArray<int> ConflictingKeys =>
-        [.. Enumerable.Range(0, Keys).Where(key => WritersOf(key).Select(SideOf).Distinct().Count() > 1)];
+    public ImmutableArray<int> ConflictingKeys => [.. Enumerable.Range(0, Keys).Where(IsWrittenOnSeveralSides)];
 
     /// <summary>The clients that read an older value although a newer one was acknowledged elsewhere.</summary>
     public ImmutableArray<int> StaleReaders =>
@@ -94,10 +93,11 @@ internal sealed record PartitionModel(
     public static PartitionModel Of(Settings settings)
     {
         var nodes = settings.Whole(PartitionScenario.Nodes);
-        var first = settings.Whole(PartitionScenario.SideA);
-        var second = Math.Min(settings.Whole(PartitionScenario.SideB), nodes - first);
+        var sideA = settings.Whole(PartitionScenario.SideA);
+        var sideB = Math.Min(settings.Whole(PartitionScenario.SideB), nodes - sideA);
+        int[] sizes = [sideA, sideB, nodes - sideA - sideB];
         return new(
-            [.. new[] { first, second, nodes - first - second }.Where(size => size > 0)],
+            [.. sizes.Where(size => size > 0)],
             settings.Text(PartitionScenario.Policy),
             settings.Whole(PartitionScenario.Keys),
             settings.Whole(PartitionScenario.Duration),
@@ -116,7 +116,7 @@ internal sealed record PartitionModel(
 
     public bool HasMajority(int side) => VotesOf(side) >= Majority;
 
-    /// <summary>Whether a side accepts writes.</summary>
+    /// <summary>Whether a side accepts writes. The old leader is on the last side.</summary>
     public bool Answers(int side) => Policy switch
     {
         PartitionScenario.AcceptEverywhere => true,
@@ -138,6 +138,8 @@ internal sealed record PartitionModel(
 
         return side;
     }
+
+    private bool IsWrittenOnSeveralSides(int key) => WritersOf(key).Select(SideOf).Distinct().Count() > 1;
 
     private bool MissesLatestWrite(int client)
     {

@@ -84,10 +84,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         var key = _model.KeyOf(client);
         var name = $"client {client + 1} writes k{key + 1} = {client + 1}";
         var side = _model.SideOf(client);
-        var asked = state with { Written = SetBit(state.Written, client) };
+        var afterRequest = state with { Written = SetBit(state.Written, client) };
         if (!Answers(state, client))
         {
-            return Refuse(asked, client, name);
+            return Refuse(afterRequest, client, name);
         }
 
         var isSplit = state.Link == LinkState.Split;
@@ -108,7 +108,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
         return Can(
             name,
-            asked with { Values = values, Newest = state.Newest.With(key, client), WroteOn = wroteOn },
+            afterRequest with { Values = values, Newest = state.Newest.With(key, client), WroteOn = wroteOn },
             writer => TraceWrite(writer, client, name, isSplit));
     }
 
@@ -140,16 +140,16 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     private GuardedCommand<PartitionState> Read(PartitionState state, int client)
     {
         var name = $"client {client + 1} reads k{_model.KeyOf(client) + 1}";
-        var asked = state with { Read = SetBit(state.Read, client) };
+        var afterRequest = state with { Read = SetBit(state.Read, client) };
         if (state.Link == LinkState.Split && !_model.AnswersReads(_model.SideOf(client)))
         {
-            return Refuse(asked, client, name);
+            return Refuse(afterRequest, client, name);
         }
 
         var value = ValueAt(state, client);
         return Can(
             name,
-            asked with { IsStale = state.IsStale || value != state.Newest[_model.KeyOf(client)] },
+            afterRequest with { IsStale = state.IsStale || value != state.Newest[_model.KeyOf(client)] },
             writer =>
             {
                 writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
@@ -158,10 +158,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
             });
     }
 
-    private GuardedCommand<PartitionState> Refuse(PartitionState asked, int client, string name)
+    private GuardedCommand<PartitionState> Refuse(PartitionState afterRequest, int client, string name)
     {
         var side = _model.SideOf(client);
-        return Can(name, asked with { Refused = SetBit(asked.Refused, side) }, writer =>
+        return Can(name, afterRequest with { Refused = SetBit(afterRequest.Refused, side) }, writer =>
         {
             writer.AddEvent(client, TraceEventKind.Invoke, Sentence(name));
             writer.AddEvent(
@@ -197,9 +197,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         }
 
         var values = state.Values;
-        for (var place = 0; place < values.Count; place++)
+        for (var index = 0; index < values.Count; index++)
         {
-            values = values.With(place, state.Newest[place % _model.Keys]);
+            var key = index % _model.Keys;
+            values = values.With(index, state.Newest[key]);
         }
 
         return Can(Name, state with { Link = LinkState.Healed, Values = values }, writer =>

@@ -69,6 +69,7 @@ internal sealed class PartitionTrace
 
         if (_model.HasWitness)
         {
+            // The witness has the lane after the last node, and only side A reaches it.
             Ask(node, _model.Nodes, "W", reaches: side == 0);
         }
 
@@ -124,8 +125,8 @@ internal sealed class PartitionTrace
         }
 
         var value = _model.Answers(side) ? $"{node + 1}" : "its old value";
-        var newest = GetAcknowledgedWriters(_model.KeyOf(node)).LastOrDefault(node);
-        if (newest == node)
+        var lastWriter = GetAcknowledgedWriters(_model.KeyOf(node)).LastOrDefault(node);
+        if (lastWriter == node)
         {
             _trace.Add(node, TraceEventKind.Return, $"{name} answers a fresh read: {KeyOf(node)} = {value}.");
             _trace.Name("answers the read");
@@ -135,8 +136,8 @@ internal sealed class PartitionTrace
             _trace.Add(
                 node,
                 TraceEventKind.Violation,
-                $"{name} answers a fresh read with {KeyOf(node)} = {value}, although {newest + 1} was acknowledged "
-                + $"on side {PartitionModel.Name(_model.SideOf(newest))}.");
+                $"{name} answers a fresh read with {KeyOf(node)} = {value}, although {lastWriter + 1} was acknowledged "
+                + $"on side {PartitionModel.Name(_model.SideOf(lastWriter))}.");
         }
     }
 

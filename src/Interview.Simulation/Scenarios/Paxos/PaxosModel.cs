@@ -12,6 +12,8 @@ namespace Interview.Simulation.Scenarios.Paxos;
 /// </remarks>
 internal sealed class PaxosModel
 {
+    private const int MaxRound = 4;
+
     public PaxosModel(Settings settings)
     {
         Acceptors = settings.Whole(PaxosScenario.Acceptors);
@@ -94,7 +96,7 @@ internal sealed class PaxosModel
     public static ClusterSystem<SynodProcess, SynodMessage> System(SynodNode node) =>
         new(node, new ClusterOptions(node.Processes, Network.Unordered) { Faults = new FaultBudget(Drop: 1) })
         {
-            Within = state => state.Nodes.All(process => process.Round <= 4),
+            Within = state => state.Nodes.All(process => process.Round <= MaxRound),
         };
 
     public static bool TwoAreChosen(SynodNode node, ClusterState<SynodProcess, SynodMessage> state)

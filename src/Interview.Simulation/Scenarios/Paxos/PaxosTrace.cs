@@ -29,8 +29,7 @@ internal sealed class PaxosTrace
             return story.RunDuel();
         }
 
-        story.RunPhase(story._node.SecondProposer);
-        story.RunPhase(story._node.SecondProposer);
+        story.RunBothPhases(story._node.SecondProposer);
         story.FinishRoundOne();
         return story.End();
     }
@@ -46,10 +45,18 @@ internal sealed class PaxosTrace
             (lower, higher) = (higher, lower);
         }
 
+        // The duel starts with rounds 1 and 2, and each rejection starts one more.
         return _run.Trace.With(
             higher,
             TraceEventKind.Violation,
             $"Rounds 1 to {RefusalsShown + 2} have been begun, nothing is chosen, and this can go on forever.");
+    }
+
+    /// <summary>Runs the proposer's Prepare phase, and then its Accept phase.</summary>
+    private void RunBothPhases(int proposer)
+    {
+        RunPhase(proposer);
+        RunPhase(proposer);
     }
 
     /// <summary>Delivers the proposer's requests for its current round, and the acceptors' responses.</summary>
@@ -88,8 +95,7 @@ internal sealed class PaxosTrace
             _run.TryTake(new ClusterAction(ClusterActionKind.FireTimer, proposer));
             if (_run.State.Nodes[proposer].Round > 1)
             {
-                RunPhase(proposer);
-                RunPhase(proposer);
+                RunBothPhases(proposer);
                 return;
             }
         }

@@ -14,7 +14,7 @@ public sealed record PbsCurve(
     ImmutableArray<double> Ms, ImmutableArray<double> Newest, ImmutableArray<double> WithinK, int Versions, int? ReadMs)
 {
     private const int Intervals = 40;
-    private const int MeansShown = 5;
+    private const int MeanDelaysShown = 5;
     private const int MinEndMs = 100;
 
     /// <summary>
@@ -26,11 +26,11 @@ public sealed record PbsCurve(
     {
         var model = PbsModel.Of(settings);
         int? readMs = model.Spreading is null ? null : model.ReadMs;
-        var propagationMs = MeansShown * settings.Whole(PbsScenario.Delay);
+        var propagationMs = MeanDelaysShown * settings.Whole(PbsScenario.Delay);
         var endMs = Math.Max(MinEndMs, Math.Max(propagationMs, readMs ?? 0));
         var evenSteps = Enumerable.Range(0, Intervals + 1).Select(i => (double)endMs * i / Intervals);
         ImmutableArray<double> ms = [.. evenSteps.Append(readMs ?? 0).Distinct().Order()];
-        ImmutableArray<double> Chances(int versions) => [.. ms.Select(at => model.ChanceAt(at, versions))];
-        return new(ms, Chances(1), Chances(model.Versions), model.Versions, readMs);
+        ImmutableArray<double> Chances(int versions) => [.. ms.Select(delayMs => model.ChanceAt(delayMs, versions))];
+        return new(ms, Chances(versions: 1), Chances(model.Versions), model.Versions, readMs);
     }
 }

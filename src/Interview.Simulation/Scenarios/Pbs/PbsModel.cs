@@ -19,16 +19,16 @@ internal sealed record PbsModel(
     QuorumSystem System, int Versions, QuorumPropagation? Spreading, int ReadMs, double Target)
 {
     private const int MaxDigits = 9;
-    private const double Rounding = 1e-12;
+    private const double RoundingTolerance = 1e-12;
 
     /// <summary>The chance that one other replica has the version by the time of the read.</summary>
     public double Reached => Spreading?.ReachedBy(ReadMs) ?? 0;
 
     /// <summary>Whether some read can miss the newest version, however rarely.</summary>
-    public bool CanMiss => System.Overlap.Value == 0 && Spreading is null or { MeanDelayMs: > 0 };
+    public bool CanMiss => System.Overlap.Value == 0 && (Spreading is null || Spreading.MeanDelayMs > 0);
 
     /// <summary>Whether the target share of reads returns one of the k newest versions.</summary>
-    public bool MeetsTarget => !CanMiss || (Target < 1 && ChanceAt(ReadMs, Versions) >= Target - Rounding);
+    public bool MeetsTarget => !CanMiss || (Target < 1 && ChanceAt(ReadMs, Versions) >= Target - RoundingTolerance);
 
     public static PbsModel Of(Settings settings)
     {
@@ -59,12 +59,12 @@ internal sealed record PbsModel(
         }
 
         var (miss, steps) = Spreading.Miss(ReadMs);
-        var within = ChanceAt(ReadMs, versions);
+        var freshChance = ChanceAt(ReadMs, versions);
         var explanation = versions == 1
             ? "All other reads see the version."
             : $"All but the reads that miss {versions} versions.";
-        var formula = $"1 - {Figure.Format(miss, 6)}^{versions} = {FormatChance(within)}";
-        return new(new DecimalValue(within, 6), [.. steps, new(explanation, formula)]);
+        var formula = $"1 - {Figure.Format(miss, 6)}^{versions} = {FormatChance(freshChance)}";
+        return new(new DecimalValue(freshChance, 6), [.. steps, new(explanation, formula)]);
     }
 
     /// <summary>Returns the probability of reading one of the newest versions after a given delay.</summary>

@@ -133,11 +133,11 @@ public sealed class PbsScenario : IScenario
     {
         var model = PbsModel.Of(settings);
         var random = new Xoshiro256(seed);
-        var fresh = model.GetFreshChance(1);
+        var fresh = model.GetFreshChance(versions: 1);
         var within = model.GetFreshChance(model.Versions);
         var trials = settings.Whole(Trials);
         return new RunBuilder(this, settings, seed)
-            .Fact("fresh", fresh.Value, fresh.Steps, model.Sample(1, trials, random.Split()))
+            .Fact("fresh", fresh.Value, fresh.Steps, model.Sample(versions: 1, trials, random.Split()))
             .Fact("within-k", within.Value, within.Steps, model.Sample(model.Versions, trials, random.Split()))
             .Fact("reached", new DecimalValue(model.Reached, 6), ReachedStep(model, settings))
             .Fact("overlap", new WholeValue(model.System.Overlap.Value), model.System.Overlap.Steps)

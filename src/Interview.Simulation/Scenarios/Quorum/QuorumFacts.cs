@@ -87,19 +87,20 @@ internal static class QuorumFacts
             (true, false) => "writes only",
             (false, false) => "neither",
         };
-        return new Fact(Works, new WordValue(word), [NeedOfWrite(placement), NeedOfRead(placement)], Sampled: null);
+        return new Fact(
+            Works, new WordValue(word), [ExplainWriteQuorum(placement), ExplainReadQuorum(placement)], Sampled: null);
     }
 
     private static Fact ChanceNow(QuorumPlacement placement) => placement switch
     {
-        { WriteWorks: false } => NotApplicable(MissNow, NoWrite, NeedOfWrite(placement)),
-        { ReadWorks: false } => NotApplicable(MissNow, NoRead, NeedOfRead(placement)),
+        { WriteWorks: false } => NotApplicable(MissNow, NoWrite, ExplainWriteQuorum(placement)),
+        { ReadWorks: false } => NotApplicable(MissNow, NoRead, ExplainReadQuorum(placement)),
         _ => Chance(MissNow, placement, placement.LiveAtRead, placement.Holders - placement.HoldersDown),
     };
 
     private static Fact ChanceAfterReturn(QuorumPlacement placement) => placement.WriteWorks
         ? Chance(MissAfterReturn, placement, placement.System.Replicas, placement.Holders)
-        : NotApplicable(MissAfterReturn, NoWrite, NeedOfWrite(placement));
+        : NotApplicable(MissAfterReturn, NoWrite, ExplainWriteQuorum(placement));
 
     private static Fact Chance(FactDefinition definition, QuorumPlacement placement, int replicas, int holders) =>
         Explain(
@@ -113,16 +114,16 @@ internal static class QuorumFacts
     private static Fact Explain<T>(FactDefinition definition, Explained<T> explained, Func<T, FactValue> value) =>
         new(definition, value(explained.Value), explained.Steps, Sampled: null);
 
-    private static FormulaStep NeedOfWrite(QuorumPlacement placement)
+    private static FormulaStep ExplainWriteQuorum(QuorumPlacement placement)
     {
         var note = placement.StandIns == 0 ? string.Empty : $" (with {placement.StandIns} outside the N)";
-        return Need("write", "W", placement.System.WriteQuorum, placement.Live + placement.StandIns, note);
+        return ExplainQuorum("write", "W", placement.System.WriteQuorum, placement.Live + placement.StandIns, note);
     }
 
-    private static FormulaStep NeedOfRead(QuorumPlacement placement) =>
-        Need("read", "R", placement.System.ReadQuorum, placement.LiveAtRead, string.Empty);
+    private static FormulaStep ExplainReadQuorum(QuorumPlacement placement) =>
+        ExplainQuorum("read", "R", placement.System.ReadQuorum, placement.LiveAtRead, string.Empty);
 
-    private static FormulaStep Need(string operation, string letter, int quorum, int nodes, string note)
+    private static FormulaStep ExplainQuorum(string operation, string letter, int quorum, int nodes, string note)
     {
         var hasQuorum = nodes >= quorum;
         var verdict = hasQuorum ? "works" : "is refused";

@@ -23,7 +23,7 @@ public static class QuorumModel
         var live = system.Replicas - settings.Whole(QuorumScenario.Down);
         if (live < system.WriteQuorum && !settings.IsOn(QuorumScenario.Sloppy))
         {
-            return Placement(system, live, 0, QuorumOutcome.WriteRefused, hasReturned: false, asked: 0);
+            return Placement(system, live, holders: 0, QuorumOutcome.WriteRefused, hasReturned: false, asked: 0);
         }
 
         var holders = Math.Min(system.WriteQuorum, live);
@@ -110,6 +110,7 @@ public static class QuorumModel
             .Where(mask => BitOperations.PopCount(mask) == size),
     ];
 
+    /// <summary>Returns the read sets that miss the write, because they contain none of its holders.</summary>
     private static ImmutableArray<uint> Missing(ImmutableArray<uint> sets, int holders) =>
         sets.RemoveAll(set => ContainsAnyOfFirst(set, holders));
 

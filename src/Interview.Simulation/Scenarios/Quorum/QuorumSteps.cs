@@ -23,8 +23,8 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     private readonly bool _isSloppy = settings.IsOn(QuorumScenario.Sloppy);
 
     public override QuorumState Initial => new(
-        Writes: Span(1, _replicas + InitialStandIns), Stored: 0, Reads: 0, Answers: 0, HasAsked: false, HasSeen: false,
-        Down: Span(_live + 1, _replicas), Crashes: 2);
+        Writes: LaneRange(1, _replicas + InitialStandIns), Stored: 0, Reads: 0, Answers: 0, HasAsked: false,
+        HasSeen: false, Down: LaneRange(_live + 1, _replicas), Crashes: 2);
 
     public override ImmutableArray<Promise<QuorumState>> Promises =>
     [
@@ -121,7 +121,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
     }
 
     /// <summary>Returns the set of all lanes from the first to the last, inclusive, as a bitmask.</summary>
-    private static int Span(int first, int last) => (1 << (last + 1)) - (1 << first);
+    private static int LaneRange(int first, int last) => (1 << (last + 1)) - (1 << first);
 
     private static int With(int lanes, int lane) => lanes | (1 << lane);
 
@@ -181,6 +181,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         var reachable = Count(state.Stored | (recipients & ~state.Down));
         if (_isSloppy && reachable < _writeQuorum)
         {
+            // The recipients fill the lanes from 1 on, so the next lane is the first unused stand-in.
             var lane = Count(recipients) + 1;
             var write = Write(state, lane).First();
             yield return Can(write.Name, write.Next, writer =>
@@ -199,7 +200,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
             return Cannot(Name, state, "The invariant is about reads that begin after the write is saved.");
         }
 
-        return Can(Name, state with { HasAsked = true, Reads = Span(1, _replicas) }, writer =>
+        return Can(Name, state with { HasAsked = true, Reads = LaneRange(1, _replicas) }, writer =>
         {
             for (var lane = 1; lane <= _replicas; lane++)
             {
@@ -262,7 +263,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         var crash = Can($"{node} crashes", crashed, lane, TraceEventKind.Crash);
 
         // A crash matters only if it leads to a stand-in. Replicas are interchangeable, so a search tries just one.
-        var liveWithoutWrite = Span(lane, _replicas) & ~state.Down & ~state.Stored;
+        var liveWithoutWrite = LaneRange(lane, _replicas) & ~state.Down & ~state.Stored;
         var isLastWithoutWrite = liveWithoutWrite == 1 << lane;
         return mayNeedStandIn && isLastWithoutWrite ? crash : Needless(crash);
     }

@@ -123,12 +123,12 @@ internal sealed class QuorumTrace
 
     private void Exchange(int client, int server, string request, string work, string answer)
     {
-        var asking = _lanes[client].Id;
-        var asked = _lanes[server].Id;
-        var sent = _trace.Add(client, TraceEventKind.Send, $"The {asking} sends {request} to {asked}.");
-        _trace.Receive(server, sent, $"{asked} {work}.");
-        var answered = _trace.Add(server, TraceEventKind.Send, $"{asked} answers with {answer}.");
-        _trace.Receive(client, answered, $"The {asking} gets {answer} from {asked}.");
+        var clientName = _lanes[client].Id;
+        var serverName = _lanes[server].Id;
+        var sent = _trace.Add(client, TraceEventKind.Send, $"The {clientName} sends {request} to {serverName}.");
+        _trace.Receive(server, sent, $"{serverName} {work}.");
+        var answered = _trace.Add(server, TraceEventKind.Send, $"{serverName} answers with {answer}.");
+        _trace.Receive(client, answered, $"The {clientName} gets {answer} from {serverName}.");
     }
 
     private void Refuse(int client, string operation, int needed, int live) => _trace.Add(

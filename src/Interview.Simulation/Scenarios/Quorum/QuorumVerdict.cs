@@ -14,20 +14,20 @@ internal static class QuorumVerdict
             $"Nothing is promised: a write needs {ProseNumber.Count(placement.System.WriteQuorum, "replica")} "
             + $"and finds {placement.Live}, so none is acknowledged.",
         { Outcome: QuorumOutcome.Misses, HoldersDown: > 0 } =>
-            $"{Sum(placement)}: the read can be answered by replicas that don't have the write.",
+            $"{DescribeSum(placement)}: the read can be answered by replicas that don't have the write.",
         { Outcome: QuorumOutcome.Misses, HaveReturned: false } =>
-            $"{Sum(placement)}: {Share(placement.WhileDown!, "among the replicas that are up")}.",
+            $"{DescribeSum(placement)}: {DescribeMisses(placement.WhileDown!, "among the replicas that are up")}.",
         { Outcome: QuorumOutcome.Misses } =>
-            $"{Sum(placement)}: once the replicas that were down are back, and before the write is handed to them, "
-            + $"{Share(placement.AfterReturn!, "among all")}.",
+            $"{DescribeSum(placement)}: once the replicas that were down are back, and before the write is "
+            + $"handed to them, {DescribeMisses(placement.AfterReturn!, "among all")}.",
         { Outcome: QuorumOutcome.ReadRefused } =>
-            $"{Sum(placement)}. Now no read works: it needs "
+            $"{DescribeSum(placement)}. Now no read works: it needs "
             + $"{ProseNumber.Count(placement.System.ReadQuorum, "replica")} and finds {placement.LiveAtRead}. Once "
             + "the others are back, every read set meets the write.",
-        _ => $"{Sum(placement)}: every read set meets the write.",
+        _ => $"{DescribeSum(placement)}: every read set meets the write.",
     };
 
-    private static string Sum(QuorumPlacement placement)
+    private static string DescribeSum(QuorumPlacement placement)
     {
         var system = placement.System;
         var sum = placement.QuorumSum;
@@ -42,7 +42,7 @@ internal static class QuorumVerdict
             + compared;
     }
 
-    private static string Share(ReadSetCount sets, string among) =>
+    private static string DescribeMisses(ReadSetCount sets, string among) =>
         $"of {ProseNumber.Count(sets.Missing + sets.Seeing, "read set")} {among}, "
         + $"{sets.Missing} {(sets.Missing == 1 ? "misses" : "miss")} the write";
 }

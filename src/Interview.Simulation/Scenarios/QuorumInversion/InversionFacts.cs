@@ -55,19 +55,21 @@ internal static class InversionFacts
     {
         var pairs = model.Pairs.Length;
         var inverted = model.Inverted.Length;
-        var first = model.PairsThatReadNewFirst;
+        var newFirst = model.PairsThatReadNewFirst;
         var steps = Steps(model);
-        run.Fact(FirstNew.Name, new FractionValue(Fraction.Of(first, pairs)), steps[0])
+        var firstReadStep = steps[0];
+        var secondReadStep = steps[1];
+        run.Fact(FirstNew.Name, new FractionValue(Fraction.Of(newFirst, pairs)), firstReadStep)
             .Fact(
                 SecondOld.Name,
-                first == 0 ? new WordValue(NoneIsNew) : new FractionValue(Fraction.Of(inverted, first)),
-                steps[1])
+                newFirst == 0 ? new WordValue(NoneIsNew) : new FractionValue(Fraction.Of(inverted, newFirst)),
+                secondReadStep)
             .Fact(Inversion.Name, new FractionValue(Fraction.Of(inverted, pairs)), steps, Sample(model, seed))
             .Fact(Pairs.Name, new WholeValue(pairs), CountOfPairs(model))
             .Fact(InvertedPairs.Name, new WholeValue(inverted), new FormulaStep(
                 "All pairs are equally likely, so the chance is their share of the total.",
                 $"{Fraction.Of(inverted, pairs)} * {pairs} = {inverted}"))
-            .Fact(Possible.Name, new YesNoValue(inverted > 0), steps[1])
+            .Fact(Possible.Name, new YesNoValue(inverted > 0), secondReadStep)
             .Fact(
                 Acknowledged.Name,
                 new YesNoValue(model.IsAcknowledged),
@@ -80,14 +82,14 @@ internal static class InversionFacts
     {
         var pairs = model.Pairs.Length;
         var inverted = model.Inverted.Length;
-        var first = model.PairsThatReadNewFirst;
-        var product = first == 0
+        var newFirst = model.PairsThatReadNewFirst;
+        var product = newFirst == 0
             ? "0"
-            : $"{Fraction.Of(first, pairs)} * {Fraction.Of(inverted, first)} = {Fraction.Of(inverted, pairs)}";
+            : $"{Fraction.Of(newFirst, pairs)} * {Fraction.Of(inverted, newFirst)} = {Fraction.Of(inverted, pairs)}";
         return
         [
             ExplainFirstRead(model),
-            ExplainSecondRead(model, inverted, first),
+            ExplainSecondRead(model, inverted, newFirst),
             new(
                 "An inversion happens when the first read returns the new value and the second returns the old one.",
                 product),
@@ -113,7 +115,7 @@ internal static class InversionFacts
             + $"1 - {Quotient(n - p, n, r)} = {chance}");
     }
 
-    private static FormulaStep ExplainSecondRead(InversionModel model, int inverted, int first)
+    private static FormulaStep ExplainSecondRead(InversionModel model, int inverted, int newFirst)
     {
         var n = model.Replicas;
         var p = model.Progress;
@@ -123,7 +125,7 @@ internal static class InversionFacts
             return new("Both reads ask the leader, and what is committed stays committed.", "0");
         }
 
-        var chance = Fraction.Of(inverted, first);
+        var chance = Fraction.Of(inverted, newFirst);
         return model switch
         {
             { Readers: QuorumInversionScenario.SameSet } =>
@@ -132,7 +134,7 @@ internal static class InversionFacts
                 "Before it returned, the first read stored the new value on its own R replicas. The second read is "
                 + "old only if its set avoids both these and the write's replicas; two sets of R share a replica if 2 "
                 + "R > N.",
-                $"2 * {r} {(2 * r > n ? ">" : "<=")} {n}; {inverted} of {first} pairs = {chance}"),
+                $"2 * {r} {(2 * r > n ? ">" : "<=")} {n}; {inverted} of {newFirst} pairs = {chance}"),
             _ => new(
                 "The second read picks a new set and is old if the set avoids every replica that has the write.",
                 $"C({n} - {p}, {r}) / C({n}, {r}) = {Quotient(n - p, n, r)}"),

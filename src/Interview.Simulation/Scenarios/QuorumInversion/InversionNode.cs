@@ -48,7 +48,7 @@ internal sealed class InversionNode(InversionRules rules)
 
         if (self == FirstReader)
         {
-            return Begin(rules.FirstAsked, effects);
+            return BeginRead(rules.FirstAsked, effects);
         }
 
         var hasNew = self < rules.Replicas && Contains(rules.Holders, self);
@@ -63,7 +63,7 @@ internal sealed class InversionNode(InversionRules rules)
     public InversionProcess On(
         int self, in InversionProcess state, in Input<InversionMessage> input, Effects<InversionMessage> effects)
     {
-        var from = 1UL << input.From;
+        var senderBit = 1UL << input.From;
         var message = input.Message;
         switch (message.Kind)
         {
@@ -76,16 +76,17 @@ internal sealed class InversionNode(InversionRules rules)
                 effects.Send(input.From, new(InversionMessageKind.Answer, ReturnsNewValue(self, state)));
                 return state;
             case InversionMessageKind.Word when state.Stage == ReaderStage.Idle:
-                return Begin(rules.IsSameSet ? message.Set : rules.SecondAsked, effects);
+                return BeginRead(rules.IsSameSet ? message.Set : rules.SecondAsked, effects);
             case InversionMessageKind.Answer when state.Stage == ReaderStage.Asks:
-                var heard = state with { Heard = state.Heard | from, HasNew = state.HasNew || message.IsNew };
+                var heard = state with { Heard = state.Heard | senderBit, HasNew = state.HasNew || message.IsNew };
                 return OnReadResponse(self, heard, effects);
             case InversionMessageKind.Stored when state.Stage == ReaderStage.WritesBack:
-                return OnWriteBackAck(self, state with { Stored = state.Stored | from }, effects);
+                return OnWriteBackAck(self, state with { Stored = state.Stored | senderBit }, effects);
             case InversionMessageKind.Stored when IsLeader(self):
-                return AckIfCommitted(state with { Stored = state.Stored | from }, state.Stored, effects);
+                return AckIfCommitted(state with { Stored = state.Stored | senderBit }, state.Stored, effects);
             case InversionMessageKind.Stored when self == Writer && !state.HasNew:
-                return OnWriteAck(state with { Stored = rules.HasLeader ? All : state.Stored | from }, effects);
+                // A leader acknowledges only a committed write, so its one acknowledgment is enough.
+                return OnWriteAck(state with { Stored = rules.HasLeader ? All : state.Stored | senderBit }, effects);
             default:
                 return state;
         }
@@ -176,7 +177,7 @@ internal sealed class InversionNode(InversionRules rules)
         return state;
     }
 
-    private static InversionProcess Begin(ulong asked, Effects<InversionMessage> effects)
+    private static InversionProcess BeginRead(ulong asked, Effects<InversionMessage> effects)
     {
         effects.Invoke(Read);
         Send(asked, new(InversionMessageKind.Ask, IsNew: false), effects);
@@ -258,6 +259,10 @@ internal sealed record InversionRules(
 }
 
 /// <summary>The state of any process. A plain replica tracks only whether it has the new value.</summary>
+/// <param name="Stage">A reader's progress.</param>
+/// <param name="HasNew">Whether the process has the new value. For the writer, whether the write is done.</param>
+/// <param name="Heard">A bitmask of the replicas that have responded to a read.</param>
+/// <param name="Stored">A bitmask of the replicas that the process counts as having stored the new value.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct InversionProcess(ReaderStage Stage, bool HasNew, ulong Heard, ulong Stored);
 

@@ -18,15 +18,15 @@ internal sealed class InversionTrace
         _node = new InversionNode(model.Rules(first, second));
         _run = new(new(_node, new ClusterOptions(_node.Processes, Network.Unordered)));
         Write();
-        Exchange(_node.FirstReader, first);
+        ExchangeWithEach(_node.FirstReader, first);
         if (_run.State.Nodes[_node.FirstReader].Stage == ReaderStage.WritesBack)
         {
-            Exchange(_node.FirstReader, first);
+            ExchangeWithEach(_node.FirstReader, first);
         }
 
         // The responses determine the second read's result, so its own write-back is omitted.
         _run.Deliver(_node.FirstReader, _node.SecondReader);
-        Exchange(_node.SecondReader, second);
+        ExchangeWithEach(_node.SecondReader, second);
     }
 
     /// <summary>Runs both reads and returns the trace and their results.</summary>
@@ -108,7 +108,7 @@ internal sealed class InversionTrace
         }
     }
 
-    private void Exchange(int client, ulong set)
+    private void ExchangeWithEach(int client, ulong set)
     {
         for (var i = 0; i < _model.Replicas; i++)
         {

@@ -14,12 +14,15 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<ElectionState>(
     [.. model.Logs.Select((log, i) => new Lane(RaftElectionModel.Name(i), $"server, log {log}"))])
 {
+    private const int NoVote = -1;
+
     private readonly int _term = model.Logs.Max(log => log.LastTerm) + 1;
 
-    private readonly ImmutableArray<bool> _isComplete =
+    private readonly ImmutableArray<bool> _hasAllCommitted =
         [.. Enumerable.Range(0, model.Servers).Select(model.HasAllCommitted)];
 
-    public override ElectionState Initial { get; } = new([], Sequence.Repeat(model.Servers, -1), 0, Losses: 1);
+    public override ElectionState Initial { get; } =
+        new(Candidates: [], Votes: Sequence.Repeat(model.Servers, NoVote), UnderWay: 0, Losses: 1);
 
     public override ImmutableArray<Promise<ElectionState>> Promises =>
     [
@@ -29,7 +32,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             _ => "Two servers lead."),
         new(
             "leader-complete",
-            state => state.Candidates.All(candidate => !Leads(state, candidate) || _isComplete[candidate]),
+            state => state.Candidates.All(candidate => !Leads(state, candidate) || _hasAllCommitted[candidate]),
             _ => "The leader lacks a committed entry."),
         new(
             "quick-election",
@@ -43,7 +46,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
     public override IEnumerable<StateChange> Shown(ElectionState state, int lane) =>
     [
         new("role", RoleOf(state, lane)),
-        new("voted for", state.Votes[lane] < 0 ? "none" : RaftElectionModel.Name(state.Votes[lane])),
+        new("voted for", state.Votes[lane] == NoVote ? "none" : RaftElectionModel.Name(state.Votes[lane])),
         new("votes", $"{state.Count(lane)}"),
     ];
 
@@ -54,13 +57,11 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             return [];
         }
 
+        var followers = model.Up.Where(server => state.Candidates.IndexOf(server) < 0);
         return
         [
-            .. model.Up.Where(server => state.Candidates.IndexOf(server) < 0)
-                .Select(server => StartElection(state, server)),
-            .. state.Candidates.SelectMany(candidate => model.Up
-                .Where(voter => IsUnderWay(state, candidate, voter))
-                .SelectMany(voter => Request(state, candidate, voter))),
+            .. followers.Select(server => StartElection(state, server)),
+            .. state.Candidates.SelectMany(candidate => GetRequestCommands(state, candidate)),
         ];
     }
 
@@ -68,7 +69,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     private long Bit(int candidate, int voter) => 1L << ((candidate * model.Servers) + voter);
 
-    private bool IsUnderWay(ElectionState state, int candidate, int voter) =>
+    private bool IsInFlight(ElectionState state, int candidate, int voter) =>
         (state.UnderWay & Bit(candidate, voter)) != 0;
 
     private bool Leads(ElectionState state, int server) => state.Count(server) >= model.Majority;
@@ -140,7 +141,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     private string? WhyNotStartElection(ElectionState state, int server)
     {
-        if (state.Votes[server] >= 0)
+        if (state.Votes[server] != NoVote)
         {
             return "It has voted in this term and is waiting for the result.";
         }
@@ -165,7 +166,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             return "There are already enough candidates to split the vote.";
         }
 
-        if (state.Candidates.Any(candidate => !IsUnderWay(state, candidate, server)))
+        if (state.Candidates.Any(candidate => !IsInFlight(state, candidate, server)))
         {
             return "It has heard from a candidate and reset its election timer.";
         }
@@ -175,7 +176,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     private string? WhyNotVote(ElectionState state, int candidate, int voter)
     {
-        if (state.Votes[voter] >= 0)
+        if (state.Votes[voter] != NoVote)
         {
             return $"it has voted for {RaftElectionModel.Name(state.Votes[voter])}";
         }
@@ -183,20 +184,25 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         return model.VotesFor(voter, candidate) ? null : "its own log is newer";
     }
 
+    private IEnumerable<GuardedCommand<ElectionState>> GetRequestCommands(ElectionState state, int candidate) =>
+        model.Up
+            .Where(voter => IsInFlight(state, candidate, voter))
+            .SelectMany(voter => Request(state, candidate, voter));
+
     private IEnumerable<GuardedCommand<ElectionState>> Request(ElectionState state, int candidate, int voter)
     {
         var from = RaftElectionModel.Name(candidate);
         var to = RaftElectionModel.Name(voter);
-        var rest = state with { UnderWay = state.UnderWay & ~Bit(candidate, voter) };
+        var withoutRequest = state with { UnderWay = state.UnderWay & ~Bit(candidate, voter) };
         var refusal = WhyNotVote(state, candidate, voter);
         if (refusal is not null)
         {
-            yield return Can($"{to} refuses its vote to {from}: {refusal}", rest, writer =>
+            yield return Can($"{to} refuses its vote to {from}: {refusal}", withoutRequest, writer =>
                 writer.Receive(voter, Key(candidate, voter), $"{to} refuses its vote to {from}: {refusal}."));
         }
         else
         {
-            var next = rest with { Votes = state.Votes.With(voter, candidate) };
+            var next = withoutRequest with { Votes = state.Votes.With(voter, candidate) };
             yield return Can($"{to} votes for {from}", next, writer =>
             {
                 var tally = Leads(next, candidate)
@@ -214,7 +220,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             yield break;
         }
 
-        yield return Can(lost, rest with { Losses = 0 }, writer =>
+        yield return Can(lost, withoutRequest with { Losses = 0 }, writer =>
             writer.Drop(voter, Key(candidate, voter), Sentence(lost)));
     }
 }

@@ -12,7 +12,10 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 /// </remarks>
 internal sealed class FirstRounds(RaftElectionModel model)
 {
-    /// <summary>The counts don't depend on the timing, and the settings allow only 20 different clusters.</summary>
+    /// <summary>
+    /// Caches the results of <see cref="Count"/>. They don't depend on the timing, and the settings allow only 20
+    /// different clusters.
+    /// </summary>
     private static readonly ConcurrentDictionary<(string Logs, int FirstUp, int Size), (int, int)> Counts = new();
 
     private readonly int[] _up = [.. model.Up];
@@ -34,12 +37,12 @@ internal sealed class FirstRounds(RaftElectionModel model)
         for (var candidates = 1; candidates <= _up.Length; candidates++)
         {
             var weight = GetChanceOfCandidates(candidates, share);
-            var (orders, lost) = Counts.GetOrAdd(
+            var (orders, splitOrders) = Counts.GetOrAdd(
                 (string.Join(';', model.Logs), model.FirstUp, candidates), key => Count(key.Size));
-            if (weight > 0 && lost > 0)
+            if (weight > 0 && splitOrders > 0)
             {
-                chance += weight * lost / orders;
-                terms.Add($"{Figure.Format(weight, 6)} x {lost}/{orders}");
+                chance += weight * splitOrders / orders;
+                terms.Add($"{Figure.Format(weight, 6)} x {splitOrders}/{orders}");
             }
         }
 
@@ -77,7 +80,7 @@ internal sealed class FirstRounds(RaftElectionModel model)
         }
 
         var orders = 0;
-        var lost = 0;
+        var splitOrders = 0;
         foreach (var server in _up)
         {
             if (_candidates.Contains(server))
@@ -86,13 +89,13 @@ internal sealed class FirstRounds(RaftElectionModel model)
             }
 
             _candidates.Add(server);
-            var (moreOrders, moreLost) = Count(size);
+            var (moreOrders, moreSplitOrders) = Count(size);
             orders += moreOrders;
-            lost += moreLost;
+            splitOrders += moreSplitOrders;
             _candidates.RemoveAt(_candidates.Count - 1);
         }
 
-        return (orders, lost);
+        return (orders, splitOrders);
     }
 
     private bool HasWinner()
@@ -101,13 +104,13 @@ internal sealed class FirstRounds(RaftElectionModel model)
         Span<int> votes = stackalloc int[_candidates.Count];
         foreach (var voter in _up)
         {
-            if (ChoiceOf(voter) is not { } place)
+            if (ChoiceOf(voter) is not { } index)
             {
                 continue;
             }
 
-            votes[place]++;
-            if (votes[place] >= majority)
+            votes[index]++;
+            if (votes[index] >= majority)
             {
                 return true;
             }
@@ -122,16 +125,16 @@ internal sealed class FirstRounds(RaftElectionModel model)
     private int? ChoiceOf(int voter)
     {
         int? accepted = null;
-        for (var place = 0; place < _candidates.Count; place++)
+        for (var index = 0; index < _candidates.Count; index++)
         {
-            if (_candidates[place] == voter)
+            if (_candidates[index] == voter)
             {
-                return place;
+                return index;
             }
 
-            if (accepted is null && _accepts[voter][_candidates[place]])
+            if (accepted is null && _accepts[voter][_candidates[index]])
             {
-                accepted = place;
+                accepted = index;
             }
         }
 

@@ -52,7 +52,7 @@ internal static class RaftElectionFacts
         var random = new Xoshiro256(seed);
         var risk = timeouts.ChanceWithin(delay);
         var voters = model.VotersOf(model.Candidate);
-        var counted = new FormulaStep(
+        var votesStep = new FormulaStep(
             "A server only votes for a log at least as up to date as its own, by last term and then by length.",
             $"{voters.Length} votes, {model.Majority} needed");
         run
@@ -73,9 +73,9 @@ internal static class RaftElectionFacts
                 new FormulaStep(
                     "The failed leader still counts toward the cluster size.",
                     $"floor({model.Servers} / 2) + 1 = {model.Majority}"))
-            .Fact(Votes.Name, new WholeValue(voters.Length), counted)
-            .Fact(Voters.Name, new WordValue(RaftElectionModel.Names(voters)), counted)
-            .Fact(CanWin.Name, new YesNoValue(voters.Length >= model.Majority), counted)
+            .Fact(Votes.Name, new WholeValue(voters.Length), votesStep)
+            .Fact(Voters.Name, new WordValue(RaftElectionModel.Names(voters)), votesStep)
+            .Fact(CanWin.Name, new YesNoValue(voters.Length >= model.Majority), votesStep)
             .Fact(PossibleLeaders.Name, new WordValue(RaftElectionModel.Names(model.PossibleLeaders)));
     }
 }

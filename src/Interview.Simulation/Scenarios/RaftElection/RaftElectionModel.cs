@@ -50,7 +50,7 @@ internal sealed record RaftElectionModel(
         get
         {
             var index = 0;
-            while (Logs.Any(log => Holders(log, index + 1) >= Majority && HasNoNewerRival(log, index + 1)))
+            while (Logs.Any(log => CountHolders(log, index + 1) >= Majority && HasNoNewerRival(log, index + 1)))
             {
                 index++;
             }
@@ -120,11 +120,12 @@ internal sealed record RaftElectionModel(
     public bool HasAllCommitted(int server)
     {
         var committed = Committed;
-        var holder = Logs.First(log => log.LastIndex >= committed && Holders(log, committed) >= Majority);
+        var holder = Logs.First(log => log.LastIndex >= committed && CountHolders(log, committed) >= Majority);
         return Logs[server].LastIndex >= committed && Logs[server].UpTo(committed).Equals(holder.UpTo(committed));
     }
 
-    private int Holders(RaftLog log, int index)
+    /// <summary>Counts the servers whose logs match the given log up to an index.</summary>
+    private int CountHolders(RaftLog log, int index)
     {
         if (index > log.LastIndex)
         {
@@ -134,6 +135,7 @@ internal sealed record RaftElectionModel(
         return Logs.Count(other => other.LastIndex >= index && other.UpTo(index).Equals(log.UpTo(index)));
     }
 
+    /// <summary>Determines whether every log that differs up to an index has an earlier term at that index.</summary>
     private bool HasNoNewerRival(RaftLog log, int index) => Logs
         .Where(other => other.LastIndex >= index && !other.UpTo(index).Equals(log.UpTo(index)))
         .All(rival => rival.TermAt(index) < log.TermAt(index));

@@ -9,6 +9,7 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> Candidates, ImmutableArray<int> Votes)
 {
     private const int MaxDraws = 5_000;
+    private const int NoServer = -1;
 
     /// <summary>Samples a round, preferring one without a winner if split votes are too frequent.</summary>
     public static RaftElectionRound Find(RaftElectionModel model, ulong seed)
@@ -20,7 +21,7 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> C
             return round;
         }
 
-        for (var draw = 1; draw < MaxDraws && round.Winner(model) >= 0; draw++)
+        for (var draw = 1; draw < MaxDraws && round.Winner(model) != NoServer; draw++)
         {
             round = Draw(model, random);
         }
@@ -39,7 +40,7 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> C
             }
         }
 
-        return -1;
+        return NoServer;
     }
 
     /// <summary>Simulates a round with random timeouts.</summary>
@@ -49,8 +50,8 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> C
         Span<(int Server, long At)> timeouts = stackalloc (int, long)[model.Up.Length];
         for (var i = 0; i < timeouts.Length; i++)
         {
-            var windowMs = model.Timeouts.WindowMs * random.NextDouble();
-            timeouts[i] = (model.Up[i], (long)((model.Timeouts.ShortestMs + windowMs) * 1000));
+            var jitterMs = model.Timeouts.WindowMs * random.NextDouble();
+            timeouts[i] = (model.Up[i], (long)((model.Timeouts.ShortestMs + jitterMs) * 1000));
         }
 
         timeouts.Sort((left, right) => left.At == right.At ? left.Server - right.Server : left.At.CompareTo(right.At));
@@ -58,7 +59,7 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> C
         // Every server that times out before the first request arrives also becomes a candidate.
         var firstRequestAt = timeouts[0].At + (model.DelayMs * 1000L);
         Span<int> votes = stackalloc int[model.Servers];
-        votes.Fill(-1);
+        votes.Fill(NoServer);
         var candidates = 0;
         foreach (var (server, at) in timeouts)
         {
@@ -87,6 +88,6 @@ internal sealed record RaftElectionRound(ImmutableArray<(int Server, long At)> C
             }
         }
 
-        return -1;
+        return NoServer;
     }
 }

@@ -107,30 +107,31 @@ internal sealed class RaftElectionTrace
     private void Answer(int candidate, int voter, long at, int request)
     {
         _trace.AtMicroseconds = at;
-        var asking = RaftElectionModel.Name(candidate);
-        var asked = RaftElectionModel.Name(voter);
+        var candidateName = RaftElectionModel.Name(candidate);
+        var voterName = RaftElectionModel.Name(voter);
         if (_round.Votes[voter] == candidate)
         {
             _trace.Receive(
                 voter,
                 request,
-                $"{asked} votes for {asking}.",
+                $"{voterName} votes for {candidateName}.",
                 new StateChange("term", $"{_term}"),
-                new StateChange("vote", asking));
+                new StateChange("vote", candidateName));
         }
         else
         {
             var why = _model.VotesFor(voter, candidate)
                 ? $"it has voted for {RaftElectionModel.Name(_round.Votes[voter])} in this term"
                 : $"its log {_model.Logs[voter]} ends after {_model.Logs[candidate]}";
-            _trace.Receive(voter, request, $"{asked} refuses {asking}: {why}.");
+            _trace.Receive(voter, request, $"{voterName} refuses {candidateName}: {why}.");
         }
     }
 
     private void CountVotes()
     {
         var winner = _round.Winner(_model);
-        _trace.AtMicroseconds = _round.Candidates[^1].At + (2 * _model.DelayMs * 1000L);
+        var roundTripMicroseconds = 2 * _model.DelayMs * 1000L;
+        _trace.AtMicroseconds = _round.Candidates[^1].At + roundTripMicroseconds;
         if (!ShowsAll)
         {
             _trace.Add(

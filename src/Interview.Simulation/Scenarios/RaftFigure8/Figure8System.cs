@@ -18,8 +18,8 @@ internal sealed class Figure8System : RaftGroupSystem
     private const int S3 = 2;
     private const int S5 = 4;
     private const int LastTerm = 5;
-    private const int OldEntry = 2;
-    private const int NewEntry = 3;
+    private const int OldEntryIndex = 2;
+    private const int NewEntryIndex = 3;
 
     private readonly bool _copiesOldEntry;
     private readonly bool _copiesNewEntry;
@@ -31,7 +31,7 @@ internal sealed class Figure8System : RaftGroupSystem
         _copiesOldEntry = settings.Text(RaftFigure8Scenario.CrashPoint) == RaftFigure8Scenario.AfterCopy;
         _copiesNewEntry = settings.IsOn(RaftFigure8Scenario.NewEntryReaches);
         _hasCommand = RaftFigure8Story.HasCommand(settings);
-        Initial = new RaftGroup(Sequence.Over(Calls.Node.Options.Begin), 0, Asked: -1, IsAnswered: false)
+        Initial = new RaftGroup(Sequence.Over(Calls.Node.Options.Begin), Down: 0, Asked: -1, IsAnswered: false)
             .With(S5, isUp: false);
     }
 
@@ -47,7 +47,7 @@ internal sealed class Figure8System : RaftGroupSystem
     ];
 
     public override IEnumerable<GuardedCommand<RaftGroup>> Commands(RaftGroup state) =>
-        [.. ListRpcCommands(state), SendCommand(state), Crash(state), Return(state)];
+        [.. ListRpcCommands(state), SendCommand(state), Crash(state), RestartS5(state)];
 
     protected override string? WhyNotCopy(RaftGroup group, int leader, int follower)
     {
@@ -61,7 +61,7 @@ internal sealed class Figure8System : RaftGroupSystem
             return "S1 reaches only S2 and S3 in this model.";
         }
 
-        if (!_copiesNewEntry && Has(group, S1, NewEntry))
+        if (!_copiesNewEntry && Has(group, S1, NewEntryIndex))
         {
             return "With these settings, the term 4 entry stays on S1.";
         }
@@ -76,7 +76,7 @@ internal sealed class Figure8System : RaftGroupSystem
             return "With these settings, S1 crashes before it copies to S3.";
         }
 
-        if (!Has(group, S1, NewEntry))
+        if (!Has(group, S1, NewEntryIndex))
         {
             return "With these settings, S3 gets the term 2 entry along with a new one.";
         }
@@ -118,12 +118,12 @@ internal sealed class Figure8System : RaftGroupSystem
             return "With these settings, S1 gets no command.";
         }
 
-        if (Has(group, S1, NewEntry))
+        if (Has(group, S1, NewEntryIndex))
         {
             return "The client sends one command.";
         }
 
-        if (_copiesOldEntry && !_copiesNewEntry && !Has(group, S3, OldEntry))
+        if (_copiesOldEntry && !_copiesNewEntry && !Has(group, S3, OldEntryIndex))
         {
             return "With these settings, S1 copies the term 2 entry first.";
         }
@@ -139,12 +139,12 @@ internal sealed class Figure8System : RaftGroupSystem
             return Cannot(Name, group, "It's already down.");
         }
 
-        if (_copiesOldEntry && !Has(group, S3, OldEntry))
+        if (_copiesOldEntry && !Has(group, S3, OldEntryIndex))
         {
             return Cannot(Name, group, "With these settings, S1 copies the term 2 entry to S3 first.");
         }
 
-        var isNewEntryCopied = Has(group, S2, NewEntry) && Has(group, S3, NewEntry);
+        var isNewEntryCopied = Has(group, S2, NewEntryIndex) && Has(group, S3, NewEntryIndex);
         if (_copiesNewEntry && !isNewEntryCopied)
         {
             return Cannot(Name, group, "With these settings, the term 4 entry reaches S2 and S3 first.");
@@ -153,7 +153,7 @@ internal sealed class Figure8System : RaftGroupSystem
         return Can(Name, group.With(S1, isUp: false), S1, TraceEventKind.Crash);
     }
 
-    private static GuardedCommand<RaftGroup> Return(RaftGroup group)
+    private static GuardedCommand<RaftGroup> RestartS5(RaftGroup group)
     {
         const string Name = "S5 is back";
         if (group.IsUp(S5))

@@ -21,13 +21,13 @@ internal sealed record RaftFigure8Story(
     private const int Server3 = 2;
     private const int Server4 = 3;
     private const int Server5 = 4;
-    private const int OldEntry = 2;
+    private const int OldEntryIndex = 2;
     private const int OldEntryTerm = 2;
 
     public RaftServer S1 => Before[Server1];
 
     /// <summary>Whether S1 marked the term 2 entry as committed.</summary>
-    public bool IsCommitted => S1.Commit >= OldEntry;
+    public bool IsCommitted => S1.Commit >= OldEntryIndex;
 
     public bool CanWin => Voters.Length >= RaftRules.Majority(Servers);
 
@@ -93,6 +93,7 @@ internal sealed record RaftFigure8Story(
         story.Fire(Server1, RaftNode.HeartbeatTimer).Exchange(Server1, Server2);
         if (settings.Text(RaftFigure8Scenario.CrashPoint) == RaftFigure8Scenario.AfterCopy)
         {
+            // S3 lacks the old entry, so it rejects the first append.
             story.Exchange(Server1, Server3).Exchange(Server1, Server3);
         }
 
@@ -170,7 +171,7 @@ internal sealed record RaftFigure8Story(
     }
 
     private static bool HasOldEntry(RaftServer server) =>
-        server.Log.LastIndex >= OldEntry && server.Log.TermAt(OldEntry) == OldEntryTerm;
+        server.Log.LastIndex >= OldEntryIndex && server.Log.TermAt(OldEntryIndex) == OldEntryTerm;
 
     private static ImmutableArray<RaftServer> ServersOf(RaftStory story) =>
         [.. Enumerable.Range(0, Servers).Select(i => story[i])];
@@ -192,6 +193,9 @@ internal sealed record RaftFigure8Story(
             new(Term: 3, VotedFor: Server5, RaftLog.OfTerms(1)),
             new(Term: 4, VotedFor: -1, RaftLog.OfTerms(1, 3)),
         ],
-        Clients = [new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, 4, 0, 0)], MostTries: 1)],
+        Clients =
+        [
+            new RaftClientPlan([new RaftCommand(RaftCommandKind.Write, Value: 4, Client: 0, Serial: 0)], MostTries: 1),
+        ],
     };
 }

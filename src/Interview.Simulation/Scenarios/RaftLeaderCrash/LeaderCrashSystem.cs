@@ -27,7 +27,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
         _copies = settings.Whole(RaftLeaderCrashScenario.Copies);
         _isAcknowledged = settings.IsOn(RaftLeaderCrashScenario.Acknowledged)
             && _copies >= RaftRules.Majority(RaftLeaderCrashStory.Servers);
-        Initial = new(Sequence.Over(Calls.Node.Options.Begin), 0, Asked: -1, IsAnswered: false);
+        Initial = new(Sequence.Over(Calls.Node.Options.Begin), Down: 0, Asked: -1, IsAnswered: false);
     }
 
     public override RaftGroup Initial { get; }
@@ -82,7 +82,8 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
     /// <summary>Sends the client's command to S1, or retries it at the next leader if S1 never responded.</summary>
     private GuardedCommand<RaftGroup> SendCommand(RaftGroup group)
     {
-        var target = group.Asked < 0 ? S1 : NextLeader(group);
+        var isFirstAttempt = group.Asked < 0;
+        var target = isFirstAttempt ? S1 : NextLeader(group);
         var targetName = target is null ? "the next leader" : Name(target.Value);
         var name = $"C1 sends \"add 1\" to {targetName}";
         if (group.IsAnswered)

@@ -26,9 +26,9 @@ internal sealed record RaftLeaderCrashStory(
     public static RaftLeaderCrashStory Run(int copies, bool acknowledged, bool serial, int candidate)
     {
         var story = new RaftStory(RaftStory.Cluster(ReadOptions(serial))).Deliver(Client, S1);
-        for (var copy = 1; copy < copies; copy++)
+        for (var follower = 1; follower < copies; follower++)
         {
-            story.Exchange(S1, copy);
+            story.Exchange(S1, follower);
         }
 
         if (acknowledged)
@@ -138,6 +138,6 @@ internal sealed record RaftLeaderCrashStory(
             new(Term: 2, VotedFor: -1, RaftLog.OfTerms(1)),
             new(Term: 2, VotedFor: -1, RaftLog.OfTerms(1)),
         ],
-        Clients = [new RaftClientPlan([new RaftCommand(RaftCommandKind.Add, 1, 0, 0)])],
+        Clients = [new RaftClientPlan([new RaftCommand(RaftCommandKind.Add, Value: 1, Client: 0, Serial: 0)])],
     };
 }

@@ -11,7 +11,7 @@ internal sealed class RateLimitModel
     private const int EvenSpanMs = 2_000;
 
     private readonly int _spanSeconds;
-    private readonly int _tolerance;
+    private readonly int _tolerancePercent;
 
     public RateLimitModel(Settings settings)
         : this(settings, settings.Text(RateLimitScenario.Algorithm))
@@ -26,15 +26,16 @@ internal sealed class RateLimitModel
             ? settings.Whole(RateLimitScenario.Nodes)
             : 1;
         _spanSeconds = settings.Whole(RateLimitScenario.Span);
-        _tolerance = settings.Whole(RateLimitScenario.Tolerance);
+        _tolerancePercent = settings.Whole(RateLimitScenario.Tolerance);
         Fresh = algorithm switch
         {
             RateLimitScenario.FixedWindow => new FixedWindow(Limit, MinuteMs),
             RateLimitScenario.Sliding => new SlidingLog(Limit, MinuteMs),
             _ => new TokenBucket(Limit, MinuteMs, settings.Whole(RateLimitScenario.Burst)),
         };
-        (Before, var later) = Admit(Fresh, BeforeMs, Limit);
-        (After, _) = Admit(later, MinuteMs, Limit);
+        var firstBurst = Admit(Fresh, BeforeMs, Limit);
+        Before = firstBurst.Passed;
+        After = Admit(firstBurst.Next, MinuteMs, Limit).Passed;
     }
 
     public int Limit { get; }
@@ -53,7 +54,7 @@ internal sealed class RateLimitModel
     public long BoundMinute => Bound(MinuteMs / 1000);
 
     /// <summary>The limit per minute plus the tolerance, in hundredths of a request.</summary>
-    private long AllowedHundredths => (long)Limit * (100 + _tolerance);
+    private long AllowedHundredths => (long)Limit * (100 + _tolerancePercent);
 
     public bool Holds => 100 * BoundMinute <= AllowedHundredths;
 
@@ -62,8 +63,9 @@ internal sealed class RateLimitModel
         get
         {
             var counters = Counters == 1 ? "One counter lets" : $"{Counters} counters, each with the whole limit, let";
+            var comparison = Holds ? "not more" : "more";
             return $"{counters} up to {ProseNumber.Count(BoundMinute, "request")} through in a minute: "
-                + $"{(Holds ? "not more" : "more")} than the limit of {ProseNumber.Of(Limit)} and {_tolerance}%.";
+                + $"{comparison} than the limit of {ProseNumber.Of(Limit)} and {_tolerancePercent}%.";
         }
     }
 
@@ -79,15 +81,17 @@ internal sealed class RateLimitModel
             RateLimitScenario.Boundary,
             Number.ToFactValue(Counters * perCounter),
             new("One counter, request by request.", $"{Before} at 0:59 + {After} at 1:00 = {perCounter}"),
-            All(perCounter));
-        var even = EvenStream();
+            TotalStep(perCounter));
+        var even = AdmitEvenStream();
         run.Fact(
             RateLimitScenario.Even,
             Number.ToFactValue(Counters * even),
             new($"One counter, {ProseNumber.Of(2 * Limit)} requests over 2 s, one by one.", $"{even} pass"),
-            All(even));
-        run.Fact(RateLimitScenario.Bound, Number.ToFactValue(Counters * span.Value), [.. span.Steps, All(span.Value)]);
-        run.Fact(RateLimitScenario.BoundMinute, Number.ToFactValue(BoundMinute), [.. minute.Steps, All(minute.Value)]);
+            TotalStep(even));
+        run.Fact(
+            RateLimitScenario.Bound, Number.ToFactValue(Counters * span.Value), [.. span.Steps, TotalStep(span.Value)]);
+        run.Fact(
+            RateLimitScenario.BoundMinute, Number.ToFactValue(BoundMinute), [.. minute.Steps, TotalStep(minute.Value)]);
         run.Fact(
             RateLimitScenario.OneWindow,
             Number.ToFactValue((long)Counters * Limit),
@@ -103,7 +107,8 @@ internal sealed class RateLimitModel
         _ => throw new InvalidOperationException($"{Fresh.GetType().Name} has no bound."),
     };
 
-    private int EvenStream()
+    /// <summary>Counts the requests that one counter admits of twice the limit, sent evenly from 0:59 on.</summary>
+    private int AdmitEvenStream()
     {
         var limiter = Fresh;
         var passed = 0;
@@ -136,6 +141,6 @@ internal sealed class RateLimitModel
         return (passed, limiter);
     }
 
-    private FormulaStep All(long perCounter) =>
+    private FormulaStep TotalStep(long perCounter) =>
         new("All counters.", $"{Counters} x {perCounter} = {Counters * perCounter}");
 }

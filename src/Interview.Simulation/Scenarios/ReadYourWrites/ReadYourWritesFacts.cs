@@ -35,17 +35,17 @@ internal static class ReadYourWritesFacts
 
     public static void AddFacts(RunBuilder run, ReadYourWritesModel model, ulong seed)
     {
-        var range = Range(model);
+        var staleSteps = ExplainStaleReads(model);
         FactValue first = model.StaleReads.IsEmpty ? None : new WholeValue(model.StaleReads[0]);
         FactValue last = model.StaleReads.IsEmpty ? None : new WholeValue(model.StaleReads[^1]);
-        run.Fact(StaleReads.Name, new WholeValue(model.StaleReads.Length), range)
-            .Fact(FirstStale.Name, first, range)
-            .Fact(LastStale.Name, last, range)
-            .Fact(LeaderReads.Name, new WholeValue(model.LeaderReads), ReplicaFrom(model));
+        run.Fact(StaleReads.Name, new WholeValue(model.StaleReads.Length), staleSteps)
+            .Fact(FirstStale.Name, first, staleSteps)
+            .Fact(LastStale.Name, last, staleSteps)
+            .Fact(LeaderReads.Name, new WholeValue(model.LeaderReads), ExplainLeaderReads(model));
         AddLateChance(run, model, seed);
     }
 
-    private static FormulaStep ReplicaFrom(ReadYourWritesModel model)
+    private static FormulaStep ExplainLeaderReads(ReadYourWritesModel model)
     {
         if (model.ReplicaFrom is { } from)
         {
@@ -57,13 +57,13 @@ internal static class ReadYourWritesFacts
         return new FormulaStep("The leader answers every read.", $"{model.LeaderReads} of {ReadYourWritesModel.Reads}");
     }
 
-    private static ImmutableArray<FormulaStep> Range(ReadYourWritesModel model)
+    private static ImmutableArray<FormulaStep> ExplainStaleReads(ReadYourWritesModel model)
     {
         var end = Math.Min(model.Lag, ReadYourWritesModel.Reads);
         var from = Math.Min(model.ReplicaFrom ?? end, end);
         return
         [
-            ReplicaFrom(model),
+            ExplainLeaderReads(model),
             new(
                 $"A replica has the write from second {model.Lag} on. A read is stale if a replica answers it earlier, "
                 + $"from second {from} up to but not including second {end}.",
@@ -71,7 +71,7 @@ internal static class ReadYourWritesFacts
         ];
     }
 
-    /// <summary>P(lag > w) = exp(-w / mean) for an exponential lag.</summary>
+    /// <summary>Adds the chance that an exponential lag outlasts the window, which is exp(-window / mean).</summary>
     private static void AddLateChance(RunBuilder run, ReadYourWritesModel model, ulong seed)
     {
         var mean = model.Lag;

@@ -13,6 +13,8 @@ internal sealed class ReadYourWritesModel
     public const int Reads = 30;
     public const string Client = "client";
     private const string Key = "profile";
+    private const int OldVersion = 0;
+    private const int NewVersion = 1;
 
     private readonly string _strategy;
 
@@ -23,9 +25,9 @@ internal sealed class ReadYourWritesModel
         Replicas = settings.Whole(ReadYourWritesScenario.Replicas);
         _strategy = settings.Text(ReadYourWritesScenario.Strategy);
         var reads = Enumerable.Range(0, Reads)
-            .Select(second => SessionOperation.Read(Client, Key, IsFresh(second) ? 1 : 0));
+            .Select(second => SessionOperation.Read(Client, Key, IsFresh(second) ? NewVersion : OldVersion));
         Verdict = SessionGuarantees.Check(
-            SessionGuarantee.ReadYourWrites, [SessionOperation.Write(Client, Key, 1), .. reads]);
+            SessionGuarantee.ReadYourWrites, [SessionOperation.Write(Client, Key, NewVersion), .. reads]);
 
         // The write is operation 0, so the read at second s is operation s + 1.
         StaleReads = [.. Verdict.Breaches.Select(breach => breach.Later - 1)];

@@ -10,11 +10,11 @@ internal sealed class ReadYourWritesTrace
     private const int Client = 0;
     private const int Leader = 1;
     private const int FirstReplica = 2;
-    private const long Second = 1_000_000;
+    private const long MicrosecondsPerSecond = 1_000_000;
 
     private readonly ReadYourWritesModel _model;
     private readonly Xoshiro256 _random;
-    private readonly int[] _copies;
+    private readonly int[] _replicationMessages;
     private readonly TraceBuilder _trace;
     private bool _isReplicated;
 
@@ -22,7 +22,7 @@ internal sealed class ReadYourWritesTrace
     {
         _model = model;
         _random = new Xoshiro256(seed);
-        _copies = new int[model.Replicas];
+        _replicationMessages = new int[model.Replicas];
         _trace = new TraceBuilder(ListLanes(model));
     }
 
@@ -78,7 +78,7 @@ internal sealed class ReadYourWritesTrace
             Client, answered, _model.HasToken ? "The client keeps position 1 as its token." : "The client is told so.");
         for (var i = 0; i < _model.Replicas; i++)
         {
-            _copies[i] = _trace.Add(Leader, TraceEventKind.Send, $"The leader sends write 1 to R{i + 1}.");
+            _replicationMessages[i] = _trace.Add(Leader, TraceEventKind.Send, $"The leader sends write 1 to R{i + 1}.");
         }
     }
 
@@ -89,10 +89,11 @@ internal sealed class ReadYourWritesTrace
             return;
         }
 
-        _trace.AtMicroseconds = _model.Lag * Second;
+        _trace.AtMicroseconds = _model.Lag * MicrosecondsPerSecond;
         for (var i = 0; i < _model.Replicas; i++)
         {
-            _trace.Receive(FirstReplica + i, _copies[i], $"R{i + 1} has write 1.", new StateChange("position", "1"));
+            _trace.Receive(
+                FirstReplica + i, _replicationMessages[i], $"R{i + 1} has write 1.", new StateChange("position", "1"));
         }
 
         _isReplicated = true;
@@ -100,7 +101,7 @@ internal sealed class ReadYourWritesTrace
 
     private void Read(int second)
     {
-        _trace.AtMicroseconds = second * Second;
+        _trace.AtMicroseconds = second * MicrosecondsPerSecond;
         var replica = PickReplica();
         var isPassedOn = _model.HasToken && _model.IsByLeader(second);
         var server = _model.IsByLeader(second) ? Leader : replica;

@@ -17,7 +17,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
     private const int Leader = 1;
     private const int FirstReplica = 2;
 
-    public override ReplicaReadState Initial { get; } = new(0, 0, -1, IsStale: false);
+    public override ReplicaReadState Initial { get; } = new(Second: 0, Copies: 0, Down: -1, IsStale: false);
 
     public override ImmutableArray<Promise<ReplicaReadState>> Promises { get; } =
     [
@@ -75,6 +75,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
 
     private static int LaneOf(int replica) => FirstReplica + replica;
 
+    /// <summary>Determines whether a read goes straight to the leader. With a token, it goes to a replica.</summary>
     private bool MustAskLeader(ReplicaReadState state) => !model.HasToken && model.IsByLeader(state.Second);
 
     private string DescribeCopy(int replica) =>
@@ -110,17 +111,18 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         return Can(name, next, writer =>
         {
             var lane = LaneOf(replica);
-            var asked = Name(replica);
+            var replicaName = Name(replica);
             if (passesOn)
             {
                 writer.Exchange(
-                    Client, lane, Sentence(name), $"{asked} is at position 0, behind the token, and asks the leader.");
-                writer.Exchange(lane, Leader, $"{asked} passes the read on.", "The leader looks up the profile.");
+                    Client, lane, Sentence(name),
+                    $"{replicaName} is at position 0, behind the token, and asks the leader.");
+                writer.Exchange(lane, Leader, $"{replicaName} passes the read on.", "The leader looks up the profile.");
                 Answer(writer, Leader, isFresh);
             }
             else
             {
-                writer.Exchange(Client, lane, Sentence(name), $"{asked} looks up the profile.");
+                writer.Exchange(Client, lane, Sentence(name), $"{replicaName} looks up the profile.");
                 Answer(writer, lane, isFresh);
             }
         });

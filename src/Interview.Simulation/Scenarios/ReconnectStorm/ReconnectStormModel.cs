@@ -74,7 +74,8 @@ internal sealed class ReconnectStormModel
             return attempts;
         }
 
-        // In hundredths of a login's work, each attempt costs as much as a rejection, and admitting it costs the rest.
+        // Work is measured in hundredths of a login. Every attempt costs as much as a rejection, and the capacity
+        // that remains pays for the rest of each successful login.
         var spareCapacity = Math.Max(0, (100L * Capacity) - ((long)_rejectionCostPercent * attempts));
         return (int)(spareCapacity / (100 - _rejectionCostPercent));
     }
@@ -96,7 +97,9 @@ internal sealed class ReconnectStormModel
         var length = FirstRound;
         var left = Clients;
         var isStuck = false;
-        while (left > 0 && !(isStuck && start >= Minute))
+
+        // A run that's stuck still continues to the end of the first minute, whose attempts are counted.
+        while (left > 0 && (!isStuck || start < Minute))
         {
             var round = RunRound(start, length, left);
             if (start < Minute)

@@ -10,7 +10,7 @@ internal sealed class ReconnectStormTrace
     private const int Login = 1;
     private const int Server = 2;
     private const int MaxRounds = 3;
-    private const long Second = 1_000_000;
+    private const long MicrosecondsPerSecond = 1_000_000;
 
     private readonly ReconnectStormModel _model;
     private readonly TraceBuilder _trace = new(
@@ -75,7 +75,7 @@ internal sealed class ReconnectStormTrace
         if (!_model.IsBackInAMinute)
         {
             var end = Math.Max(rounds[^1].End, _model.OfflineSeconds ?? ReconnectStormModel.Minute);
-            _trace.AtMicroseconds = end * Second;
+            _trace.AtMicroseconds = end * MicrosecondsPerSecond;
             _trace.Add(Phones, TraceEventKind.Violation, ReconnectStormFacts.OfflineReason(_model));
         }
     }
@@ -85,12 +85,12 @@ internal sealed class ReconnectStormTrace
         var phones = ProseNumber.Count(round.Phones, "phone");
         var tries = round.Phones == 1 ? "tries" : "try";
         var spread = round.Seconds == 1 ? "within a second" : $"over {ProseNumber.Count(round.Seconds, "second")}";
-        _trace.AtMicroseconds = round.Start * Second;
+        _trace.AtMicroseconds = round.Start * MicrosecondsPerSecond;
         var asked = _trace.Add(
             Phones, TraceEventKind.Send, $"At second {round.Start}, {phones} {tries} to log in {spread}.");
         var admitted = round.Admitted == 0 ? "none" : ProseNumber.Of(round.Admitted);
         _trace.Receive(Login, asked, $"The login service lets {admitted} of them in.");
-        _trace.AtMicroseconds = round.End * Second;
+        _trace.AtMicroseconds = round.End * MicrosecondsPerSecond;
         var rejected = round.Left == 0 ? "no one" : ProseNumber.Of(round.Left);
         var answered = _trace.Add(Login, TraceEventKind.Send, $"The login service turns {rejected} away.");
         _trace.Receive(

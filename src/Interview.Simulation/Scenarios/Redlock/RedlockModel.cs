@@ -22,8 +22,8 @@ namespace Interview.Simulation.Scenarios.Redlock;
 internal sealed record RedlockModel(
     int Servers, int Down, int TtlMs, int ElapsedMs, string Restart, int JumpMs, bool ReachesAll)
 {
-    private const string First = "C1";
-    private const string Second = "C2";
+    private const string FirstClient = "C1";
+    private const string SecondClient = "C2";
     private const int S1 = 0;
     private const int S2 = 1;
 
@@ -50,12 +50,7 @@ internal sealed record RedlockModel(
     public bool JumpForgets => FirstHolds && JumpMs > 0 && !GetServerAfterFaults(S2).IsHeldAt(ElapsedMs);
 
     /// <summary>The zero-based indexes of the servers that grant the lock to client 2.</summary>
-    public ImmutableArray<int> SecondGrants =>
-    [
-        .. Enumerable.Range(0, Live)
-            .Where(server =>
-                Answers(server) && GetServerAfterFaults(server).Acquire(Second, TtlMs, ElapsedMs).Holder == Second),
-    ];
+    public ImmutableArray<int> SecondGrants => [.. Enumerable.Range(0, Live).Where(GrantsToSecondClient)];
 
     public int Holders => (FirstHolds ? 1 : 0) + (SecondHolds ? 1 : 0);
 
@@ -75,18 +70,21 @@ internal sealed record RedlockModel(
     /// <summary>Determines whether a live server responds to client 2. S1 doesn't after a delayed restart.</summary>
     public bool Answers(int server) => server != S1 || Restart != "delayed";
 
+    private bool GrantsToSecondClient(int server) =>
+        Answers(server) && GetServerAfterFaults(server).Acquire(SecondClient, TtlMs, ElapsedMs).Holder == SecondClient;
+
     /// <summary>Returns a server's state after client 1's attempt and the faults, as client 2 finds it.</summary>
     private LockServer GetServerAfterFaults(int server)
     {
         var state = LockServer.Empty;
         if (server < FirstGrants)
         {
-            state = state.Acquire(First, TtlMs, nowMs: 0);
+            state = state.Acquire(FirstClient, TtlMs, nowMs: 0);
         }
 
         if (!FirstHolds)
         {
-            state = state.Released(First);
+            state = state.Released(FirstClient);
         }
 
         return server switch

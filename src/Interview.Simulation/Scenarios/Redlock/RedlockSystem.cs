@@ -19,14 +19,14 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
     private readonly bool _isInTime = model.Validity > 0;
 
     public override RedlockState Initial => new(
-        Sequence.Repeat(model.Servers + 1, 0), [AllLive, 0], [0, 0], HasAsked: false, Crashed: 0, IsBack: false,
-        HasJumped: false);
+        Keys: Sequence.Repeat(model.Servers + 1, 0), Pending: [AllLive, 0], Grants: [0, 0], HasAsked: false, Crashed: 0,
+        IsBack: false, HasJumped: false);
 
     public override ImmutableArray<Promise<RedlockState>> Promises =>
     [
         new(
             "one-holder",
-            state => !Holds(state, 1) || !Holds(state, 2),
+            state => !Holds(state, client: 1) || !Holds(state, client: 2),
             _ => "Both clients hold the lock, each with a majority and time left."),
     ];
 
@@ -40,7 +40,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             writer.AddEvent(server, TraceEventKind.Crash, $"S{server} is down.");
         }
 
-        Ask(writer, 1);
+        Ask(writer, client: 1);
     }
 
     public override IEnumerable<StateChange> Shown(RedlockState state, int lane)
@@ -56,15 +56,15 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
 
     public override IEnumerable<GuardedCommand<RedlockState>> Commands(RedlockState state)
     {
-        if (Holds(state, 2))
+        if (Holds(state, client: 2))
         {
             return [];
         }
 
-        List<GuardedCommand<RedlockState>> commands = [.. Requests(state, 1)];
+        List<GuardedCommand<RedlockState>> commands = [.. Requests(state, client: 1)];
         if (state.HasAsked)
         {
-            commands.AddRange(Requests(state, 2));
+            commands.AddRange(Requests(state, client: 2));
         }
         else
         {
@@ -86,6 +86,9 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
 
     private int LaneOf(int client) => client == 1 ? 0 : model.Servers + 1;
 
+    /// <summary>
+    /// Determines whether client 1 has no request in flight, or has a majority and doesn't have to reach every server.
+    /// </summary>
     private bool IsFirstAttemptOver(RedlockState state) =>
         state.Pending[0] == 0 || (!model.ReachesAll && state.Grants[0] >= _majority);
 
@@ -100,7 +103,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         return hasMajority && _isInTime && IsFirstAttemptOver(state);
     }
 
-    private bool HasFirstFailed(RedlockState state) => IsFirstAttemptOver(state) && !Holds(state, 1);
+    private bool HasFirstFailed(RedlockState state) => IsFirstAttemptOver(state) && !Holds(state, client: 1);
 
     private string DescribeLock(RedlockState state, int client)
     {
@@ -146,7 +149,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             }
 
             writer.AddEvent(LaneOf(2), "Client 2 wants the lock.");
-            Ask(writer, 2);
+            Ask(writer, client: 2);
         });
     }
 

@@ -7,6 +7,8 @@ namespace Interview.Simulation.Scenarios.Redlock;
 internal sealed class RedlockTrace
 {
     private const int FirstClient = 0;
+    private const int S1Lane = 1;
+    private const int S2Lane = 2;
 
     private readonly RedlockModel _model;
     private readonly TraceBuilder _trace;
@@ -43,7 +45,8 @@ internal sealed class RedlockTrace
         _trace.AtMicroseconds = 0;
         for (var server = 0; server < servers; server++)
         {
-            Ask(FirstClient, server, server < grants, server < _model.Live ? "cannot be reached by C1" : "is down");
+            var whyNot = server < _model.Live ? "cannot be reached by C1" : "is down";
+            Ask(FirstClient, server, grants: server < grants, whyNot);
         }
 
         for (var server = 0; server < grants; server++)
@@ -64,8 +67,8 @@ internal sealed class RedlockTrace
     {
         if (_model.Restart != "none")
         {
-            _trace.Add(1, TraceEventKind.Crash, "S1 crashes.");
-            _trace.Add(1, TraceEventKind.Restart, _model.Restart switch
+            _trace.Add(S1Lane, TraceEventKind.Crash, "S1 crashes.");
+            _trace.Add(S1Lane, TraceEventKind.Restart, _model.Restart switch
             {
                 "without-fsync" => "S1 is back and has lost the writes that were not on disk.",
                 "with-fsync" => "S1 is back and has read every write from its disk.",
@@ -76,7 +79,7 @@ internal sealed class RedlockTrace
         if (_model.JumpMs > 0 && _model.FirstHolds)
         {
             var jump = $"The clock of S2 jumps forward by {ProseNumber.Of(_model.JumpMs)} ms";
-            _trace.Add(2, TraceEventKind.Local, _model.JumpForgets
+            _trace.Add(S2Lane, TraceEventKind.Local, _model.JumpForgets
                 ? $"{jump}, so the key seems to be over and is dropped."
                 : $"{jump}, which is less than what the key has left.");
             _trace.Name("has a clock jump");

@@ -144,6 +144,8 @@ internal sealed class RetryStormModel
             foreach (var (round, maxWait) in _maxWaits.Index())
             {
                 var tried = round == 0 ? Load : due[round - 1][step];
+
+                // The share of these requests that fails is spread evenly over the possible waits.
                 for (var wait = 1; wait <= maxWait; wait++)
                 {
                     due[round][step + wait] += tried * (Load - goodput) / Load / maxWait;

@@ -13,14 +13,14 @@ internal static class RetryStormTrace
         var trace = new TraceBuilder([new Lane("clients", "client"), new Lane("server", "server")]);
         foreach (var step in model.Steps)
         {
-            var before = step.Number == 0 ? null : model.Steps[step.Number - 1];
+            var previous = step.Number == 0 ? null : model.Steps[step.Number - 1];
             trace.AtMicroseconds = step.Number * 1_000_000L;
-            if (before is null || before.Capacity != step.Capacity)
+            if (previous is null || previous.Capacity != step.Capacity)
             {
-                Capacity(trace, step);
+                AddCapacityChange(trace, step);
             }
 
-            if (IsShown(step, before))
+            if (IsShown(step, previous))
             {
                 Exchange(trace, model, step);
             }
@@ -37,20 +37,20 @@ internal static class RetryStormTrace
         return trace.Build();
     }
 
-    private static bool IsShown(RetryStormStep step, RetryStormStep? before)
+    private static bool IsShown(RetryStormStep step, RetryStormStep? previous)
     {
-        if (before is null || step.Number == RetryStormModel.LastStep)
+        if (previous is null || step.Number == RetryStormModel.LastStep)
         {
             return true;
         }
 
-        // With backoff, the load changes at almost every step.
+        // With backoff, the load changes at almost every step, so only the first two of every ten are considered.
         var isSampled = step.Number % 10 <= 1;
-        var hasChanged = before with { Number = step.Number } != step;
+        var hasChanged = previous with { Number = step.Number } != step;
         return isSampled && hasChanged;
     }
 
-    private static void Capacity(TraceBuilder trace, RetryStormStep step)
+    private static void AddCapacityChange(TraceBuilder trace, RetryStormStep step)
     {
         var text = step.Number switch
         {

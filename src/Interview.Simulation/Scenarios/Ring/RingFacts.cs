@@ -11,7 +11,7 @@ internal static class RingFacts
     /// <summary>The maximum load on a node, as a multiple of its fair share.</summary>
     public const double MaxLoad = 1.5;
 
-    /// <summary>The needless moves up to which a scheme still works. Maglev accepts a few by design.</summary>
+    /// <summary>The maximum number of needless moves: 2% of the keys. Maglev makes a few by design.</summary>
     public const int MaxNeedless = RingPlacement.Keys / 50;
 
     private const int MaxNodesListed = 10;
@@ -134,12 +134,12 @@ internal static class RingFacts
 
     private static Explained<Fraction> MovedByMaglev(int before, int after)
     {
-        var old = NumberedNodes.MaglevTableOf(before);
-        var renewed = NumberedNodes.MaglevTableOf(after);
-        var changed = old.Where((node, entry) => renewed[entry] != node).Count();
+        var oldTable = NumberedNodes.MaglevTableOf(before);
+        var newTable = NumberedNodes.MaglevTableOf(after);
+        var changed = oldTable.Where((node, entry) => newTable[entry] != node).Count();
         return new(
-            Fraction.Of(changed, old.Length),
-            [new("The table entries that point to a different node afterward.", $"{changed} / {old.Length}")]);
+            Fraction.Of(changed, oldTable.Length),
+            [new("The table entries that point to a different node afterward.", $"{changed} / {oldTable.Length}")]);
     }
 
     private static Explained<FactValue> Largest(RingPlacement placement)
@@ -188,12 +188,12 @@ internal static class RingFacts
 
     private static FormulaStep ListCounts(RingPlacement placement, string verb, ImmutableArray<int> counts)
     {
-        var named = counts.Index().Where(item => item.Item > 0)
+        var entries = counts.Index().Where(item => item.Item > 0)
             .Select(item => $"{placement.NameOf(item.Index)} {item.Item}").ToArray();
-        var list = string.Join(", ", named.Take(MaxNodesListed));
-        if (named.Length > MaxNodesListed)
+        var list = string.Join(", ", entries.Take(MaxNodesListed));
+        if (entries.Length > MaxNodesListed)
         {
-            list += $" and {ProseNumber.Count(named.Length - MaxNodesListed, "more node")}";
+            list += $" and {ProseNumber.Count(entries.Length - MaxNodesListed, "more node")}";
         }
 
         return new($"Keys that {verb} each node.", list);

@@ -37,6 +37,8 @@ internal sealed record RingPlacement(
             ? nodes + 1
             : nodes - 1;
         var points = scheme == "ring" ? settings.Whole(RingScenario.Points) : 1;
+
+        // The value 0 selects the last node, which is the only one that jump hashing can remove.
         var leaving = after < nodes && scheme != "jump" ? settings.Whole(RingScenario.Leaving) : 0;
         return Placements.GetOrCreate(
             (scheme, nodes, after, points, leaving), () => Create(scheme, nodes, after, points, leaving));
@@ -51,9 +53,9 @@ internal sealed record RingPlacement(
         {
             "mod" => ByRemainder(nodes, after),
             "ring" => ByRing(numbers[..nodes], numbers[..after], points),
-            "jump" => By(NumberedNodes.ByJump, nodes, after),
-            "rendezvous" => By(NumberedNodes.ByRendezvous, nodes, after),
-            "maglev" => By(NumberedNodes.ByMaglev, nodes, after),
+            "jump" => ByScheme(NumberedNodes.ByJump, nodes, after),
+            "rendezvous" => ByScheme(NumberedNodes.ByRendezvous, nodes, after),
+            "maglev" => ByScheme(NumberedNodes.ByMaglev, nodes, after),
             _ => BySlot(nodes, after),
         };
         return new(scheme, nodes, after, points, ownersBefore, ownersAfter) { Numbers = [.. numbers] };
@@ -77,8 +79,8 @@ internal sealed record RingPlacement(
 
     private static (ImmutableArray<int> Before, ImmutableArray<int> After) ByRemainder(int before, int after)
     {
-        return ([.. Positions.Select(place => (int)(place % (uint)before))],
-            [.. Positions.Select(place => (int)(place % (uint)after))]);
+        return ([.. Positions.Select(position => (int)(position % (uint)before))],
+            [.. Positions.Select(position => (int)(position % (uint)after))]);
     }
 
     private static (ImmutableArray<int> Before, ImmutableArray<int> After) ByRing(int[] before, int[] after, int points)
@@ -113,7 +115,7 @@ internal sealed record RingPlacement(
         return ([.. slots.Select(slot => table.Owners[slot])], [.. slots.Select(slot => changed.Owners[slot])]);
     }
 
-    private static (ImmutableArray<int> Before, ImmutableArray<int> After) By(
+    private static (ImmutableArray<int> Before, ImmutableArray<int> After) ByScheme(
         Func<int, Func<string, int>> scheme, int before, int after) =>
         ([.. KeyNames.Select(scheme(before))], [.. KeyNames.Select(scheme(after))]);
 }

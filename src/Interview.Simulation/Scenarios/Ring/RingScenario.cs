@@ -89,10 +89,10 @@ public sealed class RingScenario : IScenario
         var movement = placement.Movement();
         var builder = new RunBuilder(this, settings, seed);
         RingFacts.AddFacts(builder, placement, movement, seed);
-        var (worst, load) = RingFacts.Fullest(placement);
+        var (nodeDescription, load) = RingFacts.Fullest(placement);
         var isBalanced = load <= RingFacts.MaxLoad;
-        var movementReason = OnlyNeeded(movement);
-        var balanceReason = RingFacts.Balance(worst, load);
+        var movementReason = ExplainMovement(movement);
+        var balanceReason = RingFacts.Balance(nodeDescription, load);
         return builder
             .Verdict("only-needed", movement.Needless == 0, movementReason)
             .Verdict("balanced", isBalanced, balanceReason)
@@ -103,7 +103,7 @@ public sealed class RingScenario : IScenario
             .Build(RingTrace.Build(placement, movement, seed));
     }
 
-    private static string OnlyNeeded(KeyMovement movement)
+    private static string ExplainMovement(KeyMovement movement)
     {
         if (movement.Needless == 0)
         {

@@ -15,14 +15,10 @@ internal static class RingTrace
     public static Trace Build(RingPlacement placement, KeyMovement movement, ulong seed)
     {
         var keys = Choose(placement, movement, new Xoshiro256(seed));
-        int[] nodes =
-        [
-            .. keys.SelectMany(key => (int[])[placement.Before[key], placement.After[key]])
-                .Append(placement.Changed)
-                .Select(node => placement.Numbers[node])
-                .Distinct()
-                .Order(),
-        ];
+        var involvedNodes = keys
+            .SelectMany(key => (int[])[placement.Before[key], placement.After[key]])
+            .Append(placement.Changed);
+        int[] nodes = [.. involvedNodes.Select(node => placement.Numbers[node]).Distinct().Order()];
         var trace = new TraceBuilder(
             [new Lane("router", "router"), .. nodes.Select(node => new Lane($"n{node}", "node"))]);
         trace.Add(Router, TraceEventKind.Local, Announcement(placement));
@@ -82,10 +78,10 @@ internal static class RingTrace
                 + "after.");
         }
 
-        var (worst, load) = RingFacts.Fullest(placement);
+        var (nodeDescription, load) = RingFacts.Fullest(placement);
         if (load > RingFacts.MaxLoad)
         {
-            trace.Add(Router, TraceEventKind.Violation, RingFacts.Balance(worst, load));
+            trace.Add(Router, TraceEventKind.Violation, RingFacts.Balance(nodeDescription, load));
         }
     }
 }

@@ -10,11 +10,11 @@ internal sealed class CustomerTable
     /// <summary>The new column.</summary>
     public const int Mobile = 2;
 
-    private const int Columns = Phone | Mobile;
-    private const int IsUnseen = 4;
-    private const int Kinds = 8;
+    private const int BothColumns = Phone | Mobile;
+    private const int UnseenFlag = 4;
+    private const int Kinds = (BothColumns | UnseenFlag) + 1;
 
-    /// <summary>Customer counts, indexed by a bitmask of their populated columns and IsUnseen.</summary>
+    /// <summary>Customer counts, indexed by kind: a bitmask of the populated columns and UnseenFlag.</summary>
     private int[] _customers = new int[Kinds];
     private int _columns = Phone;
 
@@ -31,10 +31,10 @@ internal sealed class CustomerTable
     public int Stored => Count(_ => true);
 
     /// <summary>Customers whose number is in no column.</summary>
-    public int Lost => Count(kind => !HasAny(kind, Columns));
+    public int Lost => Count(kind => !HasAny(kind, BothColumns));
 
     /// <summary>Customers who seemed to have no number while it was in the other column.</summary>
-    public int Unseen => Count(kind => HasAny(kind, IsUnseen));
+    public int Unseen => Count(kind => HasAny(kind, UnseenFlag));
 
     /// <summary>Counts the phone numbers in a column, or returns null if the column doesn't exist.</summary>
     public int? NumbersIn(int column) => HasAny(_columns, column) ? Count(kind => HasAny(kind, column)) : null;
@@ -51,7 +51,7 @@ internal sealed class CustomerTable
             case RollingDeployScenario.Add:
                 _columns |= Mobile;
                 break;
-            case RollingDeployScenario.Copy when _columns == Columns:
+            case RollingDeployScenario.Copy when _columns == BothColumns:
                 Move(kind => HasAny(kind, Phone) ? kind | Mobile : kind);
                 break;
             case RollingDeployScenario.Rename:
@@ -88,24 +88,24 @@ internal sealed class CustomerTable
     {
         if (HasAny(_columns, version.Reads))
         {
-            Move(kind => IsNumberHiddenFrom(version, kind) ? kind | IsUnseen : kind);
+            Move(kind => IsNumberHiddenFrom(version, kind) ? kind | UnseenFlag : kind);
         }
     }
 
     private static bool HasAny(int bits, int mask) => (bits & mask) != 0;
 
     private static bool IsNumberHiddenFrom(DeployVersion version, int kind) =>
-        HasAny(kind, Columns) && !HasAny(kind, version.Reads);
+        HasAny(kind, BothColumns) && !HasAny(kind, version.Reads);
 
     private int Count(Func<int, bool> isCounted) =>
         Enumerable.Range(0, Kinds).Where(isCounted).Sum(kind => _customers[kind]);
 
-    private void Move(Func<int, int> becomes)
+    private void Move(Func<int, int> getNewKind)
     {
         var after = new int[Kinds];
         for (var kind = 0; kind < Kinds; kind++)
         {
-            after[becomes(kind)] += _customers[kind];
+            after[getNewKind(kind)] += _customers[kind];
         }
 
         _customers = after;

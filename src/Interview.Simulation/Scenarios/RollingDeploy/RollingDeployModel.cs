@@ -51,9 +51,9 @@ internal sealed class RollingDeployModel
 
     public void AddFacts(RunBuilder run)
     {
-        run.Fact(RollingDeployScenario.Lost, new WholeValue(Table.Lost), UntilReplaced(Table.Lost));
+        run.Fact(RollingDeployScenario.Lost, new WholeValue(Table.Lost), ExplainOldPodSignUps(Table.Lost));
         run.Fact(RollingDeployScenario.Unseen, new WholeValue(Table.Unseen), UnseenSteps());
-        run.Fact(RollingDeployScenario.Failed, new WholeValue(Table.Failed), UntilReplaced(Table.Failed));
+        run.Fact(RollingDeployScenario.Failed, new WholeValue(Table.Failed), ExplainOldPodSignUps(Table.Failed));
         run.Fact(RollingDeployScenario.Stored, new WholeValue(Table.Stored));
         run.Fact(
             RollingDeployScenario.Deploys,
@@ -77,21 +77,25 @@ internal sealed class RollingDeployModel
     };
 
     /// <summary>Returns all permutations of the steps.</summary>
-    private static IEnumerable<ImmutableArray<string>> Orders(ImmutableArray<string> steps)
+    private static IEnumerable<ImmutableArray<string>> Permutations(ImmutableArray<string> steps)
     {
         if (steps.IsEmpty)
         {
             return [steps];
         }
 
-        return steps.SelectMany((first, i) => Orders(steps.RemoveAt(i)).Select(rest => rest.Insert(0, first)));
+        return steps.SelectMany((first, i) =>
+        {
+            var permutationsOfRest = Permutations(steps.RemoveAt(i));
+            return permutationsOfRest.Select(rest => rest.Insert(0, first));
+        });
     }
 
-    private int SafeOrders() => Orders(StepsOf(RollingDeployScenario.CopyFirst))
+    private int SafeOrders() => Permutations(StepsOf(RollingDeployScenario.CopyFirst))
         .Select(order => Rollout.Run(order, Pods, Customers))
         .Count(table => table is { Lost: 0, Unseen: 0, Failed: 0 });
 
-    private ImmutableArray<FormulaStep> UntilReplaced(int count)
+    private ImmutableArray<FormulaStep> ExplainOldPodSignUps(int count)
     {
         const string Why = "Each old pod takes one sign-up after each step until it's replaced.";
         if (count == 0)

@@ -27,7 +27,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
 
     public Trace Run()
     {
-        foreach (var (done, step) in model.Steps.Index())
+        foreach (var (stepIndex, step) in model.Steps.Index())
         {
             if (DeployVersion.Of(step) is { } version)
             {
@@ -38,7 +38,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
                 Change(step, IsLast(step));
             }
 
-            _trace.Name($"finishes step {done + 1}");
+            _trace.Name($"finishes step {stepIndex + 1}");
             var table = _rollout.Table;
             _trace.SetData(new FinishedStep(step, _running, table.Stored, table.Unseen, table.Failed));
         }
@@ -75,9 +75,9 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
             Numbers(CustomerTable.Mobile));
         if (!isLast)
         {
-            var unseen = _rollout.Table.Unseen;
+            var unseenBefore = _rollout.Table.Unseen;
             _rollout.Serve();
-            AddSignUps(_running, model.Pods, unseen);
+            AddSignUps(_running, model.Pods, unseenBefore);
         }
     }
 
@@ -95,12 +95,12 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
         _running = version;
     }
 
-    /// <summary>Replaces some pods, one after the other.</summary>
+    /// <summary>Replaces each pod from <paramref name="first"/> to just before <paramref name="next"/>.</summary>
     private void Replace(int first, int next, DeployVersion version, bool isLast)
     {
-        var old = 0;
-        var replaced = 0;
-        var unseen = _rollout.Table.Unseen;
+        var oldVersionSignUps = 0;
+        var newVersionSignUps = 0;
+        var unseenBefore = _rollout.Table.Unseen;
         for (var pod = first; pod < next; pod++)
         {
             _rollout.Replace(pod, version);
@@ -109,8 +109,8 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
                 _rollout.Serve();
             }
 
-            old += _rollout.PodsWith(_running);
-            replaced += _rollout.PodsWith(version);
+            oldVersionSignUps += _rollout.PodsWith(_running);
+            newVersionSignUps += _rollout.PodsWith(version);
         }
 
         var which = next == first + 1 ? $"Pod {next} runs" : $"Pods {first + 1} to {next} run";
@@ -118,8 +118,8 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
             Pods, TraceEventKind.Local, $"{which} {version.Name} now.", new StateChange("replaced", $"{next}"));
         if (!isLast)
         {
-            AddSignUps(_running, old, unseen);
-            AddSignUps(version, replaced, unseen);
+            AddSignUps(_running, oldVersionSignUps, unseenBefore);
+            AddSignUps(version, newVersionSignUps, unseenBefore);
         }
     }
 

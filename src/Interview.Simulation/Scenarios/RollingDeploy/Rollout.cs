@@ -29,6 +29,8 @@ internal sealed class Rollout
         foreach (var step in plan)
         {
             var version = DeployVersion.Of(step);
+
+            // A table change happens at once, while a deploy replaces one pod at a time.
             var parts = version is null ? 1 : pods;
             for (var part = 0; part < parts; part++)
             {

@@ -10,34 +10,39 @@ namespace Interview.Simulation.Scenarios.RowLockReaders;
 /// </remarks>
 internal sealed class RowLockTimes
 {
+    private const int WriterThread = 0;
+    private const int ReaderThread = 1;
     private const int StepsOfWriter = 3;
-    private const int UpdateAfter = 2;
-    private const int CommitAfter = 5;
-    private const long Old = 100;
-    private const long New = Old + 10;
+    private const int UpdateAfterSeconds = 2;
+    private const int CommitAfterSeconds = 5;
+    private const long OldValue = 100;
+    private const long NewValue = OldValue + 10;
     private const long MicrosecondsPerSecond = 1_000_000;
 
-    private static readonly Turn Writer = new(0);
-    private static readonly Turn Reader = new(1);
+    private static readonly Turn Writer = new(WriterThread);
+    private static readonly Turn Reader = new(ReaderThread);
 
     public RowLockTimes(Settings settings)
     {
-        var writer = settings.Whole(RowLockReadersScenario.Writer);
-        var reader = settings.Whole(RowLockReadersScenario.Reader);
+        var writerStart = settings.Whole(RowLockReadersScenario.Writer);
+        var readerStart = settings.Whole(RowLockReadersScenario.Reader);
         Statement = settings.Text(RowLockReadersScenario.Statement);
         System = BuildSystem(Statement, settings.Text(RowLockReadersScenario.Isolation));
         (Turn Turn, int At)[] turns =
         [
-            (Writer, writer), (Writer, writer + UpdateAfter), (Writer, writer + CommitAfter), (Reader, reader),
+            (Writer, writerStart),
+            (Writer, writerStart + UpdateAfterSeconds),
+            (Writer, writerStart + CommitAfterSeconds),
+            (Reader, readerStart),
         ];
 
         // The sort is stable and T1 is listed first, so T1 wins ties.
         Run = ProgramRun.Of(
             System,
             turns.OrderBy(turn => turn.At).Select(turn => (turn.Turn, (long?)(turn.At * MicrosecondsPerSecond))));
-        Commit = writer + CommitAfter;
-        WaitSeconds = Waits() ? Commit - reader : 0;
-        Start = reader;
+        Commit = writerStart + CommitAfterSeconds;
+        WaitSeconds = Waits() ? Commit - readerStart : 0;
+        Start = readerStart;
     }
 
     public ProgramSystem System { get; }
@@ -55,12 +60,12 @@ internal sealed class RowLockTimes
     /// <summary>How long T2 waits.</summary>
     public int WaitSeconds { get; }
 
-    public bool IsRefused => Run.Last.Threads[1].End == ThreadEnd.Refused;
+    public bool IsRefused => Run.Last.Threads[ReaderThread].End == ThreadEnd.Refused;
 
     /// <summary>The value that T2 read or updated, or null if T2 was aborted.</summary>
-    public long? Seen => IsRefused ? null : Run.Last.Threads[1].Locals[0];
+    public long? Seen => IsRefused ? null : Run.Last.Threads[ReaderThread].Locals[0];
 
-    public bool SawNew => Seen > Old;
+    public bool SawNew => Seen > OldValue;
 
     /// <summary>Whether T2 saw a value that was not committed then.</summary>
     public bool IsDirty => Seen is { } seen && seen != CommittedValueAt(Start + WaitSeconds);
@@ -70,9 +75,9 @@ internal sealed class RowLockTimes
 
     /// <summary>Determines whether T2 has seen T1's write before T1 committed.</summary>
     public static bool SeesUncommitted(ProgramState state) =>
-        state.Threads[1].Locals[0] == New && state.Threads[0].Next < StepsOfWriter;
+        state.Threads[ReaderThread].Locals[0] == NewValue && state.Threads[WriterThread].Next < StepsOfWriter;
 
-    private long CommittedValueAt(int second) => second >= Commit ? New : Old;
+    private long CommittedValueAt(int second) => second >= Commit ? NewValue : OldValue;
 
     private bool Waits()
     {
@@ -101,9 +106,9 @@ internal sealed class RowLockTimes
         };
         var counted = statement == RowLockReadersScenario.Update ? "; update added = added + 1" : string.Empty;
         return new ProgramSystem(ProgramText.Parse(string.Create(CultureInfo.InvariantCulture, $"""
-            shared x = {Old}
+            shared x = {OldValue}
             shared added = 0
-            promise x = added + {Old}
+            promise x = added + {OldValue}
             thread T1
               begin read-committed; read x -> seen for update
               write x = seen + 10

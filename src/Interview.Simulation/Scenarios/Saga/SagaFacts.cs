@@ -10,15 +10,17 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
     private const int Trials = 5_000;
     private const int Digits = 3;
 
-    private readonly Fraction _rate = Number.ToFraction(settings.Number(SagaScenario.FailureRate));
+    private readonly Fraction _failureRate = Number.ToFraction(settings.Number(SagaScenario.FailureRate));
     private readonly bool _retries = settings.IsOn(SagaScenario.Retry);
 
-    private Fraction Success => Fraction.Of(_rate.Denominator - _rate.Numerator, _rate.Denominator);
+    private Fraction SuccessChance =>
+        Fraction.Of(_failureRate.Denominator - _failureRate.Numerator, _failureRate.Denominator);
 
-    /// <summary>Attempts are independent, so their number is geometric.</summary>
-    private Fraction MeanAttempts => _retries ? Fraction.Of(Success.Denominator, Success.Numerator) : Fraction.Of(1, 1);
+    /// <summary>The mean attempts per compensation. Attempts are independent, so their number is geometric.</summary>
+    private Fraction MeanAttempts =>
+        _retries ? Fraction.Of(SuccessChance.Denominator, SuccessChance.Numerator) : Fraction.Of(1, 1);
 
-    private Fraction CleanChance => _retries ? Fraction.Of(1, 1) : Success.ToThe(runs.Compensations);
+    private Fraction CleanChance => _retries ? Fraction.Of(1, 1) : SuccessChance.ToThe(runs.Compensations);
 
     public void AddFacts(RunBuilder run, ulong seed)
     {
@@ -55,7 +57,8 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
     {
         if (_retries)
         {
-            return Step("Independent attempts until one succeeds: 1 / (1 - q).", $"1 / {Success} = {MeanAttempts}");
+            return Step(
+                "Independent attempts until one succeeds: 1 / (1 - q).", $"1 / {SuccessChance} = {MeanAttempts}");
         }
 
         return Step("One attempt, with no retries.", $"1");
@@ -70,13 +73,13 @@ internal sealed class SagaFacts(Settings settings, SagaRuns runs)
 
         return Step(
             "Every compensation has to succeed on its only attempt.",
-            $"({Success})^{runs.Compensations} = {CleanChance}");
+            $"({SuccessChance})^{runs.Compensations} = {CleanChance}");
     }
 
     private Estimate Sample(ulong seed)
     {
         var random = new Xoshiro256(seed);
-        var rate = _rate.ToDouble();
+        var rate = _failureRate.ToDouble();
         return Draw.Share(Trials, () => _retries || AllSucceed(random, rate));
     }
 

@@ -12,6 +12,7 @@ internal sealed class SagaRuns
     private const long LatencyMicroseconds = 5_000;
     private const long ReaderReadsAtMicroseconds = 2 * LatencyMicroseconds;
     private const int NoFailingStep = 0;
+    private const int Orchestrator = 0;
     private const long EndMicroseconds = 1_000_000;
     private const int MaxShown = 5;
     private const int StepsShownAtEachEnd = 2;
@@ -22,14 +23,14 @@ internal sealed class SagaRuns
     public SagaRuns(Settings settings, ulong seed)
     {
         _options = ReadOptions(settings);
-        var smooth = Run(_options with { FailureChance = 0 }, seed);
-        SagaProcess[] ended = [.. smooth.States];
-        Forward = ended.OfType<SagaService>().Count(service => service.Effect != SagaEffect.Nothing);
-        Compensations = ended.OfType<SagaService>().Count(service => service.Effect == SagaEffect.Undone);
-        IsMisled = SagaPromises.IsMisled(ended);
+        var bestCase = Run(_options with { FailureChance = 0 }, seed);
+        SagaProcess[] bestCaseEnd = [.. bestCase.States];
+        Forward = bestCaseEnd.OfType<SagaService>().Count(service => service.Effect != SagaEffect.Nothing);
+        Compensations = bestCaseEnd.OfType<SagaService>().Count(service => service.Effect == SagaEffect.Undone);
+        IsMisled = SagaPromises.IsMisled(bestCaseEnd);
 
         // In the worst run the first compensation fails once, whatever the chance of that is.
-        var worst = smooth;
+        var worst = bestCase;
         if (Compensations > 0 && _options.FailureChance > 0)
         {
             var failsOnce = _options with
@@ -41,9 +42,9 @@ internal sealed class SagaRuns
             worst = Run(failsOnce, seed);
         }
 
-        SagaProcess[] worstEnd = [.. worst.States];
-        IsClean = SagaPromises.IsClean(worstEnd);
-        Outcome = ((SagaOrchestrator)worstEnd[0]).Stage switch
+        SagaProcess[] worstCaseEnd = [.. worst.States];
+        IsClean = SagaPromises.IsClean(worstCaseEnd);
+        Outcome = ((SagaOrchestrator)worstCaseEnd[Orchestrator]).Stage switch
         {
             SagaStage.Done => SagaScenario.AllDone,
             SagaStage.Compensated => SagaScenario.AllCompensated,
@@ -118,7 +119,7 @@ internal sealed class SagaRuns
                 CultureInfo.InvariantCulture,
                 $"The compensation of step {_options.FailingStep - 1} is not tried again: "
                 + $"{InForce} in force, although the saga has failed.");
-            return (EndMicroseconds, 0, text);
+            return (EndMicroseconds, Orchestrator, text);
         }
 
         if (IsMisled)

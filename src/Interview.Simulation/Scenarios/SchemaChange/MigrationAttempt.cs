@@ -7,7 +7,8 @@ namespace Interview.Simulation.Scenarios.SchemaChange;
 /// <param name="Rate">The requests per second that use the table.</param>
 internal sealed record MigrationAttempt(long StartMs, long EndMs, bool GetsLock, int Rate)
 {
-    private const long Second = 1000;
+    private const long MsPerSecond = 1000;
+    private const long MicrosecondsPerSecond = 1_000_000;
 
     /// <summary>The zero-based number of the first blocked request.</summary>
     public long First => FirstFrom(StartMs);
@@ -17,17 +18,17 @@ internal sealed record MigrationAttempt(long StartMs, long EndMs, bool GetsLock,
 
     /// <summary>The first blocked request's wait in seconds, or 0 if no request is blocked.</summary>
     public Fraction LongestWait =>
-        Waiting == 0 ? Fraction.Of(0, 1) : Fraction.Of((EndMs * Rate) - (First * Second), Second * Rate);
+        Waiting == 0 ? Fraction.Of(0, 1) : Fraction.Of((EndMs * Rate) - (First * MsPerSecond), MsPerSecond * Rate);
 
     /// <summary>Returns a blocked request's arrival time, in microseconds.</summary>
     /// <param name="place">The request's zero-based position in the queue.</param>
-    public long ArrivesAtMicroseconds(long place) => (First + place) * Second * Second / Rate;
+    public long ArrivesAtMicroseconds(long place) => (First + place) * MicrosecondsPerSecond / Rate;
 
     /// <summary>Returns the seconds from the start of the attempt to a blocked request's arrival.</summary>
     /// <param name="place">The request's zero-based position in the queue.</param>
     public Fraction SecondsUntil(long place) =>
-        Fraction.Of(((First + place) * Second) - (StartMs * Rate), Second * Rate);
+        Fraction.Of(((First + place) * MsPerSecond) - (StartMs * Rate), MsPerSecond * Rate);
 
     /// <summary>Returns the number of the first request that arrives at or after the given time.</summary>
-    private long FirstFrom(long atMs) => ((atMs * Rate) + Second - 1) / Second;
+    private long FirstFrom(long atMs) => ((atMs * Rate) + MsPerSecond - 1) / MsPerSecond;
 }

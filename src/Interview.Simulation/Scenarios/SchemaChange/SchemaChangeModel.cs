@@ -5,7 +5,7 @@ namespace Interview.Simulation.Scenarios.SchemaChange;
 /// <summary>A migration's lock attempts in <c>schema-change</c>, and the requests that they block.</summary>
 internal sealed class SchemaChangeModel
 {
-    private const int Second = 1000;
+    private const int MsPerSecond = 1000;
 
     private readonly int _rate;
 
@@ -14,10 +14,11 @@ internal sealed class SchemaChangeModel
         _rate = settings.Whole(SchemaChangeScenario.Rate);
         Change = settings.Text(SchemaChangeScenario.Change);
         Connections = settings.Whole(SchemaChangeScenario.Connections);
-        ReportMs = settings.Whole(SchemaChangeScenario.Report) * Second;
+        ReportMs = settings.Whole(SchemaChangeScenario.Report) * MsPerSecond;
         TimeoutMs = settings.Whole(SchemaChangeScenario.LockTimeout);
-        WorkMs = Change == SchemaChangeScenario.ChangeType ? settings.Whole(SchemaChangeScenario.Rewrite) * Second : 0;
-        Tries = [.. TriesWith(TimeoutMs + (settings.Whole(SchemaChangeScenario.RetryAfter) * Second))];
+        var rewritesTable = Change == SchemaChangeScenario.ChangeType;
+        WorkMs = rewritesTable ? settings.Whole(SchemaChangeScenario.Rewrite) * MsPerSecond : 0;
+        Tries = [.. TriesWith(TimeoutMs + (settings.Whole(SchemaChangeScenario.RetryAfter) * MsPerSecond))];
         Worst = Tries.MaxBy(attempt => attempt.Waiting)!;
         Longest = Tries.MaxBy(attempt => attempt.LongestWait.ToDouble())!.LongestWait;
     }
@@ -48,7 +49,7 @@ internal sealed class SchemaChangeModel
     public int Changes => Change == SchemaChangeScenario.ExpandContract ? 2 : 1;
 
     /// <summary>When a change gets its lock, in seconds.</summary>
-    public Fraction LockAfter => Fraction.Of(Tries[^1].EndMs - WorkMs, Second);
+    public Fraction LockAfter => Fraction.Of(Tries[^1].EndMs - WorkMs, MsPerSecond);
 
     /// <summary>The total number of blocked requests, across all changes.</summary>
     public long Delayed => Changes * Tries.Sum(attempt => attempt.Waiting);
@@ -59,6 +60,7 @@ internal sealed class SchemaChangeModel
     public Fraction? NoConnectionAfter =>
         Tries.FirstOrDefault(attempt => attempt.Waiting > Connections)?.SecondsUntil(Connections);
 
+    /// <summary>Whether no request waits longer than 1 second.</summary>
     public bool Holds => Longest.Numerator <= Longest.Denominator;
 
     private IEnumerable<MigrationAttempt> TriesWith(int intervalMs)

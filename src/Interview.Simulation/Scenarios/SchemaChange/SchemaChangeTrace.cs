@@ -12,7 +12,7 @@ internal sealed class SchemaChangeTrace
     private const int App = 2;
     private const int Table = 3;
     private const int MaxUngroupedRequests = 4;
-    private const long Millisecond = 1000;
+    private const long MicrosecondsPerMs = 1000;
 
     private readonly SchemaChangeModel _model;
     private readonly List<(long AtMicroseconds, Action AddToTrace)> _steps = [];
@@ -27,7 +27,7 @@ internal sealed class SchemaChangeTrace
         _model = model;
         if (model.ReportMs > 0)
         {
-            _steps.Add((model.ReportMs * Millisecond, EndReport));
+            _steps.Add((model.ReportMs * MicrosecondsPerMs, EndReport));
         }
 
         Plan(model.Tries[0]);
@@ -58,7 +58,7 @@ internal sealed class SchemaChangeTrace
 
     private void Plan(MigrationAttempt attempt)
     {
-        _steps.Add((attempt.StartMs * Millisecond, () => Start(attempt)));
+        _steps.Add((attempt.StartMs * MicrosecondsPerMs, () => Start(attempt)));
         for (var place = 0; place < Math.Min(MaxUngroupedRequests, attempt.Waiting); place++)
         {
             var number = place + 1;
@@ -75,7 +75,7 @@ internal sealed class SchemaChangeTrace
             _steps.Add((attempt.ArrivesAtMicroseconds(attempt.Waiting - 1), () => RequestMore(attempt.Waiting)));
         }
 
-        _steps.Add((attempt.EndMs * Millisecond, () => End(attempt)));
+        _steps.Add((attempt.EndMs * MicrosecondsPerMs, () => End(attempt)));
     }
 
     private void EndReport() =>

@@ -20,6 +20,8 @@ internal sealed class ShuffleShardingScenario : IScenario
     private const string Failing = "failing";
     private const string FewFail = "few-fail";
     private const int Tenants = 4;
+    private const int BadTenant = 0;
+    private const int MaxFailingPercent = 5;
 
     public string Id => "shuffle-sharding";
 
@@ -68,7 +70,7 @@ internal sealed class ShuffleShardingScenario : IScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var shards = new TenantShards(settings);
-        var holds = 20 * shards.Failing.Numerator <= shards.Failing.Denominator;
+        var holds = 100 * shards.Failing.Numerator <= MaxFailingPercent * shards.Failing.Denominator;
         var reason = $"Requests fail for {ProseNumber.Of((long)shards.Failing.Numerator)} in "
             + $"{ProseNumber.Of((long)shards.Failing.Denominator)} of the other tenants, and 1 in 20 is allowed.";
         return new RunBuilder(this, settings, seed)
@@ -101,11 +103,12 @@ internal sealed class ShuffleShardingScenario : IScenario
             .. Enumerable.Range(0, Tenants).Select(tenant => new Lane($"Tenant {(char)('A' + tenant)}", "tenant")),
             .. Enumerable.Range(1, shards.Shown).Select(server => new Lane($"S{server}", "server")),
         ]);
-        var dead = shards.Examples[0];
+        var dead = shards.Examples[BadTenant];
         foreach (var server in dead)
         {
             trace.Deliver(
-                0, Tenants + server, $"Tenant A sends its bad request to S{server + 1}.", $"S{server + 1} gets it.");
+                BadTenant, Tenants + server, $"Tenant A sends its bad request to S{server + 1}.",
+                $"S{server + 1} gets it.");
             trace.Add(Tenants + server, TraceEventKind.Crash, $"S{server + 1} crashes.");
         }
 
@@ -119,7 +122,7 @@ internal sealed class ShuffleShardingScenario : IScenario
                 new StateChange("state", state));
         }
 
-        trace.Add(0, holds ? TraceEventKind.Local : TraceEventKind.Violation, reason);
+        trace.Add(BadTenant, holds ? TraceEventKind.Local : TraceEventKind.Violation, reason);
         return trace.Build();
     }
 

@@ -39,13 +39,15 @@ internal sealed class TenantShards(Settings settings)
         get
         {
             var size = Math.Min(Size, Shown);
+
+            // The second tenant shares the first one's fixed group or, if shuffled, its last server (unless it has
+            // only one). Shards wrap around at the last server in use.
             int[] starts = IsShuffled ? [0, Math.Max(1, size - 1), size + 1, (2 * size) + 1] : [0, 0, size, 2 * size];
-            var used = IsShuffled ? Shown : Shown / size * size;
-            return
-            [
-                .. starts.Select(
-                    start => Enumerable.Range(start, size).Select(server => server % used).ToImmutableArray()),
-            ];
+            var serversInUse = IsShuffled ? Shown : Shown / size * size;
+            return [.. starts.Select(ShardFrom)];
+
+            ImmutableArray<int> ShardFrom(int start) =>
+                [.. Enumerable.Range(start, size).Select(server => server % serversInUse)];
         }
     }
 

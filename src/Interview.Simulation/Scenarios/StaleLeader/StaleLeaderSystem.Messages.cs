@@ -8,26 +8,26 @@ internal sealed partial class StaleLeaderSystem
 {
     private GuardedCommand<StaleLeaderState> Deliver(StaleLeaderState state)
     {
-        var rest = state with { UnderWay = StaleLeaderMessage.None };
-        var leader = state.NewLeads ? New : Old;
+        var delivered = state with { UnderWay = StaleLeaderMessage.None };
+        var leader = state.NewLeads ? S2 : S1;
         var name = Lanes[leader].Id;
         return state.UnderWay switch
         {
-            StaleLeaderMessage.VoteRequest => Can("S3 votes for S2", rest with { NewLeads = true }, writer =>
+            StaleLeaderMessage.VoteRequest => Can("S3 votes for S2", delivered with { NewLeads = true }, writer =>
             {
-                writer.Receive(Third, "message", "S3 gets the request and votes for S2.");
+                writer.Receive(S3, "message", "S3 gets the request and votes for S2.");
                 if (model.HasFiveServers)
                 {
-                    writer.Exchange(Fifth, New, "S5 votes for S2, too.", "S2 gets the vote of S5.");
+                    writer.Exchange(S5, S2, "S5 votes for S2, too.", "S2 gets the vote of S5.");
                 }
 
-                writer.Exchange(Third, New, "S3 sends its vote.", $"S2 leads term 2 with {model.WinningVotes}.");
+                writer.Exchange(S3, S2, "S3 sends its vote.", $"S2 leads term 2 with {model.WinningVotes}.");
             }),
             StaleLeaderMessage.Write => Can(
                 $"{name} stores the new value with a majority",
-                rest with { IsStored = true, UnderWay = StaleLeaderMessage.Acknowledgement },
+                delivered with { IsStored = true, UnderWay = StaleLeaderMessage.Acknowledgement },
                 writer => Store(writer, state, leader)),
-            _ => Can("the writer learns that its write is done", rest with { IsAcknowledged = true }, writer =>
+            _ => Can("the writer learns that its write is done", delivered with { IsAcknowledged = true }, writer =>
             {
                 writer.Receive(Writer, "message", "The writer gets the acknowledgement.");
                 writer.AddEvent(Writer, TraceEventKind.Return, "The write is done.");
@@ -39,10 +39,10 @@ internal sealed partial class StaleLeaderSystem
     {
         var name = Lanes[leader].Id;
         writer.Receive(leader, "message", $"{name} stores the new value.");
-        int[] servers = model.HasFiveServers ? [Old, New, Third, Fourth, Fifth] : [Old, New, Third];
+        int[] servers = model.HasFiveServers ? [S1, S2, S3, S4, S5] : [S1, S2, S3];
         foreach (var other in servers)
         {
-            var isCutOff = state.IsCut && (other is Old or Fourth);
+            var isCutOff = state.IsCut && (other is S1 or S4);
             if (other != leader && !isCutOff)
             {
                 writer.Exchange(
@@ -60,8 +60,8 @@ internal sealed partial class StaleLeaderSystem
     {
         var (what, lane) = state.UnderWay switch
         {
-            StaleLeaderMessage.VoteRequest => ("the request of S2 for a vote", Third),
-            StaleLeaderMessage.Write => ("the write", state.NewLeads ? New : Old),
+            StaleLeaderMessage.VoteRequest => ("the request of S2 for a vote", S3),
+            StaleLeaderMessage.Write => ("the write", state.NewLeads ? S2 : S1),
             _ => ("the acknowledgement", Writer),
         };
         var name = $"{what} is lost";

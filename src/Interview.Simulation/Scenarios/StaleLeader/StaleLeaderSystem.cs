@@ -13,13 +13,13 @@ namespace Interview.Simulation.Scenarios.StaleLeader;
 internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
     : GuardedSystem<StaleLeaderState>(StaleLeaderTrace.ListLanes(model))
 {
-    private const int Old = 0;
-    private const int New = 1;
-    private const int Third = 2;
+    private const int S1 = 0;
+    private const int S2 = 1;
+    private const int S3 = 2;
     private const int Writer = 3;
     private const int Reader = 4;
-    private const int Fourth = 5;
-    private const int Fifth = 6;
+    private const int S4 = 5;
+    private const int S5 = 6;
 
     /// <summary>The stages in time order. Ties keep the order below.</summary>
     private readonly ImmutableArray<(int AtMs, StaleLeaderPart Part)> _parts =
@@ -33,8 +33,8 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
     ];
 
     public override StaleLeaderState Initial { get; } = new(
-        0, StaleLeaderMessage.None, IsCut: false, NewLeads: false, IsStored: false, IsAcknowledged: false, Answer: null,
-        IsStale: false, Losses: 1);
+        Stage: 0, StaleLeaderMessage.None, IsCut: false, NewLeads: false, IsStored: false, IsAcknowledged: false,
+        Answer: null, IsStale: false, Losses: 1);
 
     public override ImmutableArray<Promise<StaleLeaderState>> Promises { get; } =
     [
@@ -49,10 +49,10 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
 
     public override IEnumerable<StateChange> Shown(StaleLeaderState state, int lane) => lane switch
     {
-        Old => [new("role", LeadsAsOld(state) ? "leader of term 1" : "follower"), Value(OldHasNewValue(state))],
-        New => [new("role", state.NewLeads ? "leader of term 2" : "follower"), Value(state.IsStored)],
-        Fourth => [Value(OldHasNewValue(state))],
-        Third or Fifth => [new("voted for", state.NewLeads ? "S2" : "S1"), Value(state.IsStored)],
+        S1 => [new("role", S1BelievesItLeads(state) ? "leader of term 1" : "follower"), Value(S1HasNewValue(state))],
+        S2 => [new("role", state.NewLeads ? "leader of term 2" : "follower"), Value(state.IsStored)],
+        S4 => [Value(S1HasNewValue(state))],
+        S3 or S5 => [new("voted for", state.NewLeads ? "S2" : "S1"), Value(state.IsStored)],
         Writer => [new("write", state.IsAcknowledged ? "acknowledged" : "not acknowledged")],
         _ => [new("read", state.Answer ?? "nothing yet")],
     };
@@ -83,29 +83,29 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
     private static StateChange Value(bool isNew) => new("value", isNew ? "new" : "old");
 
     /// <summary>Determines whether S1 believes that it leads: it was never replaced, or doesn't know.</summary>
-    private static bool LeadsAsOld(StaleLeaderState state) => state.IsCut || !state.NewLeads;
+    private static bool S1BelievesItLeads(StaleLeaderState state) => state.IsCut || !state.NewLeads;
 
     /// <summary>Determines whether S1 has the new value, which requires that it isn't partitioned.</summary>
-    private static bool OldHasNewValue(StaleLeaderState state) => state.IsStored && !state.IsCut;
+    private static bool S1HasNewValue(StaleLeaderState state) => state.IsStored && !state.IsCut;
 
     private GuardedCommand<StaleLeaderState>[] Begin(StaleLeaderState now) =>
     [
-        Can($"S1 is cut off from {model.MajoritySide}", now with { IsCut = true }, Old, TraceEventKind.Partition),
-        Can($"S1 stays in touch with {model.MajoritySide}", now, Old, TraceEventKind.Local),
+        Can($"S1 is cut off from {model.MajoritySide}", now with { IsCut = true }, S1, TraceEventKind.Partition),
+        Can($"S1 stays in touch with {model.MajoritySide}", now, S1, TraceEventKind.Local),
     ];
 
     private GuardedCommand<StaleLeaderState> Elect(StaleLeaderState now)
     {
         if (!now.IsCut)
         {
-            return Can("S2 hears S1 and does not stand", now, New, TraceEventKind.Local);
+            return Can("S2 hears S1 and does not stand", now, S2, TraceEventKind.Local);
         }
 
         var next = now with { UnderWay = StaleLeaderMessage.VoteRequest };
         return Can("S2 stands and asks S3 for its vote", next, writer =>
         {
-            writer.AddEvent(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
-            writer.Send(New, "message", "S2 asks S3 for its vote in term 2.");
+            writer.AddEvent(S2, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
+            writer.Send(S2, "message", "S2 asks S3 for its vote in term 2.");
         });
     }
 
@@ -114,15 +114,15 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
         const string Name = "S1 hears the others again";
         if (!now.IsCut)
         {
-            return Can("S1 has heard the others all the time", now, Old, TraceEventKind.Local);
+            return Can("S1 has heard the others all the time", now, S1, TraceEventKind.Local);
         }
 
         return Can(Name, now with { IsCut = false }, writer =>
         {
-            writer.AddEvent(Old, TraceEventKind.Heal, Sentence(Name));
+            writer.AddEvent(S1, TraceEventKind.Heal, Sentence(Name));
             if (now.NewLeads)
             {
-                writer.Exchange(New, Old, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
+                writer.Exchange(S2, S1, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
             }
         });
     }
@@ -164,17 +164,17 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
         return Can("the reader asks S1", now with { Answer = answer, IsStale = isStale }, writer =>
         {
             writer.AddEvent(Reader, TraceEventKind.Invoke, "The reader reads.");
-            var reaction = LeadsAsOld(now)
+            var reaction = S1BelievesItLeads(now)
                 ? "S1 believes that it leads."
                 : "S1 knows that it no longer leads, and asks S2.";
-            writer.Exchange(Reader, Old, "The reader asks S1 for the value.", reaction);
+            writer.Exchange(Reader, S1, "The reader asks S1 for the value.", reaction);
             if (answer == StaleLeaderModel.NoAnswer)
             {
                 writer.AddEvent(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");
             }
             else
             {
-                writer.Exchange(Old, Reader, $"S1 answers with the {answer}.", $"The reader gets the {answer}.");
+                writer.Exchange(S1, Reader, $"S1 answers with the {answer}.", $"The reader gets the {answer}.");
             }
         });
     }

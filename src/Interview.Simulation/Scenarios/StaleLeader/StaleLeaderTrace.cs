@@ -8,13 +8,13 @@ namespace Interview.Simulation.Scenarios.StaleLeader;
 /// <summary>Builds the trace of the partition, the election, the write, and the read, in time order.</summary>
 internal sealed class StaleLeaderTrace(StaleLeaderModel model)
 {
-    private const int Old = 0;
-    private const int New = 1;
-    private const int Third = 2;
+    private const int S1 = 0;
+    private const int S2 = 1;
+    private const int S3 = 2;
     private const int Writer = 3;
     private const int Reader = 4;
-    private const int Fourth = 5;
-    private const int Fifth = 6;
+    private const int S4 = 5;
+    private const int S5 = 6;
 
     private readonly TraceBuilder _trace = new(ListLanes(model));
 
@@ -57,25 +57,25 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
 
     private void Isolate()
     {
-        _trace.Add(Old, TraceEventKind.Local, "S1 leads term 1 and has just had its heartbeat answered.");
-        _trace.Add(Old, TraceEventKind.Partition, $"S1 is cut off from {model.MajoritySide} and does not know it.");
+        _trace.Add(S1, TraceEventKind.Local, "S1 leads term 1 and has just had its heartbeat answered.");
+        _trace.Add(S1, TraceEventKind.Partition, $"S1 is cut off from {model.MajoritySide} and does not know it.");
         if (model.HasFiveServers)
         {
-            _trace.Add(Fourth, TraceEventKind.Local, "S4 is cut off, too, and keeps following S1.");
+            _trace.Add(S4, TraceEventKind.Local, "S4 is cut off, too, and keeps following S1.");
         }
     }
 
     private void Elect()
     {
-        _trace.Add(New, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands in term 2.");
-        Exchange(New, Third, "S2 asks S3 for its vote.", "S3 gets the request and votes for S2.", "S3 sends its vote.");
+        _trace.Add(S2, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands in term 2.");
+        Exchange(S2, S3, "S2 asks S3 for its vote.", "S3 gets the request and votes for S2.", "S3 sends its vote.");
         if (model.HasFiveServers)
         {
-            Exchange(New, Fifth, "S2 asks S5 for its vote.", "S5 votes for S2.", "S5 sends its vote.");
+            Exchange(S2, S5, "S2 asks S5 for its vote.", "S5 votes for S2.", "S5 sends its vote.");
         }
 
         _trace.Add(
-            New,
+            S2,
             TraceEventKind.Local,
             $"S2 leads term 2 with {model.WinningVotes}.",
             new StateChange("role", "leader"));
@@ -83,24 +83,24 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
 
     private void Heal()
     {
-        _trace.Add(Old, TraceEventKind.Heal, $"After {ProseNumber.Of(model.HealsAt)} ms S1 hears the others again.");
-        var sent = _trace.Add(New, TraceEventKind.Send, "S2 sends S1 a heartbeat of term 2.");
+        _trace.Add(S1, TraceEventKind.Heal, $"After {ProseNumber.Of(model.HealsAt)} ms S1 hears the others again.");
+        var sent = _trace.Add(S2, TraceEventKind.Send, "S2 sends S1 a heartbeat of term 2.");
         _trace.Receive(
-            Old, sent, "S1 learns of term 2 and steps down.", new StateChange("role", "follower"));
+            S1, sent, "S1 learns of term 2 and steps down.", new StateChange("role", "follower"));
     }
 
     private void Write()
     {
         _trace.Add(Writer, TraceEventKind.Invoke, "The writer writes the new value.");
         var asked = _trace.Add(Writer, TraceEventKind.Send, "The writer sends the new value to S2.");
-        _trace.Receive(New, asked, "S2 stores the new value.", new StateChange("value", "new"));
-        Exchange(New, Third, "S2 sends the new value to S3.", "S3 stores the new value.", "S3 confirms to S2.");
+        _trace.Receive(S2, asked, "S2 stores the new value.", new StateChange("value", "new"));
+        Exchange(S2, S3, "S2 sends the new value to S3.", "S3 stores the new value.", "S3 confirms to S2.");
         if (model.HasFiveServers)
         {
-            Exchange(New, Fifth, "S2 sends the new value to S5.", "S5 stores the new value.", "S5 confirms to S2.");
+            Exchange(S2, S5, "S2 sends the new value to S5.", "S5 stores the new value.", "S5 confirms to S2.");
         }
 
-        var done = _trace.Add(New, TraceEventKind.Send, "S2 has a majority and acknowledges the write.");
+        var done = _trace.Add(S2, TraceEventKind.Send, "S2 has a majority and acknowledges the write.");
         _trace.Receive(Writer, done, "The writer gets the acknowledgement.");
         _trace.Add(Writer, TraceEventKind.Return, "The write is done.");
     }
@@ -109,19 +109,19 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
     {
         _trace.Add(Reader, TraceEventKind.Invoke, "The reader reads.");
         var asked = _trace.Add(Reader, TraceEventKind.Send, "The reader asks S1 for the value.");
-        _trace.Receive(Old, asked, $"S1 gets the question. {DescribeOldLeaderReaction()}");
+        _trace.Receive(S1, asked, $"S1 gets the question. {DescribeOldLeaderReaction()}");
         if (model.Answer == StaleLeaderModel.NoAnswer)
         {
             _trace.Add(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");
             return;
         }
 
-        var speaker = Old;
+        var speaker = S1;
         if (model.IsHealed)
         {
-            var passedOn = _trace.Add(Old, TraceEventKind.Send, "S1 passes the question on to S2.");
-            _trace.Receive(New, passedOn, "S2 gets the question.");
-            speaker = New;
+            var passedOn = _trace.Add(S1, TraceEventKind.Send, "S1 passes the question on to S2.");
+            _trace.Receive(S2, passedOn, "S2 gets the question.");
+            speaker = S2;
         }
 
         var answered = _trace.Add(speaker, TraceEventKind.Send, $"S{speaker + 1} answers with the {model.Answer}.");
