@@ -6,6 +6,9 @@ namespace Interview.Simulation;
 /// <summary>An exact rational number in lowest terms; the denominator is positive.</summary>
 public sealed record Fraction
 {
+    /// <summary>The number of bits that a term keeps when it is converted to a double.</summary>
+    private const int MaxTermBits = 1000;
+
     private Fraction(BigInteger numerator, BigInteger denominator)
     {
         Numerator = numerator;
@@ -45,8 +48,8 @@ public sealed record Fraction
         }
 
         var parts = number.ToString($"E{significantDigits - 1}", CultureInfo.InvariantCulture).Split('E');
-        var written = parts[0].Replace(".", "", StringComparison.Ordinal);
-        var digits = BigInteger.Parse(written, CultureInfo.InvariantCulture);
+        var significand = parts[0].Replace(".", "", StringComparison.Ordinal);
+        var digits = BigInteger.Parse(significand, CultureInfo.InvariantCulture);
         var power = int.Parse(parts[1], CultureInfo.InvariantCulture) - significantDigits + 1;
         return power >= 0 ? Of(digits * BigInteger.Pow(10, power), 1) : Of(digits, BigInteger.Pow(10, -power));
     }
@@ -64,7 +67,7 @@ public sealed record Fraction
     public double ToDouble()
     {
         // A double overflows beyond 1023 bits, so shift both terms right by the same amount.
-        var excess = (int)Math.Max(0, Math.Max(Numerator.GetBitLength(), Denominator.GetBitLength()) - 1000);
+        var excess = (int)Math.Max(0, Math.Max(Numerator.GetBitLength(), Denominator.GetBitLength()) - MaxTermBits);
         return (double)(Numerator >> excess) / (double)(Denominator >> excess);
     }
 

@@ -7,15 +7,15 @@ namespace Interview.Simulation.Formulas;
 /// </remarks>
 internal static class ErrorFunction
 {
-    private const double SeriesUntil = 2;
-    private const int Depth = 100;
+    private const double SeriesUpperBound = 2;
+    private const int Terms = 100;
 
     /// <summary>erfc(x) = 2 / sqrt(pi) times the integral of exp(-t²) from x to infinity.</summary>
     /// <param name="x">At least 0.</param>
     public static double Complement(double x)
     {
         var density = Math.Exp(-x * x) / Math.Sqrt(Math.PI);
-        return x < SeriesUntil ? 1 - (2 * density * Series(x)) : density / Continued(x);
+        return x < SeriesUpperBound ? 1 - (2 * density * Series(x)) : density / ContinuedFraction(x);
     }
 
     /// <summary>The integral of erfc(t) from x to infinity.</summary>
@@ -28,7 +28,7 @@ internal static class ErrorFunction
     {
         var term = x;
         var sum = x;
-        for (var i = 1; i <= Depth; i++)
+        for (var i = 1; i <= Terms; i++)
         {
             term *= 2 * x * x / ((2 * i) + 1);
             sum += term;
@@ -38,10 +38,10 @@ internal static class ErrorFunction
     }
 
     /// <summary>x + (1/2) / (x + (2/2) / (x + (3/2) / (x + …)))</summary>
-    private static double Continued(double x)
+    private static double ContinuedFraction(double x)
     {
         var fraction = x;
-        for (var i = Depth; i > 0; i--)
+        for (var i = Terms; i > 0; i--)
         {
             fraction = x + (i / 2.0 / fraction);
         }

@@ -22,8 +22,9 @@ internal static class ProseTime
 
     private static string FormatInUnit(double number, string unit)
     {
-        // Less than a day must not round up to 24 hours.
-        var text = ProseNumber.Rounded(number, unit == "hour" ? 24 : 1);
+        // Less than a day must not round up to 24 hours. In other units, a number must not round to exactly 1.
+        var limit = unit == "hour" ? 24 : 1;
+        var text = ProseNumber.Rounded(number, limit);
         return ProseNumber.Count(text, unit);
     }
 }

@@ -18,7 +18,7 @@ internal sealed class DoneOperations
     private readonly ulong[] _words;
 
     /// <summary>Gives each operation its bit.</summary>
-    /// <param name="operations">How many there are.</param>
+    /// <param name="operations">The number of operations.</param>
     /// <param name="events">Their calls and returns in order; an open operation has no return.</param>
     public DoneOperations(int operations, ReadOnlySpan<(int Operation, bool IsReturn)> events)
     {

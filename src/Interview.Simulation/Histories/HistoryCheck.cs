@@ -38,9 +38,9 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
                 return ConsistencyResult.Unknown(budget.Used);
             }
 
-            int[] open = [.. Enumerable.Range(0, parts.Length).Where(part => !orders.ContainsKey(part))];
-            var results = Search([.. open.Select(part => parts[part])], budget, maxStates);
-            foreach (var (index, found) in open.Zip(results))
+            int[] undecided = [.. Enumerable.Range(0, parts.Length).Where(part => !orders.ContainsKey(part))];
+            var results = Search([.. undecided.Select(part => parts[part])], budget, maxStates);
+            foreach (var (index, found) in undecided.Zip(results))
             {
                 if (found.Outcome == Outcome.Illegal)
                 {
@@ -68,8 +68,8 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
         }
 
         var searches = Array.ConvertAll(parts, part => new SpeculativeSearch(
-            own => rule.Find(model, GetOperations(part), own), budget.CreateIndependent(maxStates)));
-        Processors.RunParallel(searches.Length, processor => searches[processor].Run());
+            searchBudget => rule.Find(model, GetOperations(part), searchBudget), budget.CreateIndependent(maxStates)));
+        Processors.RunParallel(searches.Length, index => searches[index].Run());
         return searches.Select(search => search.Charge(budget));
     }
 
@@ -102,9 +102,9 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
     {
         IllegalCore? core = null;
         var isLongRealTimeHistory = operations.Length >= LongHistory && rule is RealTimeOrder;
-        if (isLongRealTimeHistory && blocking is not null && model is IKnowsContradictions<TOperation, TResult> known)
+        if (isLongRealTimeHistory && blocking is not null && model is IKnowsContradictions<TOperation, TResult> finder)
         {
-            core = known.CoreNear(operations, blocking.Value, budget);
+            core = finder.CoreNear(operations, blocking.Value, budget);
         }
 
         core ??= new CoreSearch<TState, TOperation, TResult>(model, operations, rule, budget).Find();

@@ -57,7 +57,7 @@ public sealed partial record HistoryFile(
         var lines = Lines(text, times);
         try
         {
-            var defaultInitial = GetVerb().IsMatch(text) ? InitialOf(lines) : "0";
+            var defaultInitial = GetKeywordRegex().IsMatch(text) ? InitialOf(lines) : "0";
             return Of(lines, initial ?? defaultInitial) with { Notation = times.Notation };
         }
         catch (FormatException error)
@@ -100,8 +100,8 @@ public sealed partial record HistoryFile(
     private static ImmutableArray<Operation<Request, string>> Lines(string text, HistoryTimes times) =>
         text.TrimStart() is ['{' or '[', ..] ? HistoryJson.Read(text, times) : HistoryText.Read(text, times);
 
-    [GeneratedRegex(@"\bget\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, -1)]
-    private static partial Regex GetVerb();
+    [GeneratedRegex(@"\bget\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, matchTimeoutMilliseconds: -1)]
+    private static partial Regex GetKeywordRegex();
 
     /// <summary>Infers the initial value from reads of unwritten values, preferring 0.</summary>
     private static string InitialOf(ImmutableArray<Operation<Request, string>> operations) =>
@@ -149,11 +149,11 @@ public sealed partial record HistoryFile(
 
     private static HistoryFile OfTexts(ImmutableArray<Operation<Request, string>> operations)
     {
-        var wrong = operations.FirstOrDefault(
+        var unsupported = operations.FirstOrDefault(
             operation => operation.Input.Verb is not (Verb.Read or Verb.Write or Verb.Append));
-        if (wrong is not null)
+        if (unsupported is not null)
         {
-            throw new FormatException($"A string supports read, write, and append, but not “{wrong.Input}”.");
+            throw new FormatException($"A string supports read, write, and append, but not “{unsupported.Input}”.");
         }
 
         return new HistoryFile(operations, ObjectKind.Text, string.Empty);
@@ -162,11 +162,12 @@ public sealed partial record HistoryFile(
     private static HistoryFile Of(ImmutableArray<Operation<Request, string>> operations, string initial)
     {
         var kind = ObjectKinds.Of(operations);
-        var wrong = operations.FirstOrDefault(
+        var unsupported = operations.FirstOrDefault(
             operation => operation.Input.Verb == Verb.Add && !IsWholeNumber(operation.Input.Value));
-        if (wrong is not null)
+        if (unsupported is not null)
         {
-            throw new FormatException($"A counter can only add whole numbers, but the history has “{wrong.Input}”.");
+            throw new FormatException(
+                $"A counter can only add whole numbers, but the history has “{unsupported.Input}”.");
         }
 
         return new HistoryFile(operations, kind, initial);

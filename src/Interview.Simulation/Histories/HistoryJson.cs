@@ -22,7 +22,8 @@ namespace Interview.Simulation.Histories;
 /// </remarks>
 public static class HistoryJson
 {
-    private static readonly JsonWriterOptions Plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonWriterOptions WriterOptions =
+        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>Parses a history from JSON Lines.</summary>
     /// <param name="text">The lines.</param>
@@ -45,8 +46,8 @@ public static class HistoryJson
 
     private static string Line(Operation<Request, string> operation)
     {
-        var written = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(written, Plain))
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(buffer, WriterOptions))
         {
             json.WriteStartObject();
             json.WriteString("client", operation.Client);
@@ -69,7 +70,7 @@ public static class HistoryJson
             json.WriteEndObject();
         }
 
-        return Encoding.UTF8.GetString(written.WrittenSpan);
+        return Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
 
     private static void WriteRequest(Utf8JsonWriter json, Request request)

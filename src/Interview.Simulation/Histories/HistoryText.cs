@@ -107,7 +107,8 @@ public static class HistoryText
 
         var place = cursor.Position;
         var number = cursor.ReadInteger(expected);
-        if (cursor.Next is '-' or ':' or '/')
+        var looksLikeDateOrTime = cursor.Next is '-' or ':' or '/';
+        if (looksLikeDateOrTime)
         {
             throw cursor.FaultAt(place, HistoryTimes.Expected);
         }
@@ -187,7 +188,7 @@ public static class HistoryText
             return null;
         }
 
-        // Word processors replace the two characters with an arrow.
+        // Word processors replace "->" with an arrow character.
         if (!cursor.TryTake("->") && !cursor.TryTake('→'))
         {
             throw cursor.Fault("-> and an answer, or failed");

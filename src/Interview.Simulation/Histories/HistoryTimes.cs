@@ -9,9 +9,13 @@ internal sealed partial class HistoryTimes
 {
     public const string Expected = "a whole number or an ISO time such as 2026-03-01T09:30:00.250Z";
 
-    private const long Billion = 1_000_000_000;
+    private const long NanosecondsPerSecond = 1_000_000_000;
     private const int FirstYear = 1970;
+
+    /// <summary>The last full year whose nanoseconds since 1970 fit in a long.</summary>
     private const int LastYear = 2261;
+
+    private const int MaxOffsetHours = 14;
 
     private Form? _form;
 
@@ -45,7 +49,7 @@ internal sealed partial class HistoryTimes
             return time.ToString(CultureInfo.InvariantCulture);
         }
 
-        var (seconds, rest) = Math.DivRem(time, Billion);
+        var (seconds, rest) = Math.DivRem(time, NanosecondsPerSecond);
         var fraction = rest.ToString("D9", CultureInfo.InvariantCulture);
         var text = DateTime.UnixEpoch.AddSeconds(seconds).ToString("s", CultureInfo.InvariantCulture);
 
@@ -106,7 +110,7 @@ internal sealed partial class HistoryTimes
 
         var offsetHours = NumberOrZero(match.Groups["hours"]);
         var offsetMinutes = NumberOrZero(match.Groups["minutes"]);
-        if (offsetHours > 14 || offsetMinutes > 59)
+        if (offsetHours > MaxOffsetHours || offsetMinutes > 59)
         {
             return null;
         }
@@ -120,7 +124,7 @@ internal sealed partial class HistoryTimes
         }
 
         var fraction = long.Parse(match.Groups["fraction"].Value.PadRight(9, '0'), CultureInfo.InvariantCulture);
-        return (seconds * Billion) + fraction;
+        return (seconds * NanosecondsPerSecond) + fraction;
     }
 
     private static int NumberOrZero(Group group) =>

@@ -7,12 +7,12 @@ namespace Interview.Simulation.Histories;
 /// <summary>The keys and values of one JSON object on a line, each with its column.</summary>
 internal sealed class JsonFields
 {
-    private static readonly string[] Known =
+    private static readonly string[] KnownKeys =
         ["client", "call", "return", "do", "key", "value", "expected", "result", "failed"];
 
     private readonly Dictionary<string, (string Text, int At)> _fields = new(StringComparer.Ordinal);
     private readonly byte[] _line;
-    private readonly int _number;
+    private readonly int _lineNumber;
     private int _end;
 
     /// <summary>Reads the object.</summary>
@@ -22,7 +22,7 @@ internal sealed class JsonFields
     public JsonFields(string line, int number)
     {
         _line = Encoding.UTF8.GetBytes(line);
-        _number = number;
+        _lineNumber = number;
         var json = new Utf8JsonReader(_line);
         try
         {
@@ -59,7 +59,7 @@ internal sealed class JsonFields
     {
         var column = Encoding.UTF8.GetCharCount(_line.AsSpan(0, Math.Min(at, _line.Length))) + 1;
         return new FormatException(string.Create(
-            CultureInfo.InvariantCulture, $"Line {_number}, column {column}: expected {expected}."));
+            CultureInfo.InvariantCulture, $"Line {_lineNumber}, column {column}: expected {expected}."));
     }
 
     private void Read(ref Utf8JsonReader json)
@@ -74,9 +74,9 @@ internal sealed class JsonFields
         {
             var name = json.GetString()!;
             var at = (int)json.TokenStartIndex;
-            if (!Known.Contains(name, StringComparer.Ordinal))
+            if (!KnownKeys.Contains(name, StringComparer.Ordinal))
             {
-                throw Fault(at, $"one of the keys {string.Join(", ", Known)}, found \"{name}\"");
+                throw Fault(at, $"one of the keys {string.Join(", ", KnownKeys)}, found \"{name}\"");
             }
 
             if (_fields.ContainsKey(name))
@@ -90,6 +90,8 @@ internal sealed class JsonFields
         }
 
         _end = (int)json.TokenStartIndex;
+
+        // This read throws if anything other than white space follows the object.
         json.Read();
     }
 

@@ -63,13 +63,13 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
     }
 
     /// <inheritdoc/>
-    protected override int First => CalledAt(_next[Head]);
+    protected override int First => OperationCalledAt(_next[Head]);
 
     /// <inheritdoc/>
     protected override ReadOnlySpan<ulong> Done => _done.Words;
 
     /// <inheritdoc/>
-    protected override int After(int operation) => CalledAt(_next[_callNode[operation]]);
+    protected override int After(int operation) => OperationCalledAt(_next[_callNode[operation]]);
 
     /// <inheritdoc/>
     protected override int Blocking()
@@ -106,7 +106,7 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
 
         for (var node = _next[Head]; node != read; node = _next[node])
         {
-            var other = CalledAt(node);
+            var other = OperationCalledAt(node);
             if (other != None && other != operation && _appendOnly.StartsAnew(_operations[other].Input, result))
             {
                 return false;
@@ -158,7 +158,7 @@ internal sealed class LinearizationSearch<TState, TOperation, TResult>
     }
 
     /// <summary>Returns a call node's operation, or None for a return node, which later calls can't pass.</summary>
-    private int CalledAt(int node) => _nodes[node].IsReturn ? None : _nodes[node].Operation;
+    private int OperationCalledAt(int node) => _nodes[node].IsReturn ? None : _nodes[node].Operation;
 
     /// <summary>
     /// Returns the return node of the next unlinearized read, or the head if none is within the lookahead.

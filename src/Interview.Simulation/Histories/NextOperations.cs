@@ -11,7 +11,7 @@ internal sealed class NextOperations
     private readonly int[] _next;
     private readonly int[] _previous;
 
-    /// <summary>Starts before the first operation of each process.</summary>
+    /// <summary>Initializes the list with the first operation of each process.</summary>
     /// <param name="calls">When each operation was called.</param>
     public NextOperations(Processes processes, long[] calls)
     {
@@ -28,14 +28,14 @@ internal sealed class NextOperations
     }
 
     /// <summary>The first operation, or None.</summary>
-    public int First => At(_next[Head]);
+    public int First => OperationOrNone(_next[Head]);
 
     private int Head => _calls.Length;
 
     /// <summary>
     /// Returns an operation's successor in the list, even if the operation was just unlinked, or None.
     /// </summary>
-    public int After(int operation) => At(_next[operation]);
+    public int After(int operation) => OperationOrNone(_next[operation]);
 
     /// <summary>Replaces an operation with its process's next operation.</summary>
     public void Do(int operation)
@@ -43,13 +43,13 @@ internal sealed class NextOperations
         var following = _processes.Following(operation);
         if (following != Processes.None)
         {
-            var place = operation;
-            while (_next[place] != Head && Compare(_next[place], following) < 0)
+            var node = operation;
+            while (_next[node] != Head && Compare(_next[node], following) < 0)
             {
-                place = _next[place];
+                node = _next[node];
             }
 
-            Insert(following, place);
+            Insert(following, node);
         }
 
         // Unlink last, so that this node's next pointer stays valid.
@@ -67,7 +67,7 @@ internal sealed class NextOperations
         }
     }
 
-    private int At(int place) => place == Head ? Processes.None : place;
+    private int OperationOrNone(int node) => node == Head ? Processes.None : node;
 
     private int Compare(int left, int right) => (_calls[left], left).CompareTo((_calls[right], right));
 

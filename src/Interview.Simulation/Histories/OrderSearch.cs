@@ -27,7 +27,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
     private TState _state = model.Initial;
 
     /// <summary>The number of completed operations not yet placed. The order is legal when this reaches 0.</summary>
-    private int _unanswered = operations.Count(operation => operation.Return is not null);
+    private int _unplacedCompleted = operations.Count(operation => operation.Return is not null);
     private int? _blocking;
 
     /// <summary>The first candidate for the next position, or None.</summary>
@@ -46,7 +46,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         }
 
         var operation = First;
-        while (_unanswered > 0)
+        while (_unplacedCompleted > 0)
         {
             if (operation == None)
             {
@@ -143,7 +143,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
         _state = after;
         if (operations[operation].Return is not null)
         {
-            _unanswered--;
+            _unplacedCompleted--;
         }
 
         Do(operation);
@@ -173,7 +173,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
             var operation = _placed.Pop(out _state);
             if (operations[operation].Return is not null)
             {
-                _unanswered++;
+                _unplacedCompleted++;
             }
 
             Undo(operation);

@@ -18,10 +18,10 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
     private readonly bool[] _isDone;
 
     /// <summary>For each operation, the latest invocation time of an update that can be ordered before it.</summary>
-    private readonly long[] _latest;
+    private readonly long[] _deadlines;
 
     /// <summary>The cached minimum of those times over unplaced operations, or null if stale.</summary>
-    private long? _latestHere;
+    private long? _earliestDeadline;
 
     /// <summary>Initializes a search that limits how far updates can deviate from real time.</summary>
     /// <param name="model">The sequential specification of one object.</param>
@@ -46,20 +46,20 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
         _next = new NextOperations(_processes, Array.ConvertAll(operations, operation => operation.Call));
         _counts = new ProcessCounts([.. _processes.All.Select(process => process.Count)]);
         _isDone = new bool[operations.Length];
-        _latest = Latest(operations, lag);
+        _deadlines = GetDeadlines(operations, lag);
     }
 
     /// <summary>Whether the lag limit may have excluded some orders.</summary>
     public bool IsPartial { get; private set; }
 
     /// <inheritdoc/>
-    protected override int First => Ready(_next.First);
+    protected override int First => FindReady(_next.First);
 
     /// <inheritdoc/>
     protected override ReadOnlySpan<ulong> Done => _counts.Words;
 
     /// <inheritdoc/>
-    protected override int After(int operation) => Ready(_next.After(operation));
+    protected override int After(int operation) => FindReady(_next.After(operation));
 
     /// <inheritdoc/>
     protected override int Blocking()
@@ -76,8 +76,8 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
     /// <inheritdoc/>
     protected override bool CanChange(int operation)
     {
-        _latestHere ??= LatestHere();
-        if (_operations[operation].Call > _latestHere)
+        _earliestDeadline ??= FindEarliestDeadline();
+        if (_operations[operation].Call > _earliestDeadline)
         {
             IsPartial = true;
             return false;
@@ -92,7 +92,7 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
         _next.Do(operation);
         _counts.Increase(_processes.ProcessOf(operation));
         _isDone[operation] = true;
-        _latestHere = null;
+        _earliestDeadline = null;
     }
 
     /// <inheritdoc/>
@@ -101,13 +101,13 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
         _next.Undo(operation);
         _counts.Decrease(_processes.ProcessOf(operation));
         _isDone[operation] = false;
-        _latestHere = null;
+        _earliestDeadline = null;
     }
 
     /// <summary>
     /// Returns, for each operation, the time of the call that is <paramref name="lag"/> calls past its return.
     /// </summary>
-    private static long[] Latest(Operation<TOperation, TResult>[] operations, int lag)
+    private static long[] GetDeadlines(Operation<TOperation, TResult>[] operations, int lag)
     {
         var calls = Array.ConvertAll(operations, operation => operation.Call);
         Array.Sort(calls);
@@ -127,21 +127,21 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
     }
 
     /// <summary>Returns the minimum bound over unplaced operations, stopping once later calls can't lower it.</summary>
-    private long LatestHere()
+    private long FindEarliestDeadline()
     {
-        var latest = long.MaxValue;
+        var earliest = long.MaxValue;
         for (var operation = _next.First;
-            operation != None && _operations[operation].Call <= latest;
+            operation != None && _operations[operation].Call <= earliest;
             operation = _next.After(operation))
         {
-            latest = Math.Min(latest, _latest[operation]);
+            earliest = Math.Min(earliest, _deadlines[operation]);
         }
 
-        return latest;
+        return earliest;
     }
 
     /// <summary>Returns the first operation, starting at the given one, whose predecessors are all placed.</summary>
-    private int Ready(int operation)
+    private int FindReady(int operation)
     {
         while (operation != None && IsWaiting(operation))
         {

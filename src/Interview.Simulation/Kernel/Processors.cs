@@ -1,4 +1,4 @@
-#pragma warning disable RS0030 // The one place where threads start: a search and a check give them parts of their work.
+#pragma warning disable RS0030 // Threads start only here, to run parts of a search or a consistency check.
 namespace Interview.Simulation.Kernel;
 
 /// <summary>Runs independent work in parallel, so that results don't depend on the thread count.</summary>
@@ -15,14 +15,14 @@ internal static class Processors
     /// <param name="help">One worker's task. It must catch its own exceptions.</param>
     public static void RunWithWorkers(Action own, int helpers, Action<int> help)
     {
-        Task[] helping = [.. Enumerable.Range(0, helpers).Select(helper => Task.Run(() => help(helper)))];
+        Task[] workerTasks = [.. Enumerable.Range(0, helpers).Select(helper => Task.Run(() => help(helper)))];
         try
         {
             own();
         }
         finally
         {
-            Task.WaitAll(helping);
+            Task.WaitAll(workerTasks);
         }
     }
 }

@@ -17,16 +17,23 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
     /// <summary>Early requests whose combined refresh probability is below this are ignored.</summary>
     private const double Negligible = 1e-7;
 
+    /// <summary>A safe argument for <see cref="Math.Exp"/>, which overflows at about 709.8.</summary>
+    private const double MaxExponent = 700;
+
+    /// <summary>Blocks are skipped only while a block's combined refresh probability is below this.</summary>
+    private const double MaxBlockChance = 0.02;
+
     /// <summary>The number of requests per second; from 1 to 10,000.</summary>
     public int Rate { get; } = Required.Within(Rate, 1, 10_000);
 
     /// <summary>The cached value's TTL in seconds; from 0.001 to 3600.</summary>
     public double LifeSeconds { get; } = Required.Within(LifeSeconds, 0.001, 3600);
 
+    /// <summary>The number of requests over which the refresh probability grows by a factor of e.</summary>
     private double Scale => Rule.Beta * Rule.ComputeSeconds * Rate;
 
     /// <summary>The factor by which the refresh probability grows per request, capped to stay finite.</summary>
-    private double Step => Math.Exp(Math.Min(700, 1 / Scale));
+    private double Step => Math.Exp(Math.Min(MaxExponent, 1 / Scale));
 
     /// <summary>The number of other requests that arrive during one recomputation.</summary>
     private int Window => (int)(Stampede.Misses(Rate, ComputeMs).Value - 1);
@@ -58,11 +65,11 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
             var chance = Math.Exp(-left / Scale);
 
             // These recomputations finish before expiration, so every overlapping request is also early.
-            var sumOfAll = step * (Math.Pow(step, window) - 1) / (step - 1);
-            var mean = left == Earliest ? 0 : 1 - noRefreshChance + (weightedChance * sumOfAll);
+            var geometricSum = step * (Math.Pow(step, window) - 1) / (step - 1);
+            var mean = left == Earliest ? 0 : 1 - noRefreshChance + (weightedChance * geometricSum);
             for (; left > window && noRefreshChance > Negligible; left--)
             {
-                mean += noRefreshChance * chance * (1 + (chance * sumOfAll));
+                mean += noRefreshChance * chance * (1 + (chance * geometricSum));
                 noRefreshChance *= 1 - chance;
                 chance *= step;
             }
@@ -138,18 +145,18 @@ public sealed record EarlyRefreshes(EarlyRefresh Rule, int Rate, double LifeSeco
         var chance = Math.Exp((((size - 1) / 2.0) - left) / Scale);
         var noRefreshChance = 1.0;
         var weightedChance = 0.0;
-        for (; size > 1 && left > last && size * chance < 0.02; left -= size)
+        for (; size > 1 && left > last && size * chance < MaxBlockChance; left -= size)
         {
             // The first three terms of 1 - (1 - chance)^size.
             var correction = 1 - ((size - 1) * chance / 2 * (1 - ((size - 2) * chance / 3)));
-            var first = noRefreshChance * size * chance * correction;
-            if (noRefreshChance - first <= minNoRefreshChance)
+            var firstRefreshChance = noRefreshChance * size * chance * correction;
+            if (noRefreshChance - firstRefreshChance <= minNoRefreshChance)
             {
                 break;
             }
 
-            weightedChance += first * chance;
-            noRefreshChance -= first;
+            weightedChance += firstRefreshChance * chance;
+            noRefreshChance -= firstRefreshChance;
             chance *= growth;
         }
 

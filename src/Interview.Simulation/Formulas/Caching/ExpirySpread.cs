@@ -74,6 +74,7 @@ public sealed record ExpirySpread
     public Estimate SampleMiddleTenth(Xoshiro256 random) => Draw.Share(Keys, () =>
     {
         var expiry = random.Between(LifeSeconds * (1 - Jitter), LifeSeconds * (1 + Jitter));
-        return Math.Abs(expiry - LifeSeconds) < Seconds.Value / 20;
+        var halfOfMiddleTenth = Seconds.Value / 20;
+        return Math.Abs(expiry - LifeSeconds) < halfOfMiddleTenth;
     });
 }

@@ -9,6 +9,8 @@ namespace Interview.Simulation.Formulas.Detection;
 /// </remarks>
 public static class DeadServer
 {
+    private const int DeadIndex = 0;
+
     /// <summary>Returns the fraction of requests that go to the dead server.</summary>
     /// <param name="servers">The number of servers (n), including the dead one; from 2 to 1,000,000.</param>
     /// <param name="choice">How a server is chosen.</param>
@@ -41,13 +43,13 @@ public static class DeadServer
         var turn = 0;
         return Draw.Share(trials, () => choice switch
         {
-            ServerChoice.RoundRobin => turn++ % servers == 0,
-            ServerChoice.Random => random.Below(servers) == 0,
-            _ => IsAmongTwo(servers, random),
+            ServerChoice.RoundRobin => turn++ % servers == DeadIndex,
+            ServerChoice.Random => random.Below(servers) == DeadIndex,
+            _ => IsDeadAmongTwoChoices(servers, random),
         });
     }
 
-    private static bool IsAmongTwo(int servers, Xoshiro256 random)
+    private static bool IsDeadAmongTwoChoices(int servers, Xoshiro256 random)
     {
         var first = random.Below(servers);
         var second = random.Below(servers - 1);
@@ -56,6 +58,6 @@ public static class DeadServer
             second++;
         }
 
-        return first == 0 || second == 0;
+        return first == DeadIndex || second == DeadIndex;
     }
 }

@@ -26,13 +26,13 @@ public sealed class GossipRounds
             for (var informed = _group.Nodes - 1; informed >= 1; informed--)
             {
                 var row = _rows[informed];
-                var later = 0.0;
+                var meanRoundsAfter = 0.0;
                 for (var newlyInformed = 1; newlyInformed < row.Length; newlyInformed++)
                 {
-                    later += row[newlyInformed] * mean[informed + newlyInformed];
+                    meanRoundsAfter += row[newlyInformed] * mean[informed + newlyInformed];
                 }
 
-                mean[informed] = (1 + later) / (1 - row[0]);
+                mean[informed] = (1 + meanRoundsAfter) / (1 - row[0]);
             }
 
             return new(mean[1],

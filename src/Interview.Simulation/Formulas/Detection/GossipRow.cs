@@ -64,14 +64,14 @@ internal sealed class GossipRow
                 next[learned + newlyInformed] += row[learned] * answered[newlyInformed];
             }
 
-            answered = WithOneMore(answered, chance);
+            answered = AddTrial(answered, chance);
         }
 
         return next;
     }
 
     /// <summary>Extends a distribution of success counts by one Bernoulli trial.</summary>
-    private static double[] WithOneMore(double[] hits, double chance)
+    private static double[] AddTrial(double[] hits, double chance)
     {
         var next = new double[hits.Length + 1];
         for (var i = 0; i < hits.Length; i++)
@@ -89,15 +89,15 @@ internal sealed class GossipRow
         var max = Math.Min(_group.Targets, uninformed);
         var reached = new double[max + 1];
         double[] arrived = [1];
-        for (var met = 0; met <= max; met++)
+        for (var contacts = 0; contacts <= max; contacts++)
         {
-            var meets = Hypergeometric(_group.Nodes - 1, uninformed, met);
-            for (var newlyInformed = 0; newlyInformed <= met; newlyInformed++)
+            var contactsChance = Hypergeometric(_group.Nodes - 1, uninformed, contacts);
+            for (var newlyInformed = 0; newlyInformed <= contacts; newlyInformed++)
             {
-                reached[newlyInformed] += meets * arrived[newlyInformed];
+                reached[newlyInformed] += contactsChance * arrived[newlyInformed];
             }
 
-            arrived = WithOneMore(arrived, 1 - _group.Loss);
+            arrived = AddTrial(arrived, 1 - _group.Loss);
         }
 
         return reached;
@@ -106,36 +106,36 @@ internal sealed class GossipRow
     private double ReachedByPull(int informed)
     {
         var missed = 0.0;
-        for (var met = 0; met <= Math.Min(_group.Targets, informed); met++)
+        for (var contacts = 0; contacts <= Math.Min(_group.Targets, informed); contacts++)
         {
-            missed += Hypergeometric(_group.Nodes - 1, informed, met) * Math.Pow(_group.Loss, met);
+            missed += Hypergeometric(_group.Nodes - 1, informed, contacts) * Math.Pow(_group.Loss, contacts);
         }
 
         return 1 - missed;
     }
 
     /// <summary>
-    /// Returns the hypergeometric probability that exactly <paramref name="met"/> of a node's targets are in a given
-    /// subset.
+    /// Returns the hypergeometric probability that exactly <paramref name="contacts"/> of a node's targets are in a
+    /// given subset.
     /// </summary>
-    private double Hypergeometric(int others, int ofKind, int met)
+    private double Hypergeometric(int others, int subsetSize, int contacts)
     {
-        var chance = Choose(_group.Targets, met);
+        var chance = Choose(_group.Targets, contacts);
         for (var i = 0; i < _group.Targets; i++)
         {
-            var left = i < met ? ofKind - i : others - ofKind - (i - met);
+            var left = i < contacts ? subsetSize - i : others - subsetSize - (i - contacts);
             chance *= (double)Math.Max(0, left) / (others - i);
         }
 
         return chance;
     }
 
-    private static double Choose(int of, int chosen)
+    private static double Choose(int total, int chosen)
     {
         var ways = 1.0;
         for (var i = 1; i <= chosen; i++)
         {
-            ways = ways * (of - chosen + i) / i;
+            ways = ways * (total - chosen + i) / i;
         }
 
         return ways;

@@ -13,7 +13,7 @@ public sealed record PhiAccrualDetector
     private readonly ImmutableQueue<long> _intervals;
     private readonly int _count;
     private readonly double _sum;
-    private readonly double _squares;
+    private readonly double _sumOfSquares;
     private readonly long? _lastMs;
 
     /// <summary>Creates a detector that hasn't received any heartbeats.</summary>
@@ -33,7 +33,7 @@ public sealed record PhiAccrualDetector
         _intervals = [low, high];
         _count = 2;
         _sum = low + high;
-        _squares = ((double)low * low) + ((double)high * high);
+        _sumOfSquares = ((double)low * low) + ((double)high * high);
     }
 
     private PhiAccrualDetector(
@@ -43,7 +43,7 @@ public sealed record PhiAccrualDetector
         _intervals = intervals;
         _count = Math.Min(before._count + 1, Samples);
         _sum += added - removed;
-        _squares += ((double)added * added) - ((double)removed * removed);
+        _sumOfSquares += ((double)added * added) - ((double)removed * removed);
         _lastMs = atMs;
     }
 
@@ -66,7 +66,7 @@ public sealed record PhiAccrualDetector
     public double MeanMs => _sum / _count;
 
     /// <summary>The standard deviation of the samples in milliseconds, before applying the minimum.</summary>
-    public double DeviationMs => Math.Sqrt(Math.Max(0, (_squares / _count) - (MeanMs * MeanMs)));
+    public double DeviationMs => Math.Sqrt(Math.Max(0, (_sumOfSquares / _count) - (MeanMs * MeanMs)));
 
     /// <summary>Returns the detector after recording a heartbeat.</summary>
     /// <param name="atMs">The arrival time in milliseconds; no earlier than the previous heartbeat.</param>

@@ -30,7 +30,9 @@ public sealed class HashRing
     {
         Required.Within(nodes.Length, 1, int.MaxValue);
         Required.Within(pointsPerNode, 1, 10_000);
-        var duplicate = nodes.GroupBy(node => node, StringComparer.Ordinal).FirstOrDefault(same => same.Skip(1).Any());
+        var duplicate = nodes
+            .GroupBy(node => node, StringComparer.Ordinal)
+            .FirstOrDefault(group => group.Skip(1).Any());
         if (duplicate is not null)
         {
             throw new ArgumentException($"The node \"{duplicate.Key}\" is listed twice.", nameof(nodes));
@@ -95,12 +97,12 @@ public sealed class HashRing
     public ImmutableArray<int> Place(ImmutableArray<UInt128> positions, double slack)
     {
         Required.Within(slack, 0, 1000);
-        var room = (int)Math.Min(positions.Length, Math.Ceiling((1 + slack) * positions.Length / Nodes.Length));
+        var capacity = (int)Math.Min(positions.Length, Math.Ceiling((1 + slack) * positions.Length / Nodes.Length));
         var loads = new int[Nodes.Length];
         var owners = ImmutableArray.CreateBuilder<int>(positions.Length);
         foreach (var position in positions)
         {
-            var owner = OwnersFrom(position).First(node => loads[node] < room);
+            var owner = OwnersFrom(position).First(node => loads[node] < capacity);
             loads[owner]++;
             owners.Add(owner);
         }

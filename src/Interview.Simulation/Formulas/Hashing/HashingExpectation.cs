@@ -44,13 +44,13 @@ public static class HashingExpectation
     {
         Required.Within(from, 1, MostNodes);
         Required.Within(to, 1, MostNodes);
-        var few = Math.Min(from, to);
-        var many = Math.Max(from, to);
-        var moved = Fraction.Of(many - few, many);
+        var smaller = Math.Min(from, to);
+        var larger = Math.Max(from, to);
+        var moved = Fraction.Of(larger - smaller, larger);
         var explanation = from <= to
             ? "Only the keys that the new nodes take over move: their fair share."
             : "Only the removed nodes' keys move: their fair share.";
-        return new(moved, [new(explanation, $"({many} - {few}) / {many} = {moved}")]);
+        return new(moved, [new(explanation, $"({larger} - {smaller}) / {larger} = {moved}")]);
     }
 
     /// <summary>Returns the expected largest share of a ring with one random point per node: H_N / N.</summary>

@@ -131,10 +131,10 @@ public sealed record FluidBacklog
     public double WaitingAt(double seconds)
     {
         Required.NotNegative(seconds);
-        var inBurst = Math.Min(seconds, BurstSeconds) * Growth.Value;
+        var burstExcess = Math.Min(seconds, BurstSeconds) * Growth.Value;
         var max = Bound ?? double.PositiveInfinity;
-        var after = Math.Max(0, seconds - BurstSeconds);
-        return Math.Clamp(Math.Min(inBurst, max) + (after * (LaterRate - Capacity)), 0, max);
+        var secondsAfterBurst = Math.Max(0, seconds - BurstSeconds);
+        return Math.Clamp(Math.Min(burstExcess, max) + (secondsAfterBurst * (LaterRate - Capacity)), 0, max);
     }
 
     private Explained<Fraction?> TimeToDrain(Explained<long> backlog)

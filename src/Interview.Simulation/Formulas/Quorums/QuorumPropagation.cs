@@ -17,6 +17,8 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
     /// <summary>The maximum delay or time in milliseconds: about 11 days.</summary>
     public const double MostMs = 1e9;
 
+    private const int MaxExplainedTerms = 3;
+
     /// <summary>The mean propagation delay to a replica (m), in milliseconds; from 0 to 10^9.</summary>
     public double MeanDelayMs { get; } = Required.Within(MeanDelayMs, 0, MostMs, nameof(MeanDelayMs));
 
@@ -45,7 +47,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
             new(
                 "The chance that a replica that didn't acknowledge the write has received it by now.",
                 FormatReached(readMs, reached)),
-            .. Terms(others, reached),
+            .. ExplainFirstTerms(others, reached),
             new(
                 "The sum over all numbers of replicas reached.",
                 $"{string.Join(" + ", terms.Select(term => Figure.Format(term, 6)))} = {Figure.Format(miss, 6)}"),
@@ -98,9 +100,9 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
         return $"1 - exp(-{Figure.Format(readMs, 3)} / {Figure.Format(MeanDelayMs, 3)}) = {Figure.Format(reached, 6)}";
     }
 
-    private ImmutableArray<FormulaStep> Terms(int others, double reached) =>
+    private ImmutableArray<FormulaStep> ExplainFirstTerms(int others, double reached) =>
     [
-        .. Enumerable.Range(0, others + 1).Take(3).Select(j => new FormulaStep(
+        .. Enumerable.Range(0, others + 1).Take(MaxExplainedTerms).Select(j => new FormulaStep(
             $"{j} of {ProseNumber.Count(others, "other replica")} {(j == 1 ? "has" : "have")} it, and the read "
             + "asks only replicas without it.",
             $"C({others}, {j}) * {Figure.Format(reached, 6)}^{j} * {Figure.Format(1 - reached, 6)}^{others - j} "
@@ -108,6 +110,7 @@ public sealed record QuorumPropagation(QuorumSystem System, double MeanDelayMs)
             + $"= {Figure.Format(Term(others, j, reached), 6)}")),
     ];
 
+    /// <summary>Returns the probability that exactly j other replicas have the write, and the read misses it.</summary>
     private double Term(int others, int j, double reached)
     {
         var missing = Combinations.Count(others - j, System.ReadQuorum);

@@ -14,6 +14,8 @@ public static class QuorumStaleness
     /// <summary>The maximum supported number of versions.</summary>
     public const int MostVersions = 100;
 
+    private const int MaxFractionLength = 15;
+
     /// <summary>
     /// Returns the probability that a read returns one of the k latest versions (Bailis et al., section 3.1).
     /// </summary>
@@ -31,8 +33,8 @@ public static class QuorumStaleness
             .. steps,
             new(
                 versions == 1 ? "A read that misses the version." : $"A read that misses all of {versions} versions.",
-                $"({miss})^{versions} = {Short(missAll)}"),
-            new("All other reads return one of them.", $"1 - {Short(missAll)} = {Short(within)}"),
+                $"({miss})^{versions} = {FormatShare(missAll)}"),
+            new("All other reads return one of them.", $"1 - {FormatShare(missAll)} = {FormatShare(within)}"),
         ]);
     }
 
@@ -114,9 +116,9 @@ public static class QuorumStaleness
     }
 
     /// <summary>Formats a fraction exactly if it is short, or as a decimal otherwise.</summary>
-    private static string Short(Fraction share)
+    private static string FormatShare(Fraction share)
     {
         var exact = share.ToString();
-        return exact.Length <= 15 ? exact : Figure.Format(share.ToDouble(), 6);
+        return exact.Length <= MaxFractionLength ? exact : Figure.Format(share.ToDouble(), 6);
     }
 }

@@ -19,9 +19,9 @@ public sealed record WarsDelays(
     Latency Write, Latency Acknowledgement, Latency Read, Latency Response, long FarMicroseconds = 0)
 {
     private static readonly Latency Ssd = MixedLatency.LinkedInSolidState;
-    private static readonly Latency DiskWrite = Fit(.38, 1.05, 1.51, .183);
-    private static readonly Latency YammerWrite = Fit(.939, 3, 3.35, .0028);
-    private static readonly Latency YammerRest = Fit(.982, 1.5, 3.8, .0217);
+    private static readonly Latency DiskWrite = Fit(bodyShare: .38, scaleMs: 1.05, shape: 1.51, tailRate: .183);
+    private static readonly Latency YammerWrite = Fit(bodyShare: .939, scaleMs: 3, shape: 3.35, tailRate: .0028);
+    private static readonly Latency YammerRest = Fit(bodyShare: .982, scaleMs: 1.5, shape: 3.8, tailRate: .0217);
 
     /// <summary>The latencies of LinkedIn's Voldemort on SSDs (LNKD-SSD).</summary>
     public static WarsDelays LinkedInSsd { get; } = new(Ssd, Ssd, Ssd, Ssd);

@@ -23,27 +23,28 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
         var writes = new double[trials];
         var reads = new double[trials];
         var replicas = System.Replicas;
-        var arrival = new double[replicas];
-        var acknowledged = new double[replicas];
-        var asked = new double[replicas];
-        var answered = new double[replicas];
-        var missing = new double[replicas];
+        var writeArrivals = new double[replicas];
+        var acknowledgments = new double[replicas];
+        var readArrivals = new double[replicas];
+        var responses = new double[replicas];
+        var waitsUntilFresh = new double[replicas];
         for (var trial = 0; trial < trials; trial++)
         {
-            DrawInto(Delays.Write, Delays.Acknowledgement, arrival, acknowledged, random);
-            DrawInto(Delays.Read, Delays.Response, asked, answered, random);
-            Array.Sort(acknowledged);
-            writes[trial] = acknowledged[System.WriteQuorum - 1];
+            DrawInto(Delays.Write, Delays.Acknowledgement, writeArrivals, acknowledgments, random);
+            DrawInto(Delays.Read, Delays.Response, readArrivals, responses, random);
+            Array.Sort(acknowledgments);
+            writes[trial] = acknowledgments[System.WriteQuorum - 1];
 
+            // A read must start this long after the write returns to reach a replica no sooner than the write does.
             for (var i = 0; i < replicas; i++)
             {
-                missing[i] = Math.Max(0, arrival[i] - writes[trial] - asked[i]);
+                waitsUntilFresh[i] = Math.Max(0, writeArrivals[i] - writes[trial] - readArrivals[i]);
             }
 
             // Sort by response time: only the first R responses count.
-            Array.Sort(answered, missing);
-            reads[trial] = answered[System.ReadQuorum - 1];
-            waits[trial] = Min(missing.AsSpan(0, System.ReadQuorum));
+            Array.Sort(responses, waitsUntilFresh);
+            reads[trial] = responses[System.ReadQuorum - 1];
+            waits[trial] = Min(waitsUntilFresh.AsSpan(0, System.ReadQuorum));
         }
 
         Array.Sort(waits);
@@ -52,7 +53,8 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
         return new WarsSample(waits, writes, reads);
     }
 
-    private void DrawInto(Latency there, Latency back, double[] arrival, double[] total, Xoshiro256 random)
+    /// <summary>Samples each replica's one-way and round-trip times, in milliseconds.</summary>
+    private void DrawInto(Latency request, Latency reply, double[] arrival, double[] roundTrip, Xoshiro256 random)
     {
         int? localReplica = null;
         if (Delays.FarMicroseconds > 0)
@@ -64,8 +66,8 @@ public sealed record WarsModel(QuorumSystem System, WarsDelays Delays)
         {
             var isRemote = localReplica is not null && i != localReplica;
             var extraMicroseconds = isRemote ? Delays.FarMicroseconds : 0;
-            arrival[i] = (there.Draw(random) + extraMicroseconds) / 1000.0;
-            total[i] = arrival[i] + ((back.Draw(random) + extraMicroseconds) / 1000.0);
+            arrival[i] = (request.Draw(random) + extraMicroseconds) / 1000.0;
+            roundTrip[i] = arrival[i] + ((reply.Draw(random) + extraMicroseconds) / 1000.0);
         }
     }
 

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Formulas.RateLimiting;
 public sealed record SlidingCounter : IRateLimiter
 {
     private long _window;
-    private int _before;
+    private int _previousCount;
     private int _count;
 
     /// <summary>Creates a limiter with no recorded requests.</summary>
@@ -44,12 +44,12 @@ public sealed record SlidingCounter : IRateLimiter
         var cost = (long)requests * WindowMs;
         if (cost <= free)
         {
-            var admitted = this with { _window = window, _before = before, _count = count + requests };
+            var admitted = this with { _window = window, _previousCount = before, _count = count + requests };
             return new(admitted, Passes: true, ToRequests(free - cost), RetryAfterMs: 0);
         }
 
-        var rejected = this with { _window = window, _before = before, _count = count };
-        long? retryAfterMs = requests > Limit ? null : Wait(before, count, elapsedMs, requests);
+        var rejected = this with { _window = window, _previousCount = before, _count = count };
+        long? retryAfterMs = requests > Limit ? null : GetRetryAfterMs(before, count, elapsedMs, requests);
         return new(rejected, Passes: false, ToRequests(free), retryAfterMs);
     }
 
@@ -58,7 +58,7 @@ public sealed record SlidingCounter : IRateLimiter
     {
         if (window == _window)
         {
-            return _before;
+            return _previousCount;
         }
 
         return window == _window + 1 ? _count : 0;
@@ -67,7 +67,7 @@ public sealed record SlidingCounter : IRateLimiter
     private int ToRequests(long scaledCount) => (int)Math.Max(0, scaledCount / WindowMs);
 
     /// <summary>Returns the milliseconds until the requests fit, which may be in the next window.</summary>
-    private long Wait(int before, int count, long elapsedMs, int requests)
+    private long GetRetryAfterMs(int before, int count, long elapsedMs, int requests)
     {
         if (count + requests <= Limit)
         {
@@ -75,7 +75,7 @@ public sealed record SlidingCounter : IRateLimiter
             return WindowMs - ((long)(Limit - count - requests) * WindowMs / before) - elapsedMs;
         }
 
-        var inNext = count == 0 ? 0 : WindowMs - ((long)(Limit - requests) * WindowMs / count);
-        return WindowMs - elapsedMs + Math.Max(0, inNext);
+        var waitInNextWindowMs = count == 0 ? 0 : WindowMs - ((long)(Limit - requests) * WindowMs / count);
+        return WindowMs - elapsedMs + Math.Max(0, waitInNextWindowMs);
     }
 }

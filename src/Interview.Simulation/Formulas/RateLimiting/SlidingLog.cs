@@ -49,13 +49,13 @@ public sealed record SlidingLog : IRateLimiter
         var count = _count;
         while (!log.IsEmpty && atMs - log.Peek().AtMs >= WindowMs)
         {
-            log = log.Dequeue(out var old);
-            count -= old.Requests;
+            log = log.Dequeue(out var expired);
+            count -= expired.Requests;
         }
 
         if (requests > Limit - count)
         {
-            long? retryAfterMs = requests > Limit ? null : RoomAfter(log, count + requests - Limit, atMs);
+            long? retryAfterMs = requests > Limit ? null : MsUntilExpired(log, count + requests - Limit, atMs);
             return new(this with { _log = log, _count = count }, Passes: false, Limit - count, retryAfterMs);
         }
 
@@ -69,12 +69,12 @@ public sealed record SlidingLog : IRateLimiter
     }
 
     /// <summary>Returns the milliseconds until the given number of logged requests have expired.</summary>
-    private long RoomAfter(ImmutableQueue<Passed> log, int room, long atMs)
+    private long MsUntilExpired(ImmutableQueue<Passed> log, int requestsToExpire, long atMs)
     {
         foreach (var passed in log)
         {
-            room -= passed.Requests;
-            if (room <= 0)
+            requestsToExpire -= passed.Requests;
+            if (requestsToExpire <= 0)
             {
                 return passed.AtMs + WindowMs - atMs;
             }

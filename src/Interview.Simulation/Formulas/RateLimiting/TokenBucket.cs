@@ -22,7 +22,7 @@ public sealed record TokenBucket : IRateLimiter
         Permits = Required.Within(permits, 1, 1_000_000);
         PeriodMs = Required.Within(periodMs, 1, 86_400_000);
         Burst = Required.Within(burst, 1, 1_000_000);
-        _parts = Full;
+        _parts = CapacityInParts;
     }
 
     /// <summary>The number of tokens added per period.</summary>
@@ -34,7 +34,7 @@ public sealed record TokenBucket : IRateLimiter
     /// <summary>The bucket's capacity, in tokens.</summary>
     public int Burst { get; }
 
-    private long Full => (long)Burst * PeriodMs;
+    private long CapacityInParts => (long)Burst * PeriodMs;
 
     private int WholeTokens => (int)(_parts / PeriodMs);
 
@@ -75,12 +75,12 @@ public sealed record TokenBucket : IRateLimiter
     private long PartsAt(long nowMs)
     {
         var elapsedMs = nowMs - _filledAtMs;
-        var missing = Full - _parts;
+        var missing = CapacityInParts - _parts;
 
         // Check for a full refill first, because the multiplication could overflow.
         if (elapsedMs > missing / Permits)
         {
-            return Full;
+            return CapacityInParts;
         }
 
         return _parts + (elapsedMs * Permits);

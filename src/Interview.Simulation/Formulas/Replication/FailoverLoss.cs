@@ -39,11 +39,11 @@ public static class FailoverLoss
         return MeanEstimate.Of(trials, () =>
         {
             var lost = 0;
-            var before = random.Exponential(1 / writesPerSecond);
-            while (before < lagSeconds)
+            var secondsBeforeFailover = random.Exponential(1 / writesPerSecond);
+            while (secondsBeforeFailover < lagSeconds)
             {
                 lost++;
-                before += random.Exponential(1 / writesPerSecond);
+                secondsBeforeFailover += random.Exponential(1 / writesPerSecond);
             }
 
             return lost;

@@ -22,7 +22,10 @@ public static class WriteConflict
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> Share(double writesPerSecond, double delayMs) =>
         Chance(
-            writesPerSecond, delayMs, 2, "A write conflicts if the other region writes within d before or after it.");
+            writesPerSecond,
+            delayMs,
+            windows: 2,
+            "A write conflicts if the other region writes within d before or after it.");
 
     /// <summary>
     /// Returns the fraction of writes that last-write-wins discards, assuming accurate clocks: 1 - exp(-L d).
@@ -31,7 +34,11 @@ public static class WriteConflict
     /// <param name="delayMs">The replication delay (d), in milliseconds; from 0 to 10^6.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Explained<double> LostShare(double writesPerSecond, double delayMs) =>
-        Chance(writesPerSecond, delayMs, 1, "A write survives if the other region doesn't write within d after it.");
+        Chance(
+            writesPerSecond,
+            delayMs,
+            windows: 1,
+            "A write survives if the other region doesn't write within d after it.");
 
     /// <summary>Estimates by simulation the fraction of writes that conflict.</summary>
     /// <param name="writesPerSecond">The key's write rate in each region (L); from 0 to 10^6.</param>
@@ -39,7 +46,7 @@ public static class WriteConflict
     /// <param name="trials">The number of writes to sample in the first region; at least 1.</param>
     /// <remarks>Each write is simulated in its own interval, so the trials are independent.</remarks>
     public static Estimate Sample(double writesPerSecond, double delayMs, int trials, Xoshiro256 random) =>
-        Count(writesPerSecond, delayMs, trials, random, fromDelays: 0);
+        Count(writesPerSecond, delayMs, trials, random, onlyLaterWrites: false);
 
     /// <summary>Estimates by simulation the fraction of writes that last-write-wins discards.</summary>
     /// <param name="writesPerSecond">The key's write rate in each region (L); from 0 to 10^6.</param>
@@ -47,7 +54,7 @@ public static class WriteConflict
     /// <param name="trials">The number of writes to sample in the first region; at least 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
     public static Estimate SampleLost(double writesPerSecond, double delayMs, int trials, Xoshiro256 random) =>
-        Count(writesPerSecond, delayMs, trials, random, fromDelays: 1);
+        Count(writesPerSecond, delayMs, trials, random, onlyLaterWrites: true);
 
     private static Explained<double> Chance(double writesPerSecond, double delayMs, int windows, string text)
     {
@@ -67,12 +74,12 @@ public static class WriteConflict
 
     /// <summary>Simulates the other region's writes around a local write at time 2d.</summary>
     private static Estimate Count(
-        double writesPerSecond, double delayMs, int trials, Xoshiro256 random, int fromDelays)
+        double writesPerSecond, double delayMs, int trials, Xoshiro256 random, bool onlyLaterWrites)
     {
         Required.Within(writesPerSecond, 0, MaxRate);
         Required.Within(delayMs, 0, MaxDelayMs);
         var delay = delayMs / 1000;
-        var from = (1 + fromDelays) * delay;
+        var from = onlyLaterWrites ? 2 * delay : delay;
         var to = 3 * delay;
         return Draw.Share(trials, () =>
         {

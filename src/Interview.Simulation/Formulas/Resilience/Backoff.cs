@@ -66,9 +66,9 @@ public sealed record Backoff
         var ceiling = Ceiling(retry);
         return Jitter switch
         {
-            Jitter.None => MeanAsShareOfCeiling(retry, ceiling, 1),
-            Jitter.Full => MeanAsShareOfCeiling(retry, ceiling, 0.5),
-            Jitter.Equal => MeanAsShareOfCeiling(retry, ceiling, 0.75),
+            Jitter.None => MeanAsShareOfCeiling(retry, ceiling, share: 1),
+            Jitter.Full => MeanAsShareOfCeiling(retry, ceiling, share: 0.5),
+            Jitter.Equal => MeanAsShareOfCeiling(retry, ceiling, share: 0.75),
             _ => DecorrelatedMean(retry),
         };
     }

@@ -13,7 +13,7 @@ public sealed record FailureRatio : IBreakerHealth
 {
     private const int SlicesInWindow = 10;
 
-    private ImmutableQueue<Slice> _old = [];
+    private ImmutableQueue<Slice> _pastSlices = [];
     private Slice? _current;
     private bool _lastFailed;
 
@@ -59,28 +59,28 @@ public sealed record FailureRatio : IBreakerHealth
 
     private FailureRatio Record(long at, int successes, int failures)
     {
-        var old = _old;
+        var pastSlices = _pastSlices;
         var current = _current ?? new Slice(at, 0, 0);
         if (at - current.Began >= Window / SlicesInWindow)
         {
-            old = old.Enqueue(current);
+            pastSlices = pastSlices.Enqueue(current);
             current = new Slice(at, 0, 0);
         }
 
         var allSuccesses = Successes + successes;
         var allFailures = Failures + failures;
-        while (!old.IsEmpty && at - old.Peek().Began >= Window)
+        while (!pastSlices.IsEmpty && at - pastSlices.Peek().Began >= Window)
         {
-            old = old.Dequeue(out var forgotten);
-            allSuccesses -= forgotten.Successes;
-            allFailures -= forgotten.Failures;
+            pastSlices = pastSlices.Dequeue(out var expired);
+            allSuccesses -= expired.Successes;
+            allFailures -= expired.Failures;
         }
 
         return this with
         {
             Successes = allSuccesses,
             Failures = allFailures,
-            _old = old,
+            _pastSlices = pastSlices,
             _current = current with
             {
                 Successes = current.Successes + successes,

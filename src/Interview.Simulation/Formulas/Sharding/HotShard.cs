@@ -32,7 +32,7 @@ public sealed record HotShard(double TopShare, int Shards)
     {
         Required.Within(parts, 1, MaxParts);
         Required.Within(absorbed, 0, 1);
-        var hot = TopShare * (1 - absorbed) * PartsOnOne(parts) / parts;
+        var hot = TopShare * (1 - absorbed) * PartsOnFullestShard(parts) / parts;
         var rest = (1 - TopShare) / Shards;
         var hotFormula = Figure.Percent(TopShare, 4);
         if (absorbed != 0)
@@ -42,7 +42,7 @@ public sealed record HotShard(double TopShare, int Shards)
 
         if (parts != 1)
         {
-            hotFormula += $" * {PartsOnOne(parts)} / {parts}";
+            hotFormula += $" * {PartsOnFullestShard(parts)} / {parts}";
         }
 
         return new(hot + rest,
@@ -97,5 +97,5 @@ public sealed record HotShard(double TopShare, int Shards)
     }
 
     /// <summary>Returns the number of subkeys on the fullest shard.</summary>
-    private int PartsOnOne(int parts) => (parts + Shards - 1) / Shards;
+    private int PartsOnFullestShard(int parts) => (parts + Shards - 1) / Shards;
 }

@@ -14,19 +14,21 @@ internal static class AppendCore
     {
         var blockingReturn = operations[blocking].Return;
         var reads = operations.Index()
-            .Where(item => item.Item.Input.Verb == Verb.Read && item.Item.Return >= blockingReturn);
-        foreach (var (later, read) in reads.OrderBy(read => read.Item.Return).Take(MaxReads))
+            .Where(item => item.Item.Input.Verb == Verb.Read && item.Item.Return >= blockingReturn)
+            .OrderBy(item => item.Item.Return)
+            .Take(MaxReads);
+        foreach (var (later, read) in reads)
         {
             // A write can explain missing data only if its value is a prefix of the result.
-            var seen = textOf(read.Result!);
-            var replacedUntil = operations
-                .Where(operation =>
-                    operation.Input.Verb == Verb.Write && operation.Call <= read.Return && Survives(operation, seen))
+            var readText = textOf(read.Result!);
+            var lastOverwriteReturn = operations
+                .Where(operation => operation.Input.Verb == Verb.Write && operation.Call <= read.Return)
+                .Where(write => IsVisibleIn(write, readText))
                 .Max(operation => (long?)(operation.Return ?? long.MaxValue));
             var lost = operations.Index()
                 .Where(item => item.Item.Return < read.Call)
-                .Where(item => replacedUntil is null || item.Item.Call > replacedUntil)
-                .Where(item => !Survives(item.Item, seen))
+                .Where(item => lastOverwriteReturn is null || item.Item.Call > lastOverwriteReturn)
+                .Where(item => !IsVisibleIn(item.Item, readText))
                 .ToList();
             if (lost.Count > 0)
             {
@@ -38,11 +40,11 @@ internal static class AppendCore
 
         return null;
 
-        bool Survives(Operation<Request, string> operation, string seen) => operation.Input.Verb switch
+        bool IsVisibleIn(Operation<Request, string> operation, string readText) => operation.Input.Verb switch
         {
-            Verb.Append => seen.Contains(textOf(operation.Input.Value), StringComparison.Ordinal),
-            Verb.Write => seen.StartsWith(textOf(operation.Input.Value), StringComparison.Ordinal),
-            _ => seen.StartsWith(textOf(operation.Result!), StringComparison.Ordinal),
+            Verb.Append => readText.Contains(textOf(operation.Input.Value), StringComparison.Ordinal),
+            Verb.Write => readText.StartsWith(textOf(operation.Input.Value), StringComparison.Ordinal),
+            _ => readText.StartsWith(textOf(operation.Result!), StringComparison.Ordinal),
         };
     }
 }

@@ -13,16 +13,19 @@ internal sealed class Contradiction
     /// <summary>Each pair in a core is compared with the whole history, which is too slow for larger cores.</summary>
     private const int MaxOperations = 128;
 
+    private const int MaxValueLength = 60;
+    private const int TruncatedLength = 50;
+
     private readonly HistoryFile _file;
     private readonly Operation<Request, string>[] _core;
-    private readonly Operation<Request, string>[] _same;
+    private readonly Operation<Request, string>[] _operationsOnKey;
 
     public Contradiction(HistoryFile file, IllegalCore core)
     {
         _file = file;
         _core =
             [.. core.Operations.Select(operation => file.Operations[operation]).OrderBy(operation => operation.Call)];
-        _same =
+        _operationsOnKey =
         [
             .. file.Operations.Where(
                 operation => operation.End != OperationEnd.Failed && operation.Input.Key == _core[0].Input.Key),
@@ -55,7 +58,8 @@ internal sealed class Contradiction
         };
 
     /// <summary>Truncates a long list or string to its end, which is the part that changes.</summary>
-    private static string Truncate(string value) => value.Length > 60 ? $"…{value[^50..]}" : value;
+    private static string Truncate(string value) =>
+        value.Length > MaxValueLength ? $"…{value[^TruncatedLength..]}" : value;
 
     private string ClientName(Operation<Request, string> operation) =>
         operation.Client.All(char.IsAsciiDigit) ? $"{_file.ClientWord} {operation.Client}" : operation.Client;
@@ -83,12 +87,13 @@ internal sealed class Contradiction
         foreach (var later in _core)
         {
             var value = Needs(later);
-            if (value is null || value == _file.Initial || CanBeStored(value, later, long.MinValue))
+            if (value is null || value == _file.Initial || CanBeStored(value, later, since: long.MinValue))
             {
                 continue;
             }
 
-            var isEverWritten = Array.Exists(_same, operation => Stores(operation) == value && operation != later);
+            var isEverWritten =
+                Array.Exists(_operationsOnKey, operation => Stores(operation) == value && operation != later);
             return isEverWritten
                 ? $"{DescribePast(later)} before anything had written {value}."
                 : $"{DescribePast(later)}, and nothing ever wrote {value}.";
@@ -132,10 +137,10 @@ internal sealed class Contradiction
         var swaps = _core.Where(operation => operation.Input.Verb == Verb.CompareAndSet);
         foreach (var value in swaps.Select(Needs).OfType<string>())
         {
-            var replaced = _same.Count(operation =>
+            var replaced = _operationsOnKey.Count(operation =>
                 operation.Input.Verb == Verb.CompareAndSet && Needs(operation) == value
                 && operation.Input.Value != value);
-            var stored = _same.Count(operation => Stores(operation) == value);
+            var stored = _operationsOnKey.Count(operation => Stores(operation) == value);
             if (value == _file.Initial)
             {
                 stored++;
@@ -170,7 +175,7 @@ internal sealed class Contradiction
 
     /// <summary>Whether another operation could have written a value between a time and an operation.</summary>
     private bool CanBeStored(string value, Operation<Request, string> before, long since) =>
-        Array.Exists(_same, operation =>
+        Array.Exists(_operationsOnKey, operation =>
         {
             var isOtherWrite = operation != before && Stores(operation) == value;
             var isInTime = operation.Call <= before.Return && (operation.Return is null || operation.Return >= since);

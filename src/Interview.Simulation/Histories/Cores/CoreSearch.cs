@@ -77,19 +77,19 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     private Outcome OutcomeOf(int[] kept, IEnumerable<int> others)
     {
         budget.TryTake(Math.Max(0, operations.Length - FreeOperations));
-        var part = budget.CreateChild(MaxStatesPerCheck);
+        var checkBudget = budget.CreateChild(MaxStatesPerCheck);
         if (_table is { IsComplete: true } table)
         {
-            Operation<int, bool>[] fitting = [.. kept.Select(ToIndexed)];
-            return rule.Find<UInt128, int, bool>(table.With(others), fitting, part).Outcome;
+            Operation<int, bool>[] indexed = [.. kept.Select(ToIndexed)];
+            return rule.Find<UInt128, int, bool>(table.With(others), indexed, checkBudget).Outcome;
         }
 
-        Operation<TOperation, TResult>[] known =
+        Operation<TOperation, TResult>[] keptWithContext =
         [
             .. kept.Select(index => operations[index]),
             .. FindContext(kept, others).Select(index => operations[index].AsUnrecorded(index)),
         ];
-        return rule.Find(model, known, part).Outcome;
+        return rule.Find(model, keptWithContext, checkBudget).Outcome;
     }
 
     /// <summary>Converts an operation to the indexed form that <see cref="PossibleStates"/> uses.</summary>
@@ -102,16 +102,16 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     /// <summary>The operations that may be needed to explain the kept ones, directly or through each other.</summary>
     private int[] FindContext(int[] kept, IEnumerable<int> others)
     {
-        var waiting = others.ToList();
-        var seen = new Queue<Operation<TOperation, TResult>>(kept.Select(index => operations[index]));
+        var candidates = others.ToList();
+        var toExplain = new Queue<Operation<TOperation, TResult>>(kept.Select(index => operations[index]));
         var explaining = ImmutableSortedSet.CreateBuilder<int>();
-        while (seen.TryDequeue(out var explained))
+        while (toExplain.TryDequeue(out var explained))
         {
-            foreach (var other in waiting.FindAll(other => model.Explains(operations[other].Input, explained)))
+            foreach (var other in candidates.FindAll(other => model.Explains(operations[other].Input, explained)))
             {
-                waiting.Remove(other);
+                candidates.Remove(other);
                 explaining.Add(other);
-                seen.Enqueue(operations[other].AsUnrecorded(other));
+                toExplain.Enqueue(operations[other].AsUnrecorded(other));
             }
         }
 

@@ -19,7 +19,7 @@ internal sealed class PossibleStates : ISequentialModel<UInt128, int, bool>
 
     /// <summary>Computes the transitive closure over the repeated operations.</summary>
     /// <param name="states">How many states there are; the first one is the initial one.</param>
-    /// <param name="next">For each operation and state the state after it.</param>
+    /// <param name="next">The next state, indexed by operation and then by current state.</param>
     /// <param name="fitting">For each operation, the states that produce its recorded result.</param>
     /// <param name="repeated">The operations that happen at any time.</param>
     public PossibleStates(int states, int[][] next, UInt128[] fitting, int[] repeated)

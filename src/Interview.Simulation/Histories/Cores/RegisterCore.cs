@@ -5,8 +5,8 @@ namespace Interview.Simulation.Histories.Cores;
 /// <summary>Finds a contradiction in a long register history by searching near the failure.</summary>
 /// <remarks>
 /// If each value is written once and there's no compare-and-set, the operations on two values are always enough
-/// (P. Gibbons, E. Korach, "Testing Shared Memories", SIAM J. Comput. 26(4), 1997), so those come early. All other
-/// operations count as in a <see cref="SharedRegister"/>.
+/// (P. Gibbons, E. Korach, "Testing Shared Memories", SIAM J. Comput. 26(4), 1997), so those sets are tried early.
+/// <see cref="SharedRegister"/> accounts for the operations that a set omits.
 /// </remarks>
 internal sealed class RegisterCore
 {
@@ -23,7 +23,7 @@ internal sealed class RegisterCore
 
     /// <summary>The possible writes called early enough to affect those operations, latest return first.</summary>
     private readonly int[] _writes;
-    private readonly ILookup<string, int> _writesOf;
+    private readonly ILookup<string, int> _writesByValue;
 
     private RegisterCore(string initial, Operation<Request, string>[] operations, int blocking, StateBudget budget)
     {
@@ -31,12 +31,15 @@ internal sealed class RegisterCore
         _operations = operations;
         _blocking = blocking;
         _budget = budget;
-        _before = All(operation => operation.Call <= operations[blocking].Return
+        _before = IndexesWhere(operation => operation.Call <= operations[blocking].Return
             && (operation.Return is not null || operation.Input.Verb != Verb.Read));
         var horizon = _before.Max(EndOf);
         _writes =
-            [.. All(operation => Stores(operation) is not null && operation.Call <= horizon).OrderByDescending(EndOf)];
-        _writesOf = _writes.ToLookup(write => operations[write].Input.Value, StringComparer.Ordinal);
+        [
+            .. IndexesWhere(operation => Stores(operation) is not null && operation.Call <= horizon)
+                .OrderByDescending(EndOf),
+        ];
+        _writesByValue = _writes.ToLookup(write => operations[write].Input.Value, StringComparer.Ordinal);
     }
 
     /// <summary>The contradiction around the operation that blocked the longest order; null if none is found.</summary>
@@ -58,7 +61,7 @@ internal sealed class RegisterCore
     private IllegalCore? Find()
     {
         var suspects = Suspects().TakeWhile(_ => !_budget.IsSpent)
-            .FirstOrDefault(some => OutcomeOf(some, []) == Outcome.Illegal);
+            .FirstOrDefault(candidate => OutcomeOf(candidate, []) == Outcome.Illegal);
         if (suspects is null)
         {
             return null;
@@ -67,7 +70,8 @@ internal sealed class RegisterCore
         var core = Shrinking.Shrink(suspects, fewer => OutcomeOf(fewer, []));
         var isMinimal = Array.TrueForAll(core, index => OutcomeOf([.. core.Except([index])], []) == Outcome.Legal);
 
-        // The write of a value that's seen belongs to the contradiction if its time matters, as for a stale read.
+        // An observed value's write is part of the core if its timing matters, as for a stale read. Otherwise, it is
+        // only context.
         var timed = new List<int>(core);
         var anyTime = new List<int>();
         foreach (var write in core.Select(index => SourceOf(index, core)).OfType<int>().Distinct())
@@ -93,9 +97,9 @@ internal sealed class RegisterCore
         {
             var start = _operations[_before[Math.Max(0, _before.Length - count)]].Call;
             int[] recent = [.. _before.Where(index => EndOf(index) >= start).TakeLast(2 * count)];
-            var touching = recent.Reverse()
+            var operationsByValue = recent.Reverse()
                 .SelectMany(index => ValuesOf(index).Select(value => (value, index)))
-                .ToLookup(touch => touch.value, touch => touch.index, StringComparer.Ordinal);
+                .ToLookup(access => access.value, access => access.index, StringComparer.Ordinal);
             int[] pending = [.. recent.Where(index => _operations[index].Return >= blockingReturn).OrderBy(EndOf)];
             foreach (var pair in pending.SelectMany(index => PairsWith(index, recent)))
             {
@@ -104,9 +108,9 @@ internal sealed class RegisterCore
 
             foreach (var value in pending.SelectMany(ValuesOf).Distinct(StringComparer.Ordinal))
             {
-                foreach (var other in touching)
+                foreach (var operationsOnOtherValue in operationsByValue)
                 {
-                    yield return [.. touching[value].Union(other).Order()];
+                    yield return [.. operationsByValue[value].Union(operationsOnOtherValue).Order()];
                 }
             }
 
@@ -152,10 +156,10 @@ internal sealed class RegisterCore
         var writes = operation.Input.Verb switch
         {
             Verb.Write => [],
-            Verb.Read => _writesOf[operation.Result!],
+            Verb.Read => _writesByValue[operation.Result!],
             _ when operation.Result == "no" =>
                 _writes.Where(write => _operations[write].Input.Value != operation.Input.Expected),
-            _ => _writesOf[operation.Input.Expected],
+            _ => _writesByValue[operation.Input.Expected],
         };
         foreach (var write in writes)
         {
@@ -178,7 +182,7 @@ internal sealed class RegisterCore
         }
 
         return FindSupportingWrite(index, kept)
-            ?? All(operation => Stores(operation) == value).Cast<int?>().FirstOrDefault();
+            ?? IndexesWhere(operation => Stores(operation) == value).Cast<int?>().FirstOrDefault();
     }
 
     private IEnumerable<string> ValuesOf(int index) => _operations[index] switch
@@ -190,6 +194,6 @@ internal sealed class RegisterCore
 
     private long EndOf(int index) => _operations[index].Return ?? long.MaxValue;
 
-    private int[] All(Func<Operation<Request, string>, bool> which) =>
-        [.. Enumerable.Range(0, _operations.Length).Where(index => which(_operations[index]))];
+    private int[] IndexesWhere(Func<Operation<Request, string>, bool> predicate) =>
+        [.. Enumerable.Range(0, _operations.Length).Where(index => predicate(_operations[index]))];
 }

@@ -16,16 +16,16 @@ internal sealed class SharedRegister(string initial)
     public bool Apply(in Known state, in Access operation, out Known next)
     {
         var call = operation.Operation;
-        var isHelped = operation.HelpedUntil >= state.Since;
-        if (IsRefusal(call))
+        var canUseOmittedWrite = operation.HelpedUntil >= state.Since;
+        if (IsFailedCompareAndSet(call))
         {
             next = state;
-            return isHelped || state.Value != call.Input.Expected;
+            return canUseOmittedWrite || state.Value != call.Input.Expected;
         }
 
         var isRead = call.Input.Verb == Verb.Read;
         var requiredValue = isRead ? call.Result : call.Input.Expected;
-        var fits = call.Input.Verb == Verb.Write || isHelped || state.Value == requiredValue;
+        var fits = call.Input.Verb == Verb.Write || canUseOmittedWrite || state.Value == requiredValue;
         if (!fits)
         {
             next = state;
@@ -40,9 +40,9 @@ internal sealed class SharedRegister(string initial)
     public ulong Fingerprint(in Known state) =>
         new Fingerprint().Add(state.Value).Add(state.Since).Value;
 
-    public bool ChangesNothing(in Access operation, bool result) => IsRefusal(operation.Operation);
+    public bool ChangesNothing(in Access operation, bool result) => IsFailedCompareAndSet(operation.Operation);
 
-    private static bool IsRefusal(Operation<Request, string> call) =>
+    private static bool IsFailedCompareAndSet(Operation<Request, string> call) =>
         call is { Input.Verb: Verb.CompareAndSet, Result: "no" };
 
     /// <summary>The last value read or written, and a lower bound on when that happened.</summary>

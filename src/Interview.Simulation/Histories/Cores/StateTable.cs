@@ -24,13 +24,13 @@ internal sealed class StateTable<TState, TOperation, TResult>
             {
                 var recorded = operations[index];
                 var result = model.Apply(_states[from].State, recorded.Input, out var after);
-                var place = GetOrAdd(model.Fingerprint(after), after);
-                if (place == MaxStates)
+                var stateIndex = GetOrAdd(model.Fingerprint(after), after);
+                if (stateIndex == MaxStates)
                 {
                     return;
                 }
 
-                _next[index][from] = place;
+                _next[index][from] = stateIndex;
                 if (recorded.Return is null || result.Equals(recorded.Result!))
                 {
                     _fitting[index] |= UInt128.One << from;
@@ -50,10 +50,10 @@ internal sealed class StateTable<TState, TOperation, TResult>
     /// <summary>Returns a state's index, or <see cref="MaxStates"/> if it is new and the table is full.</summary>
     private int GetOrAdd(ulong fingerprint, TState state)
     {
-        var place = _states.FindIndex(known => known.Fingerprint == fingerprint && known.State.Equals(state));
-        if (place >= 0)
+        var stateIndex = _states.FindIndex(known => known.Fingerprint == fingerprint && known.State.Equals(state));
+        if (stateIndex >= 0)
         {
-            return place;
+            return stateIndex;
         }
 
         if (_states.Count == MaxStates)

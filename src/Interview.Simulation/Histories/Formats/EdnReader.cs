@@ -68,7 +68,8 @@ internal sealed class EdnReader(string text, int start = 0, int line = 1)
     private ImmutableArray<EdnValue> ReadItems(char end, int depth)
     {
         var items = ImmutableArray.CreateBuilder<EdnValue>();
-        _cursor.TryTake(_cursor.Next);
+        var openingBracket = _cursor.Next;
+        _cursor.TryTake(openingBracket);
         SkipBlanks();
         while (!_cursor.TryTake(end))
         {

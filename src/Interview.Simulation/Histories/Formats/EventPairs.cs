@@ -10,13 +10,13 @@ namespace Interview.Simulation.Histories.Formats;
 /// </remarks>
 internal sealed class EventPairs
 {
-    private const string OnlyKey = "x";
+    private const string DefaultKey = "x";
 
     private readonly EventText _text;
     private readonly HistoryEvent[] _events;
     private readonly bool _hasKeys;
     private readonly bool _hasAdds;
-    private readonly Dictionary<string, (int Operation, long Call, HistoryEvent Event)> _open =
+    private readonly Dictionary<string, (int Operation, long Call, HistoryEvent Event)> _pendingByProcess =
         new(StringComparer.Ordinal);
 
     private readonly List<Operation<Request, string>> _operations = [];
@@ -56,15 +56,17 @@ internal sealed class EventPairs
     private static bool HasKey(HistoryEvent entry) => entry.Function switch
     {
         ":read" => entry.Type == ":invoke" && entry.Value is { Kind: EdnKind.List, Items.Length: 2 },
+
+        // With a key, the value is [key [expected new]] instead of [expected new].
         ":cas" => entry.Value.Items is [_, { Kind: EdnKind.List }],
         _ => false,
     };
 
     private void Call(HistoryEvent entry, long time)
     {
-        if (!_open.TryAdd(entry.Process, (_operations.Count, time, entry)))
+        if (!_pendingByProcess.TryAdd(entry.Process, (_operations.Count, time, entry)))
         {
-            var before = _open[entry.Process].Event.Function;
+            var before = _pendingByProcess[entry.Process].Event.Function;
             throw _text.Fault(
                 entry.At, $"process {entry.Process} calls {entry.Function} before its {before} has ended.");
         }
@@ -74,7 +76,7 @@ internal sealed class EventPairs
 
     private void End(HistoryEvent entry, long time)
     {
-        if (!_open.Remove(entry.Process, out var called) || called.Event.Function != entry.Function)
+        if (!_pendingByProcess.Remove(entry.Process, out var called) || called.Event.Function != entry.Function)
         {
             throw _text.Fault(entry.At, $"{entry.Function} of process {entry.Process} ends, but it was never called.");
         }
@@ -131,6 +133,6 @@ internal sealed class EventPairs
             return (key.ToString(), value);
         }
 
-        return (entry.Key ?? OnlyKey, entry.Value);
+        return (entry.Key ?? DefaultKey, entry.Value);
     }
 }

@@ -15,16 +15,16 @@ internal sealed class EventText(string text)
     /// <summary>Whether a text is a history in EDN: maps with keywords, in a vector or one after the other.</summary>
     public static bool IsEdn(string text)
     {
-        var bare = text.AsSpan().TrimStart(Opening);
-        while (bare is [';', ..])
+        var content = text.AsSpan().TrimStart(Opening);
+        while (content is [';', ..])
         {
             // Skip leading comments.
-            var end = bare.IndexOf('\n');
-            bare = end < 0 ? default : bare[end..].TrimStart(Opening);
+            var end = content.IndexOf('\n');
+            content = end < 0 ? default : content[end..].TrimStart(Opening);
         }
 
-        var startsWithKeywordMap = bare is ['{', .. var inside] && inside.TrimStart() is [':', ..];
-        return startsWithKeywordMap || bare.StartsWith("#jepsen", StringComparison.Ordinal);
+        var startsWithKeywordMap = content is ['{', .. var inside] && inside.TrimStart() is [':', ..];
+        return startsWithKeywordMap || content.StartsWith("#jepsen", StringComparison.Ordinal);
     }
 
     /// <summary>Whether a text is a log that has events of a history in it.</summary>
@@ -56,10 +56,10 @@ internal sealed class EventText(string text)
         var at = 0;
         foreach (var (index, line) in text.Split('\n').Index())
         {
-            var place = IndexOfType(line);
-            if (place >= 0)
+            var typeIndex = IndexOfType(line);
+            if (typeIndex >= 0)
             {
-                yield return ParseLine(line, index + 1, place, at);
+                yield return ParseLine(line, index + 1, typeIndex, at);
             }
             else
             {
@@ -74,15 +74,15 @@ internal sealed class EventText(string text)
     public FormatException Fault(int at, string problem) => new(string.Create(
         CultureInfo.InvariantCulture, $"Line {text.AsSpan(0, at).Count('\n') + 1}: {problem}"));
 
-    private static HistoryEvent ParseLine(string line, int number, int place, int at)
+    private static HistoryEvent ParseLine(string line, int number, int typeIndex, int at)
     {
-        var process = line[..place].TrimEnd().Split(' ', '\t')[^1];
-        var reader = new EdnReader(line, place, number);
+        var process = line[..typeIndex].TrimEnd().Split(' ', '\t')[^1];
+        var reader = new EdnReader(line, typeIndex, number);
         var type = reader.ReadNext();
         var function = reader.ReadNext();
         var value = reader.ReadNext();
         return new HistoryEvent(
-            process, type!.Text, function?.Text ?? string.Empty, Key: null, value ?? Nil, at + place);
+            process, type!.Text, function?.Text ?? string.Empty, Key: null, value ?? Nil, at + typeIndex);
     }
 
     private static string[] SplitWords(string line) => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
@@ -92,11 +92,11 @@ internal sealed class EventText(string text)
     {
         foreach (var type in HistoryEvent.Types)
         {
-            var place = line.IndexOf(type, StringComparison.Ordinal);
-            if (place > 1 && char.IsWhiteSpace(line[place - 1])
-                && line.AsSpan(place + type.Length) is [' ' or '\t', ..])
+            var typeIndex = line.IndexOf(type, StringComparison.Ordinal);
+            if (typeIndex > 1 && char.IsWhiteSpace(line[typeIndex - 1])
+                && line.AsSpan(typeIndex + type.Length) is [' ' or '\t', ..])
             {
-                return place;
+                return typeIndex;
             }
         }
 

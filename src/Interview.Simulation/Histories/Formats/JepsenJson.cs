@@ -37,6 +37,10 @@ internal static partial class JepsenJson
     [GeneratedRegex(@"""type""\s*:\s*"":?invoke""", Options)]
     private static partial Regex Invocation();
 
+    /// <summary>
+    /// Matches, in order of preference: a property whose value becomes a keyword, a simple property name, any other
+    /// string (with its colon if it is a name), or null.
+    /// </summary>
     [GeneratedRegex(
         @"""(?<name>type|f|process)"" *:(?<space>\s*)"":?(?<keyword>[a-z][\w-]*)""|""(?<name>[\w-]+)"" *:"
             + @"|""(\\.|[^""\\])*""( *:)?|null",

@@ -42,8 +42,11 @@ public sealed class ListModel
     public bool ChangesNothing(in Request operation, string result) => operation.Verb == Verb.Read;
 
     /// <inheritdoc/>
-    bool IAppendOnly<ValueList, Request, string>.CanGrowTo(in ValueList state, string result) =>
-        result.AsSpan().StartsWith(state.ToString().AsSpan(..^1), StringComparison.Ordinal);
+    bool IAppendOnly<ValueList, Request, string>.CanGrowTo(in ValueList state, string result)
+    {
+        var withoutClosingBracket = state.ToString().AsSpan(..^1);
+        return result.AsSpan().StartsWith(withoutClosingBracket, StringComparison.Ordinal);
+    }
 
     /// <inheritdoc/>
     bool IAppendOnly<ValueList, Request, string>.StartsAnew(in Request operation, string result) => false;

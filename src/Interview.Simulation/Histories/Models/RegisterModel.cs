@@ -41,7 +41,7 @@ public sealed class RegisterModel(string initial = "0")
         Verb.Read => seen.End == OperationEnd.Returned
             && string.Equals(seen.Result, operation.Value, StringComparison.Ordinal),
 
-        // Its result depends on the register's value, which any write may have set, and true is always safe.
+        // A compare-and-set's result depends on the register's value, which any write may have set.
         Verb.CompareAndSet => true,
         _ => false,
     };

@@ -16,11 +16,12 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
     public ImmutableArray<string> FindCycle(SessionGuarantee guarantee)
     {
         Demand[] demands = [.. DemandsOf(guarantee)];
-        var leaving = demands.ToLookup(demand => demand.Before);
+        var demandsByFirstWrite = demands.ToLookup(demand => demand.Before);
         var shortest = ImmutableArray<Demand>.Empty;
         foreach (var demand in demands)
         {
-            var cycle = demand.After == InitialValue ? [demand] : ShortestCycleFrom(demand, leaving);
+            // No write can precede the initial value, so such a constraint is a contradiction by itself.
+            var cycle = demand.After == InitialValue ? [demand] : ShortestCycleFrom(demand, demandsByFirstWrite);
             if (shortest.IsEmpty || (cycle.Length > 0 && cycle.Length < shortest.Length))
             {
                 shortest = cycle;
@@ -38,10 +39,10 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
             from earlier in Enumerable.Range(0, operations.Length)
             from later in Enumerable.Range(0, operations.Length)
             where IsAnswered(earlier, earlierIsWrite) && IsAnswered(later, laterIsWrite)
-            let operation = operations[earlier]
-            let other = operations[later]
-            where operation.Client == other.Client && operation.Return < other.Call
-            where laterIsWrite || operation.Input.Key == other.Input.Key
+            let earlierOperation = operations[earlier]
+            let laterOperation = operations[later]
+            where earlierOperation.Client == laterOperation.Client && earlierOperation.Return < laterOperation.Call
+            where laterIsWrite || earlierOperation.Input.Key == laterOperation.Input.Key
             where sources[earlier] != InitialValue && (sources[earlier] != sources[later] || laterIsWrite)
             select new Demand(sources[earlier], sources[later], earlier, later);
     }
@@ -53,7 +54,7 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
     }
 
     /// <summary>Returns the shortest cycle that starts with a given constraint.</summary>
-    private static ImmutableArray<Demand> ShortestCycleFrom(Demand start, ILookup<int, Demand> leaving)
+    private static ImmutableArray<Demand> ShortestCycleFrom(Demand start, ILookup<int, Demand> demandsByFirstWrite)
     {
         var paths = new Queue<ImmutableArray<Demand>>([[start]]);
         var seen = new HashSet<int> { start.After };
@@ -64,7 +65,7 @@ internal sealed class SessionConstraints(Operation<Request, string>[] operations
                 return path;
             }
 
-            foreach (var next in leaving[path[^1].After])
+            foreach (var next in demandsByFirstWrite[path[^1].After])
             {
                 if (seen.Add(next.After))
                 {

@@ -17,19 +17,22 @@ public static class SessionOrders
     /// <returns>A verdict for each, in the order of <see cref="SessionGuarantee"/>, or why none can be given.</returns>
     public static SessionOrderReport Judge(IReadOnlyList<Operation<Request, string>> history, string initial = "0")
     {
-        Operation<Request, string>[] done = [.. history.Where(operation => operation.End != OperationEnd.Failed)];
-        if (Refusal(done, initial) is { } refusal)
+        Operation<Request, string>[] operations = [.. history.Where(operation => operation.End != OperationEnd.Failed)];
+        if (Refusal(operations, initial) is { } refusal)
         {
             return new SessionOrderReport(refusal, []);
         }
 
-        var sources =
-            done.Select(operation => Array.FindIndex(done, other => other.Input == WriteSeen(operation))).ToArray();
-        var constraints = new SessionConstraints(done, sources);
+        var sources = operations.Select(operation => IndexOfSource(operations, operation)).ToArray();
+        var constraints = new SessionConstraints(operations, sources);
         var verdicts = Enum.GetValues<SessionGuarantee>()
             .Select(guarantee => new SessionOrderVerdict(guarantee, constraints.FindCycle(guarantee)));
         return new SessionOrderReport(null, [.. verdicts]);
     }
+
+    /// <summary>Returns the index of the write that an operation performs or reads from, or -1 if none.</summary>
+    private static int IndexOfSource(Operation<Request, string>[] operations, Operation<Request, string> operation) =>
+        Array.FindIndex(operations, other => other.Input == WriteSeen(operation));
 
     /// <summary>Returns the write that an operation performs or reads from.</summary>
     private static Request WriteSeen(Operation<Request, string> operation) =>
@@ -37,33 +40,32 @@ public static class SessionOrders
             ? operation.Input
             : Request.Write(operation.Input.Key, operation.Result ?? string.Empty);
 
-    private static string? Refusal(Operation<Request, string>[] done, string initial)
+    private static string? Refusal(Operation<Request, string>[] operations, string initial)
     {
-        var unsupported = Array.Find(done, operation => operation.Input.Verb is not (Verb.Read or Verb.Write));
+        var unsupported = Array.Find(operations, operation => operation.Input.Verb is not (Verb.Read or Verb.Write));
         if (unsupported is not null)
         {
             return $"Only reads and writes can be checked, but the history has \"{unsupported.Input}\".";
         }
 
-        var writes =
-            done.Where(operation => operation.Input.Verb == Verb.Write).Select(operation => operation.Input).ToArray();
-        var known = writes.ToHashSet();
-        if (writes.Length > known.Count)
+        var writes = operations.Select(operation => operation.Input).Where(input => input.Verb == Verb.Write).ToArray();
+        var distinctWrites = writes.ToHashSet();
+        if (writes.Length > distinctWrites.Count)
         {
-            var twice = writes.GroupBy(write => write).First(same => same.Skip(1).Any()).Key;
-            return $"\"{twice}\" appears twice, so there's no way to tell which one a read saw.";
+            var duplicate = writes.GroupBy(write => write).First(group => group.Skip(1).Any()).Key;
+            return $"\"{duplicate}\" appears twice, so there's no way to tell which one a read saw.";
         }
 
-        var rewrite = Array.FindIndex(writes, write => write.Value == initial);
-        if (rewrite >= 0)
+        var initialWriteIndex = Array.FindIndex(writes, write => write.Value == initial);
+        if (initialWriteIndex >= 0)
         {
-            return $"\"{writes[rewrite]}\" writes the initial value again, so there's no way to tell which one a "
-                + "read saw.";
+            return $"\"{writes[initialWriteIndex]}\" writes the initial value again, so there's no way to tell which "
+                + "one a read saw.";
         }
 
-        var unexplained = done
+        var unexplained = operations
             .Where(operation => operation is { Input.Verb: Verb.Read, End: OperationEnd.Returned })
-            .FirstOrDefault(read => read.Result != initial && !known.Contains(WriteSeen(read)));
+            .FirstOrDefault(read => read.Result != initial && !distinctWrites.Contains(WriteSeen(read)));
         if (unexplained is not null)
         {
             return $"{unexplained.Client} read {unexplained.Result} from {unexplained.Input.Key}, "

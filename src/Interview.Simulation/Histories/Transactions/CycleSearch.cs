@@ -10,7 +10,7 @@ internal sealed class CycleSearch
     private static readonly DependencyKind[] WritesAndReads = [.. WritesOnly, DependencyKind.WriteRead];
     private static readonly DependencyKind[] AllKinds = [.. WritesAndReads, DependencyKind.ReadWrite];
 
-    private readonly Dependency[][] _from;
+    private readonly Dependency[][] _outgoingEdges;
     private readonly Dependency[] _edges;
     private readonly IReadOnlyList<Transaction> _transactions;
 
@@ -29,7 +29,7 @@ internal sealed class CycleSearch
         var component = graph.Components(transactions.Count);
         _edges = [.. edges.Where(edge => component[edge.From] == component[edge.To])];
         var from = _edges.ToLookup(edge => edge.From);
-        _from = [.. Enumerable.Range(0, transactions.Count).Select(node => from[node].ToArray())];
+        _outgoingEdges = [.. Enumerable.Range(0, transactions.Count).Select(node => from[node].ToArray())];
     }
 
     /// <summary>Returns one anomaly for each kind of cycle found.</summary>
@@ -42,7 +42,7 @@ internal sealed class CycleSearch
                 new Anomaly(cycle.Kind, [.. cycle.Edges.Select(edge => edge.From)], Describe(cycle.Edges)));
     }
 
-    /// <summary>Returns the simplest kind of cycle that an edge's kind can define, or null.</summary>
+    /// <summary>Returns a shortest cycle of the simplest anomaly kind that starts with an edge, or null.</summary>
     private (AnomalyKind Kind, Dependency[] Edges)? FindCycleThrough(Dependency edge)
     {
         (AnomalyKind Kind, DependencyKind[] Allowed, bool MayRepeat)[] kinds = edge.Kind switch
@@ -56,9 +56,9 @@ internal sealed class CycleSearch
                 (AnomalyKind.G2Item, AllKinds, MayRepeat: true),
             ],
         };
-        foreach (var (kind, allowed, mayRepeat) in kinds)
+        foreach (var (kind, allowed, allowsAdjacentReadWrites) in kinds)
         {
-            if (FindPathBack(edge, allowed, mayRepeat) is { } back)
+            if (FindPathBack(edge, allowed, allowsAdjacentReadWrites) is { } back)
             {
                 return (kind, [edge, .. back]);
             }
@@ -69,27 +69,27 @@ internal sealed class CycleSearch
 
     /// <summary>Returns a shortest path from an edge's target back to its source, or null.</summary>
     /// <param name="allowed">The kinds of dependency that the path can use.</param>
-    /// <param name="mayRepeat">Whether the cycle can have adjacent read-write edges.</param>
-    private List<Dependency>? FindPathBack(Dependency edge, DependencyKind[] allowed, bool mayRepeat)
+    /// <param name="allowsAdjacentReadWrites">Whether the cycle can have adjacent read-write edges.</param>
+    private List<Dependency>? FindPathBack(Dependency edge, DependencyKind[] allowed, bool allowsAdjacentReadWrites)
     {
         var start = (Node: edge.To, IsAfterReadWrite: IsReadWrite(edge));
-        var cameBy = new Dictionary<(int Node, bool IsAfterReadWrite), ((int, bool) Before, Dependency Edge)>();
+        var predecessors = new Dictionary<(int Node, bool IsAfterReadWrite), ((int, bool) Before, Dependency Edge)>();
         var waiting = new Queue<(int Node, bool IsAfterReadWrite)>([start]);
         while (waiting.TryDequeue(out var at))
         {
-            var mayTakeReadWrite = mayRepeat || !at.IsAfterReadWrite;
+            var mayTakeReadWrite = allowsAdjacentReadWrites || !at.IsAfterReadWrite;
             if (at.Node == edge.From && mayTakeReadWrite)
             {
                 var path = new List<Dependency>();
-                for (var step = at; step != start; step = cameBy[step].Before)
+                for (var step = at; step != start; step = predecessors[step].Before)
                 {
-                    path.Insert(0, cameBy[step].Edge);
+                    path.Insert(0, predecessors[step].Edge);
                 }
 
                 return path;
             }
 
-            foreach (var leaving in _from[at.Node])
+            foreach (var leaving in _outgoingEdges[at.Node])
             {
                 if (!allowed.Contains(leaving.Kind) || (IsReadWrite(leaving) && !mayTakeReadWrite))
                 {
@@ -97,7 +97,7 @@ internal sealed class CycleSearch
                 }
 
                 var to = (leaving.To, IsReadWrite(leaving));
-                if (to != start && cameBy.TryAdd(to, (at, leaving)))
+                if (to != start && predecessors.TryAdd(to, (at, leaving)))
                 {
                     waiting.Enqueue(to);
                 }

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Histories.Transactions;
 internal static class Dependencies
 {
     /// <summary>Returns the dependencies, sorted by source, target, and kind.</summary>
-    /// <param name="history">What was read.</param>
+    /// <param name="history">The transactions and the version order of each list.</param>
     /// <param name="keys">The lists whose longest read gives an order.</param>
     public static ImmutableArray<Dependency> Find(ListHistory history, IEnumerable<string> keys) =>
     [
@@ -25,16 +25,16 @@ internal static class Dependencies
 
         foreach (var (earlier, later) in order.Zip(order.Skip(1)))
         {
-            yield return AppendAfter(history, key, earlier, later);
+            yield return CreateWriteWrite(history, key, earlier, later);
         }
 
         foreach (var unread in history.Unread(key))
         {
-            yield return AppendAfter(history, key, order[^1], unread.Step.Value);
+            yield return CreateWriteWrite(history, key, order[^1], unread.Step.Value);
         }
     }
 
-    private static Dependency AppendAfter(ListHistory history, string key, int earlier, int later)
+    private static Dependency CreateWriteWrite(ListHistory history, string key, int earlier, int later)
     {
         var from = history.AppenderOf(key, earlier)!.Value;
         var to = history.AppenderOf(key, later)!.Value;
@@ -59,7 +59,7 @@ internal static class Dependencies
 
             if (FindLastAppender(history, read) is { } writer)
             {
-                yield return Seen(history, writer, reader, read);
+                yield return CreateWriteRead(history, writer, reader, read);
             }
 
             // A read that contradicts the longest read has no position in the version order, so no known successor.
@@ -73,7 +73,7 @@ internal static class Dependencies
             var successors = next.Length > 0 ? next : history.Unread(key).Select(item => item.Step.Value);
             foreach (var value in successors)
             {
-                yield return Overwritten(history, reader, read, value);
+                yield return CreateReadWrite(history, reader, read, value);
             }
         }
     }
@@ -89,14 +89,14 @@ internal static class Dependencies
         return history.AppenderOf(read.Key, read.Values[^1]);
     }
 
-    private static Dependency Seen(ListHistory history, int writer, int reader, ReadStep read) => new(
+    private static Dependency CreateWriteRead(ListHistory history, int writer, int reader, ReadStep read) => new(
         writer,
         reader,
         DependencyKind.WriteRead,
         $"{history.Transactions[reader].Name} read the {read.Values[^1]} that {history.Transactions[writer].Name} "
         + $"appended to {read.Key}");
 
-    private static Dependency Overwritten(ListHistory history, int reader, ReadStep read, int value)
+    private static Dependency CreateReadWrite(ListHistory history, int reader, ReadStep read, int value)
     {
         var writer = history.AppenderOf(read.Key, value)!.Value;
         return new Dependency(

@@ -32,9 +32,9 @@ internal static class DirectAnomalies
         foreach (var (reader, read) in history.Reads)
         {
             var name = history.Transactions[reader].Name;
-            int[] before = [.. OwnAppends(history.Transactions[reader], read).Select(append => append.Value)];
-            int[] seen = [.. read.Values.Distinct().Where(value => history.AppenderOf(read.Key, value) == reader)];
-            int[] early = [.. seen.Except(before)];
+            int[] appended = [.. OwnAppends(history.Transactions[reader], read).Select(append => append.Value)];
+            int[] ownSeen = [.. read.Values.Distinct().Where(value => history.AppenderOf(read.Key, value) == reader)];
+            int[] early = [.. ownSeen.Except(appended)];
             if (early.Length > 0)
             {
                 yield return new Anomaly(
@@ -42,12 +42,12 @@ internal static class DirectAnomalies
                     [reader],
                     $"{name} read {read.Key} as {read.Text}, including the {early[0]} that it appended only later.");
             }
-            else if (!seen.SequenceEqual(before) || (before.Length > 0 && read.Values[^1] != before[^1]))
+            else if (!ownSeen.SequenceEqual(appended) || (appended.Length > 0 && read.Values[^1] != appended[^1]))
             {
                 yield return new Anomaly(
                     AnomalyKind.Internal,
                     [reader],
-                    $"{name} appended {string.Join(" and then ", before)} to {read.Key}, but later read it as "
+                    $"{name} appended {string.Join(" and then ", appended)} to {read.Key}, but later read it as "
                     + $"{read.Text}.");
             }
         }
@@ -106,29 +106,29 @@ internal static class DirectAnomalies
     private static IEnumerable<Anomaly> FindDirtyUpdates(ListHistory history, string key)
     {
         var order = history.Orders[key].Where(value => history.AppenderOf(key, value) is not null).ToArray();
-        var place = Array.FindIndex(order, value => history.IsAborted(key, value));
-        if (place < 0)
+        var abortedIndex = Array.FindIndex(order, value => history.IsAborted(key, value));
+        if (abortedIndex < 0)
         {
             yield break;
         }
 
-        var next = Array.FindIndex(order, place, value => history.IsCommitted(key, value));
-        if (next >= 0)
+        var committedIndex = Array.FindIndex(order, abortedIndex, value => history.IsCommitted(key, value));
+        if (committedIndex >= 0)
         {
-            var dirty = history.AppenderOf(key, order[place])!.Value;
-            var clean = history.AppenderOf(key, order[next])!.Value;
+            var abortedWriter = history.AppenderOf(key, order[abortedIndex])!.Value;
+            var committedWriter = history.AppenderOf(key, order[committedIndex])!.Value;
             yield return new Anomaly(
                 AnomalyKind.DirtyUpdate,
-                [dirty, clean],
-                $"{history.Transactions[clean].Name} appended {order[next]} to {key} after the {order[place]} from "
-                + $"{history.Transactions[dirty].Name}, which aborted.");
+                [abortedWriter, committedWriter],
+                $"{history.Transactions[committedWriter].Name} appended {order[committedIndex]} to {key} after the "
+                + $"{order[abortedIndex]} from {history.Transactions[abortedWriter].Name}, which aborted.");
         }
     }
 
     private static IEnumerable<Anomaly> FindLostUpdates(ListHistory history)
     {
         var updates = history.Reads
-            .Where(read => Updates(history.Transactions[read.Transaction], read.Step))
+            .Where(read => IsReadBeforeAppend(history.Transactions[read.Transaction], read.Step))
             .Select(read => (read.Transaction, read.Step, history.Transactions[read.Transaction].Name))
             .ToArray();
         return
@@ -142,7 +142,7 @@ internal static class DirectAnomalies
                 + "it: the later one did not see the earlier one.");
     }
 
-    private static bool Updates(Transaction transaction, ReadStep read) =>
+    private static bool IsReadBeforeAppend(Transaction transaction, ReadStep read) =>
         !FollowsOwnAppend(transaction, read)
         && transaction.Steps.OfType<AppendStep>().Any(step => step.Key == read.Key);
 }

@@ -69,7 +69,7 @@ public static class TransactionText
 
     private static ListStep ReadStep(TextCursor cursor, HashSet<AppendStep> appended)
     {
-        var place = cursor.Position;
+        var stepPosition = cursor.Position;
         var isAppend = cursor.TryTake('a');
         if (!isAppend && !cursor.TryTake('r'))
         {
@@ -82,7 +82,7 @@ public static class TransactionText
         }
 
         var key = cursor.Take(1);
-        var digits = cursor.Position;
+        var digitsPosition = cursor.Position;
         var values = cursor.TakeWhile(char.IsAsciiDigit).Select(digit => digit - '0').ToImmutableArray();
         if (!isAppend)
         {
@@ -91,13 +91,13 @@ public static class TransactionText
 
         if (values.Length != 1)
         {
-            throw cursor.FaultAt(digits, "one digit");
+            throw cursor.FaultAt(digitsPosition, "one digit");
         }
 
         var step = new AppendStep(key, values[0]);
         if (!appended.Add(step))
         {
-            throw cursor.FaultAt(place, $"a value that is not yet in list {key}, since each is appended once");
+            throw cursor.FaultAt(stepPosition, $"a value that is not yet in list {key}, since each is appended once");
         }
 
         return step;

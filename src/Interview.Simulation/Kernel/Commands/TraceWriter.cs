@@ -12,8 +12,8 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     private readonly Dictionary<string, int> _sendEvents = new(StringComparer.Ordinal);
     private readonly Dictionary<(int Lane, string Variable), string> _recordedValues = [];
     private readonly bool[] _hasEvents = new bool[lanes.Length];
-    private Func<int, IEnumerable<StateChange>> _shown = _ => [];
-    private int _lane;
+    private Func<int, IEnumerable<StateChange>> _getVariables = _ => [];
+    private int _lastEventLane;
 
     /// <summary>Adds an event other than a receive or drop.</summary>
     /// <param name="lane">The process index.</param>
@@ -21,7 +21,7 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     public void AddEvent(int lane, TraceEventKind kind, string text)
     {
         _trace.Add(lane, kind, text, Changes(lane));
-        _lane = lane;
+        _lastEventLane = lane;
     }
 
     /// <summary>Adds a local event.</summary>
@@ -38,7 +38,7 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     public void Send(int lane, string message, string text)
     {
         _sendEvents[message] = _trace.Add(lane, TraceEventKind.Send, text, Changes(lane));
-        _lane = lane;
+        _lastEventLane = lane;
     }
 
     /// <summary>Adds a receive event.</summary>
@@ -48,7 +48,7 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     public void Receive(int lane, string message, string text)
     {
         _trace.Receive(lane, _sendEvents[message], text, Changes(lane));
-        _lane = lane;
+        _lastEventLane = lane;
     }
 
     /// <summary>Adds a drop event.</summary>
@@ -58,7 +58,7 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     public void Drop(int lane, string message, string text)
     {
         _trace.Drop(lane, _sendEvents[message], text);
-        _lane = lane;
+        _lastEventLane = lane;
     }
 
     /// <summary>Adds a send event followed immediately by its receive event.</summary>
@@ -82,7 +82,7 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
         _trace.Receive(to, request, texts.Gets, Changes(to));
         var answer = _trace.Add(to, TraceEventKind.Send, texts.Answers);
         _trace.Receive(from, answer, texts.Learns, Changes(from));
-        _lane = from;
+        _lastEventLane = from;
     }
 
     /// <inheritdoc cref="TraceBuilder.SetData"/>
@@ -95,11 +95,11 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     internal void SetState(long? atMicroseconds, Func<int, IEnumerable<StateChange>> shown)
     {
         _trace.AtMicroseconds = atMicroseconds;
-        _shown = shown;
+        _getVariables = shown;
     }
 
     /// <summary>Adds a violation on the last event's lane.</summary>
-    internal void AddViolation(string breach) => _trace.Add(_lane, TraceEventKind.Violation, breach);
+    internal void AddViolation(string breach) => _trace.Add(_lastEventLane, TraceEventKind.Violation, breach);
 
     /// <summary>Whether every process that has events has also recorded all of its state changes.</summary>
     internal bool IsComplete() =>
@@ -117,7 +117,7 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
         return changes;
     }
 
-    private IEnumerable<StateChange> UnrecordedChanges(int lane) => _shown(lane)
+    private IEnumerable<StateChange> UnrecordedChanges(int lane) => _getVariables(lane)
         .Where(change =>
             !_recordedValues.TryGetValue((lane, change.Variable), out var recorded) || recorded != change.Value);
 }

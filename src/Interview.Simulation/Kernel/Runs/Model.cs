@@ -34,7 +34,7 @@ public sealed class Model<TState, TAction>(
     public IPlayback Start() => new Playback<TState, TAction>(this);
 
     /// <inheritdoc/>
-    public IPlayback Replay(IReadOnlyList<ushort> choices) => After(choices);
+    public IPlayback Replay(IReadOnlyList<ushort> choices) => ReplayChoices(choices);
 
     /// <inheritdoc/>
     public IPlayback Run(IChooser chooser, int maxSteps) =>
@@ -48,16 +48,16 @@ public sealed class Model<TState, TAction>(
     public Finding SearchFrom(
         IReadOnlyList<ushort> choices, string property, ExploreOptions options, CancellationToken cancel)
     {
-        var begin = After(choices).State;
-        var judged = Named(property);
+        var startState = ReplayChoices(choices).State;
+        var checkedProperty = GetProperty(property);
         var searched = system;
-        if (Needless is not null && judged.Kind != PropertyKind.Eventually)
+        if (Needless is not null && checkedProperty.Kind != PropertyKind.Eventually)
         {
             searched = new PrunedSystem<TState, TAction>(system, Needless);
         }
 
         var verdict = Explorer
-            .SearchFrom(searched, begin, [judged], options with { StopWhenDecided = true }, cancel)
+            .SearchFrom(searched, startState, [checkedProperty], options with { StopWhenDecided = true }, cancel)
             .OrThrow()
             .Verdicts[0];
         return new(
@@ -69,9 +69,9 @@ public sealed class Model<TState, TAction>(
 
     /// <inheritdoc/>
     public RunCount Count(string property, int mostStates, CancellationToken cancel) =>
-        new RunCounter<TState, TAction>(system, Named(property), mostStates, cancel).Count();
+        new RunCounter<TState, TAction>(system, GetProperty(property), mostStates, cancel).Count();
 
-    private Playback<TState, TAction> After(IReadOnlyList<ushort> choices)
+    private Playback<TState, TAction> ReplayChoices(IReadOnlyList<ushort> choices)
     {
         var playback = new Playback<TState, TAction>(this);
         foreach (var choice in choices)
@@ -82,7 +82,7 @@ public sealed class Model<TState, TAction>(
         return playback;
     }
 
-    private Property<TState> Named(string name) =>
+    private Property<TState> GetProperty(string name) =>
         properties.FirstOrDefault(property => string.Equals(property.Name, name, StringComparison.Ordinal))
             ?? throw new ArgumentException($"The model has no property \"{name}\".", nameof(name));
 }

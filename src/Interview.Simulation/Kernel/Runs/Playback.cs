@@ -67,7 +67,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
 
     public ImmutableArray<PropertyStatus> Properties => _tracker.At(Step);
 
-    public Trace Trace => Narrated().Build();
+    public Trace Trace => NarrateSteps().Build();
 
     public ulong StateFingerprint => _model.System.Fingerprint(State);
 
@@ -84,7 +84,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
 
         if (Step == Length || _choices[Step] != choice)
         {
-            Depart(Step);
+            DiscardStepsAfter(Step);
             _choices.Add((ushort)choice);
         }
 
@@ -146,7 +146,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
         return fork;
     }
 
-    private ViolationNarrator<TState, TAction> Narrated()
+    private ViolationNarrator<TState, TAction> NarrateSteps()
     {
         var narrator =
             new ViolationNarrator<TState, TAction>(_model.Narrated.Narrate(), _tracker.GetViolations(Step));
@@ -163,13 +163,13 @@ internal sealed class Playback<TState, TAction> : IPlayback
 
     private TraceEvent? FirstEvent(Step<TState, TAction> step, int priorEvents)
     {
-        var narrator = Narrated();
+        var narrator = NarrateSteps();
         narrator.Step(State, step.Action, step.Next);
         return narrator.Build().Events.ElementAtOrDefault(priorEvents);
     }
 
     /// <summary>Saves the current choices for comparison, then discards the later steps.</summary>
-    private void Depart(int step)
+    private void DiscardStepsAfter(int step)
     {
         if (step == Length)
         {

@@ -10,13 +10,13 @@ namespace Interview.Simulation.Kernel.Runs;
 /// S. Burckhardt, P. Kothari, M. Musuvathi, S. Nagarakatte, "A Randomized Scheduler with Probabilistic Guarantees of
 /// Finding Bugs", ASPLOS 2010. With n processes and k steps, a bug that needs d orderings of steps is found by one run
 /// with a probability of at least 1 / (n k^(d-1)).
-/// Where a process can do several things, the first is taken; a system with choices other than whose turn it is
-/// should give them processes of their own.
+/// If a process has several enabled actions, the first is taken. A system with choices other than scheduling should
+/// assign each alternative to its own process.
 /// </remarks>
 public sealed class PriorityChooser : IChooser
 {
     private readonly int[] _priorities;
-    private readonly int[] _changes;
+    private readonly int[] _changeSteps;
     private int _step;
 
     /// <summary>Creates a scheduler with random priorities and priority change points.</summary>
@@ -33,10 +33,10 @@ public sealed class PriorityChooser : IChooser
         var random = new Xoshiro256(seed);
         _priorities = [.. Enumerable.Range(depth, processes)];
         random.Shuffle<int>(_priorities);
-        _changes = new int[depth - 1];
-        for (var change = 0; change < _changes.Length; change++)
+        _changeSteps = new int[depth - 1];
+        for (var change = 0; change < _changeSteps.Length; change++)
         {
-            _changes[change] = 1 + random.Below(steps);
+            _changeSteps[change] = 1 + random.Below(steps);
         }
     }
 
@@ -55,9 +55,9 @@ public sealed class PriorityChooser : IChooser
         }
 
         // Each change assigns a distinct priority below all of the initial ones.
-        for (var change = 0; change < _changes.Length; change++)
+        for (var change = 0; change < _changeSteps.Length; change++)
         {
-            if (_changes[change] == _step)
+            if (_changeSteps[change] == _step)
             {
                 _priorities[candidates[chosen].Process] = change;
             }

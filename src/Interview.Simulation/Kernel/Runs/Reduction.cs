@@ -35,11 +35,11 @@ public static class Reduction
             throw new ArgumentException("No single state decides a property of kind Eventually.", nameof(property));
         }
 
-        Path<TState, TAction>? Try(IReadOnlyList<TAction> some) => Attempt(system, some, property);
+        Path<TState, TAction>? Try(IReadOnlyList<TAction> candidate) => Attempt(system, candidate, property);
         var deciding = Try(actions)
             ?? throw new ArgumentException($"The run does not decide \"{property.Name}\".", nameof(actions));
         var reduced = Ddmin(deciding, Try);
-        return Certified(system, reduced, property, options, cancel);
+        return SearchForShorter(system, reduced, property, options, cancel);
     }
 
     private static Path<TState, TAction> Ddmin<TState, TAction>(
@@ -53,12 +53,13 @@ public static class Reduction
             var ranges = Enumerable.Range(0, parts)
                 .Select(part => (From: actions.Length * part / parts, To: actions.Length * (part + 1) / parts))
                 .ToArray();
-            if (Best(ranges.Select(range => actions[range.From..range.To])) is { } subset)
+            var complements = ranges.Select(range => actions.RemoveRange(range.From, range.To - range.From));
+            if (FindFirstFailing(ranges.Select(range => actions[range.From..range.To])) is { } subset)
             {
                 failing = subset;
                 parts = 2;
             }
-            else if (Best(ranges.Select(range => actions.RemoveRange(range.From, range.To - range.From))) is { } rest)
+            else if (FindFirstFailing(complements) is { } rest)
             {
                 failing = rest;
                 parts = Math.Max(parts - 1, 2);
@@ -73,9 +74,9 @@ public static class Reduction
             }
 
             // A part may still be the whole run: only a shorter one is progress.
-            Path<TState, TAction>? Best(IEnumerable<ImmutableArray<TAction>> candidates) => candidates
-                .Where(some => some.Length < actions.Length)
-                .Select(some => attempt(some))
+            Path<TState, TAction>? FindFirstFailing(IEnumerable<ImmutableArray<TAction>> candidates) => candidates
+                .Where(candidate => candidate.Length < actions.Length)
+                .Select(candidate => attempt(candidate))
                 .FirstOrDefault(path => path is not null);
         }
 
@@ -103,7 +104,7 @@ public static class Reduction
         return property.IsDecidedBy(run.Last) ? run.Build() : null;
     }
 
-    private static ReducedRun<TState, TAction> Certified<TState, TAction>(
+    private static ReducedRun<TState, TAction> SearchForShorter<TState, TAction>(
         ISystem<TState, TAction> system,
         Path<TState, TAction> reduced,
         Property<TState> property,

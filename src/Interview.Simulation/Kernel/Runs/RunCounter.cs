@@ -36,7 +36,7 @@ internal sealed class RunCounter<TState, TAction>(
     private RunTotals? Totals()
     {
         var paths = new BigInteger[Seen.Count];
-        var incomingEdges = StepsInto();
+        var incomingEdges = CountIncomingEdges();
 
         // Every state is reachable from the initial state, so only that one can have no incoming edges.
         if (incomingEdges[0] > 0)
@@ -76,18 +76,18 @@ internal sealed class RunCounter<TState, TAction>(
         return processed == Seen.Count ? new(total, wrong) : null;
     }
 
-    private int[] StepsInto()
+    private int[] CountIncomingEdges()
     {
-        var steps = new int[Seen.Count];
-        for (var state = 0; state < steps.Length; state++)
+        var counts = new int[Seen.Count];
+        for (var state = 0; state < counts.Length; state++)
         {
             foreach (var target in _graph.Targets(state))
             {
-                steps[target]++;
+                counts[target]++;
             }
         }
 
-        return steps;
+        return counts;
     }
 
     private bool IsWrongEnd(int state)

@@ -14,7 +14,7 @@ public static class RunDifference
     /// </remarks>
     public static int? Between(IReadOnlyList<ushort> one, IReadOnlyList<ushort> other)
     {
-        var same = one.Zip(other).TakeWhile(step => step.First == step.Second).Count();
-        return same == one.Count && same == other.Count ? null : same;
+        var commonLength = one.Zip(other).TakeWhile(step => step.First == step.Second).Count();
+        return commonLength == one.Count && commonLength == other.Count ? null : commonLength;
     }
 }

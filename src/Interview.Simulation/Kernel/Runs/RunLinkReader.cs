@@ -8,8 +8,10 @@ namespace Interview.Simulation.Kernel.Runs;
 /// <summary>Reads the text of a link from left to right; see <see cref="RunLink"/>.</summary>
 internal sealed class RunLinkReader(string text)
 {
-    /// <summary>Where the highest five bits of a choice begin.</summary>
+    /// <summary>The shift of the last digit that a 16-bit choice can need, at five bits per digit.</summary>
     private const int LastShift = 15;
+
+    private const int EscapeHexDigits = 4;
 
     private int _at;
 
@@ -52,13 +54,13 @@ internal sealed class RunLinkReader(string text)
         var start = _at;
         if (!T.TryParse(ReadPart(what), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
         {
-            throw Fault(start, $"expected {what}, a number from {ReadBounds<T>()}");
+            throw Fault(start, $"expected {what}, a number from {FormatRange<T>()}");
         }
 
         return number;
     }
 
-    private static string ReadBounds<T>() =>
+    private static string FormatRange<T>() =>
         typeof(T) == typeof(int) ? $"{int.MinValue} to {int.MaxValue}" : $"{ulong.MinValue} to {ulong.MaxValue}";
 
     private string Unescape(string what)
@@ -79,7 +81,7 @@ internal sealed class RunLinkReader(string text)
                     break;
                 case '~':
                     plain.Append(Escaped(part.AsSpan(i + 1), start + i + 1));
-                    i += 4;
+                    i += EscapeHexDigits;
                     break;
                 case '-':
                 case var letter when char.IsAsciiLetterOrDigit(letter):
@@ -95,7 +97,7 @@ internal sealed class RunLinkReader(string text)
 
     private static char Escaped(ReadOnlySpan<char> after, int at)
     {
-        for (var i = 0; i < 4; i++)
+        for (var i = 0; i < EscapeHexDigits; i++)
         {
             if (i == after.Length || !char.IsAsciiHexDigit(after[i]))
             {
@@ -103,7 +105,8 @@ internal sealed class RunLinkReader(string text)
             }
         }
 
-        return (char)ushort.Parse(after[..4], NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
+        var digits = after[..EscapeHexDigits];
+        return (char)ushort.Parse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture);
     }
 
     private ImmutableArray<ushort> ReadChoices()

@@ -51,7 +51,7 @@ internal sealed class ViolationNarrator<TState, TAction>
         }
 
         var events = _narrator.Build().Events;
-        if (events.Skip(priorEvents).All(happened => happened.Kind != TraceEventKind.Violation))
+        if (events.Skip(priorEvents).All(traceEvent => traceEvent.Kind != TraceEventKind.Violation))
         {
             _marks.AddRange(_violations[_step].Select(text => (events.Length, text)));
         }

@@ -200,7 +200,7 @@ internal abstract class BreadthFirst<TState, TAction>(
         return Discover(state, space.System.Fingerprint(state), parent);
     }
 
-    private int Discover(in TState state, ulong fingerprint, int parent, int? measured = null)
+    private int Discover(in TState state, ulong fingerprint, int parent, int? measuredBytes = null)
     {
         var index = Seen.Find(fingerprint);
         if (index != SeenStates.None)
@@ -213,7 +213,7 @@ internal abstract class BreadthFirst<TState, TAction>(
             return index;
         }
 
-        var bytes = measured ?? space.System.BytesOf(state);
+        var bytes = measuredBytes ?? space.System.BytesOf(state);
         _nextBytes += bytes;
         if (Seen.Count == options.MaxStates || Bytes > options.MaxBytes)
         {
@@ -222,9 +222,9 @@ internal abstract class BreadthFirst<TState, TAction>(
         }
 
         index = Seen.Add(fingerprint, parent);
-        var shared = _next.SharedBytes;
+        var sharedBytesBefore = _next.SharedBytes;
         _next.Add(state);
-        Kept.Add(state, index, bytes + (int)(_next.SharedBytes - shared));
+        Kept.Add(state, index, bytes + (int)(_next.SharedBytes - sharedBytesBefore));
         Found(state, index);
         EndIfDecided();
         if (Seen.Count % ProgressEvery == 0)
