@@ -5,10 +5,10 @@ namespace Interview.Questions;
 /// <summary>Finds the most specific address of a citation.</summary>
 internal static partial class CitationUrls
 {
-    [GeneratedRegex(@"[\W_]+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"[\W_]+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex SeparatorRegex { get; }
 
-    [GeneratedRegex(@"(?<=^sections? )\d+(\.\d+)*", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"(?<=^sections? )\d+(\.\d+)*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex SectionNumberRegex { get; }
 
     public static string? Find(Citation citation)

@@ -29,7 +29,7 @@ public sealed record Guide(
     /// <summary>The text of its file.</summary>
     internal string Text { get; init; } = "";
 
-    /// <summary>Whether it teaches its topic from the start, as the guides that matter most do.</summary>
+    /// <summary>Whether it's a long guide, which teaches its topic from the start.</summary>
     internal bool IsLong { get; init; }
 
     /// <summary>Whether its first paragraph is a 30-second answer.</summary>

@@ -36,7 +36,9 @@ internal static class UnsupportedMessages
     public static string Attribute(string owner, string name) => name switch
     {
         "__dict__" => "The judge has `__dict__` only on instances of your own classes. Use `getattr` and `setattr`.",
-        ['_', not '_', ..] => $"The judge's `{owner}` has no `{name}`. Use only its documented API.",
+        _ when IsPrivate(name) => $"The judge's `{owner}` has no `{name}`. Use only its documented API.",
         _ => $"The judge's `{owner}` has no `{name}`. Write the part that you need yourself.",
     };
+
+    private static bool IsPrivate(string name) => name.Length > 1 && name[0] == '_' && name[1] != '_';
 }

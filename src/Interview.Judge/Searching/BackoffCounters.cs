@@ -13,7 +13,7 @@ namespace Interview.Judge.Searching;
 /// </summary>
 internal sealed class BackoffCounters(Machine machine)
 {
-    private readonly Dictionary<Code, int[]> _found = [];
+    private readonly Dictionary<Code, int[]> _countersByCode = [];
 
     /// <summary>The indexes of a function's counters, in ascending order.</summary>
     public int[] Find(Code code)
@@ -23,10 +23,10 @@ internal sealed class BackoffCounters(Machine machine)
             return [];
         }
 
-        if (!_found.TryGetValue(code, out var counters))
+        if (!_countersByCode.TryGetValue(code, out var counters))
         {
             counters = Analyze(code);
-            _found[code] = counters;
+            _countersByCode[code] = counters;
         }
 
         return counters;
@@ -52,12 +52,9 @@ internal sealed class BackoffCounters(Machine machine)
             return [];
         }
 
-        return
-        [
-            .. Enumerable.Range(0, code.Variables.Length).Skip(code.Signature.Count)
-                .Except(code.Cells).Except(code.Captures.Select(capture => capture.Own))
-                .Where(variable => IsCounter(code, variable, statements)),
-        ];
+        var locals = Enumerable.Range(0, code.Variables.Length).Skip(code.Signature.Count);
+        var unsharedLocals = locals.Except(code.Cells).Except(code.Captures.Select(capture => capture.Own));
+        return [.. unsharedLocals.Where(variable => IsCounter(code, variable, statements))];
     }
 
     private bool IsCounter(Code code, int variable, List<Node> statements)
@@ -78,6 +75,10 @@ internal sealed class BackoffCounters(Machine machine)
             .All(use => harmlessUses.Contains(code.Sites[use.Index]));
     }
 
+    /// <summary>
+    /// Whether a statement only assigns a nonnegative number to the candidate, or is a short sleep. Computing the
+    /// bounds also adds the statement's uses of the candidate to <see cref="Candidate.Uses"/>.
+    /// </summary>
     private bool IsHarmless(Node statement, Candidate candidate) => statement switch
     {
         Assign([Name target], var value) when target.Id == candidate.Id =>
@@ -108,6 +109,8 @@ internal sealed class BackoffCounters(Machine machine)
             Literal(double number and >= 0) => number,
             Binary(Operator.Add, var left, var right) => Bound(left) + Bound(right),
             Binary(Operator.Multiply, var left, var right) => Bound(left) * Bound(right),
+
+            // A power counts as unbounded. Adding the operands' bounds keeps a NaN from either of them.
             Binary(Operator.Power, var left, var right) => Bound(left) + Bound(right) + double.PositiveInfinity,
             Call(var function, var arguments, []) => GetCallBound(function, arguments, candidate),
             _ => GetConstantBound(candidate.Code, expression),

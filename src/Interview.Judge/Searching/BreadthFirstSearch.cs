@@ -106,9 +106,9 @@ internal sealed class BreadthFirstSearch
 
     private int AddState(int parent, int transition)
     {
-        var count = Graph.Count;
+        var nextNewState = Graph.Count;
         var state = Graph.GetOrAdd(_hasher.Compute(), parent, transition);
-        if (state == count)
+        if (state == nextNewState)
         {
             MaxThreads = Math.Max(MaxThreads, _machine.Threads.Length);
             _queue.Enqueue(_machine.Compact());

@@ -19,8 +19,9 @@ internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueForma
     public (Importance Weight, string Phrase, string Outline)? DescribePrimitive(
         Position at, Position method, Value result)
     {
-        var words = method.Code.Docstring.Split('|');
-        var template = result == Value.False ? words[^1] : words[0];
+        // A docstring such as "takes {}|doesn't get {}" has a second template for a call that returns False.
+        var templates = method.Code.Docstring.Split('|');
+        var template = result == Value.False ? templates[^1] : templates[0];
         if (template.Length == 0)
         {
             return at.Syntax is With ? null : (Importance.Decision, Describe(at, result), "");
@@ -52,11 +53,12 @@ internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueForma
         // The outermost call has the object that the code names: a condition, and not the lock inside it.
         var outermost =
             machine.GetCallStack().TakeWhile(call => call.Code.Author == Author.Library).LastOrDefault(method);
-        var receiver = values.Unwrap(machine.Heap[outermost.Frame, Fields.Frame.Count]);
+        var firstVariable = machine.Heap[outermost.Frame, Fields.Frame.Count];
+        var receiver = values.Unwrap(firstVariable);
         return values.FindLabel(receiver) is { } label ? $"{quote} ({label})" : quote;
     }
 
-    /// <summary>Whether a call's result is worth mentioning; <c>None</c> is only if the code uses it.</summary>
+    /// <summary>Whether a call's result is worth mentioning. <c>None</c> counts only if the code uses it.</summary>
     private static bool HasResult(Position at, Value result) => result != Value.None
         || (at.Syntax is Call && at.Code.Instructions[at.Index + 1].Op is not (Op.Pop or Op.Return));
 }

@@ -30,7 +30,10 @@ internal sealed class ExecutionNarrator(
 
     public string Outline => Advice.Length > 0 ? $"{_outline} system clock" : _outline.ToString();
 
-    /// <summary>False inside an atomic call, unless it's the check's own and the judged code didn't call it.</summary>
+    /// <summary>
+    /// Whether to narrate what happens now. Atomic calls are skipped, except for those of the check that the judged
+    /// code didn't make.
+    /// </summary>
     private bool IsNarrating => IsListening && (!machine.IsAtomic || IsInAtomicCheck());
 
     private bool IsOverPrintLimit => _prints > MaxPrints;
@@ -131,9 +134,9 @@ internal sealed class ExecutionNarrator(
     {
         if (FindLearnerInstruction() is { } at && method != "__init__")
         {
-            var reads = method is "get" or "copy" or "count" or "index" or "join" or "format";
-            Add(at, reads ? Importance.Decision : Importance.Change, Phrases.Describe(at, result));
-            if (!reads)
+            var isReadOnly = method is "get" or "copy" or "count" or "index" or "join" or "format";
+            Add(at, isReadOnly ? Importance.Decision : Importance.Change, Phrases.Describe(at, result));
+            if (!isReadOnly)
             {
                 _outline.AddChange(method);
             }
@@ -220,7 +223,8 @@ internal sealed class ExecutionNarrator(
         }
         else if (IsServiceOrCallback(from.Code) && FindLearnerCall() is { } at)
         {
-            var phrase = Phrases.Describe(at, result, wasInterrupted: EndServiceCall(at));
+            var wasInterrupted = EndServiceCall(at);
+            var phrase = Phrases.Describe(at, result, wasInterrupted);
             Add(at, Importance.Change, phrase, outline: from.Code.Name);
         }
         else if (IsReturningToCheck(from))
@@ -301,10 +305,10 @@ internal sealed class ExecutionNarrator(
     {
         foreach (var (thread, status) in statuses.Where(entry => entry.Value.Place?.Source == Source.Code))
         {
-            var what = status.WaitsFor == "a lock"
+            var awaited = status.WaitsFor == "a lock"
                 ? _quoter.QuoteReceiver(thread, roster.GetSite(thread))
                 : status.WaitsFor;
-            var phrase = what.Length > 0 ? $"waits forever for {what}" : "loops forever";
+            var phrase = awaited.Length > 0 ? $"waits forever for {awaited}" : "loops forever";
             transcript.AddEndlessWait(thread, phrase, statuses);
         }
     }

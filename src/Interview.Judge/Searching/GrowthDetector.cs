@@ -14,7 +14,8 @@ internal static class GrowthDetector
     /// <param name="replay">Narrates that many of its first moves.</param>
     public static string? FindName(int length, Func<int, IEnumerable<RunStep>> replay)
     {
-        // A loop on one line is narrated as a single step, so this compares where ever longer parts of the run end.
+        // A loop on one line is narrated as a single step, so this samples the variables at the end of longer and
+        // longer prefixes of the run. Fields are sampled without a thread.
         var samples = new List<(int? Thread, Field Variable)>();
         for (var count = FirstSampleLength; count <= length; count += count / 3)
         {

@@ -14,10 +14,16 @@ namespace Interview.Judge.Searching;
 /// </remarks>
 internal sealed class Independence(Machine machine)
 {
+    // The fields of a Kind.Method object.
+    private const int MethodFunction = 0;
+    private const int MethodReceiver = 1;
+
     private readonly Heap _heap = machine.Heap;
     private readonly EscapeAnalysis _escapes = new(machine);
 
-    /// <summary>Whether the thread waits for a thread, a future, or a pool. Once over, that wait stays over.</summary>
+    /// <summary>
+    /// Whether the thread waits for a thread, a future, or a pool. Once such a wait can end, no step blocks it again.
+    /// </summary>
     public bool IsJoining(Value thread) =>
         IsOn(Reductions.Joins)
         && GetPending(thread, out var operands) is { Op: Op.Call } call
@@ -51,13 +57,14 @@ internal sealed class Independence(Machine machine)
         receiver = Value.Unset;
         if (_heap.GetKind(function) == Kind.Method)
         {
-            receiver = _heap[function, 1];
-            function = _heap[function, 0];
+            receiver = _heap[function, MethodReceiver];
+            function = _heap[function, MethodFunction];
         }
 
         return machine.FindFunctionCode(function) ?? machine.Pool.FindDefinition(function);
     }
 
+    /// <summary>Whether a call, given as the function followed by its arguments, is independent.</summary>
     private bool IsIndependentCall(Value thread, ReadOnlySpan<Value> call) =>
         GetCallee(call[0], out var receiver) switch
         {
@@ -118,6 +125,7 @@ internal sealed class Independence(Machine machine)
     private bool CanWrite(Value thread, Value container) =>
         IsOn(Reductions.LocalContainers) && IsBuiltInContainer(container) && _escapes.IsLocal(thread, container);
 
+    /// <summary>Whether reading a container is independent. This may mark a container of objects as constant.</summary>
     private bool CanRead(Value thread, Value container)
     {
         if (!IsBuiltInContainer(container))

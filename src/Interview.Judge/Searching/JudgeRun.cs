@@ -17,9 +17,9 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
 
     private readonly Machine _machine = new(new(limits.Work, cancel), limits.MergesSteps);
     private readonly Sources _sources = new(Clean(code), Clean(exercise?.Check ?? ""));
-    private Source _reading;
+    private Source _currentSource;
     private ProgramSystem? _system;
-    private string _tried = "";
+    private string _checkDescription = "";
 
     /// <summary>The labels of all <c>possible</c> calls found so far.</summary>
     public IEnumerable<string> Possibilities => _machine.Possibilities.Keys;
@@ -56,7 +56,7 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
             judgment = Judgments.Refused(new UnsupportedException(reason), place: null);
         }
 
-        return judgment with { States = _system?.LatestSearch?.Graph.Count ?? 0, Tried = _tried };
+        return judgment with { States = _system?.LatestSearch?.Graph.Count ?? 0, Tried = _checkDescription };
     }
 
     private static string Clean(string text) =>
@@ -88,18 +88,18 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
         _machine.CallQuietly(learner.Value);
         modules.InitialMemory = _machine.Heap.Copy(_machine.Heap[_machine.Running, Thread.Memory]);
         _machine.CallQuietly(check.Value);
-        _reading = exercise is null ? Source.Code : Source.Check;
+        _currentSource = exercise is null ? Source.Code : Source.Check;
         var main = _machine.GetMember(exercise is null ? modules.Learner : modules.Check, _machine.Pool.Text("check"));
         _machine.RequireAvailable(main);
         var docstring = _machine.FindFunctionCode(main)?.Docstring ?? throw new RefusedException(
             "There's no `def check():`. Write one that starts your threads, joins them, and asserts.");
-        _tried = string.Join(' ', docstring.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        _checkDescription = string.Join(' ', docstring.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
         return _machine.Begin(main);
     }
 
     private Routine Parse(Source source, int maxBytes)
     {
-        _reading = source;
+        _currentSource = source;
         if (Encoding.UTF8.GetByteCount(_sources[source]) > maxBytes)
         {
             throw new RefusedException($"This is longer than {maxBytes / 1024} KB, the most that the judge reads.");
@@ -135,7 +135,8 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
             return new Replay(_machine, _sources).Judge(_system.Initial, moves) with { RunIsShortest = false };
         }
 
-        if (_machine.Possibilities.FirstOrDefault(each => !each.Value).Key is { } impossible)
+        var impossible = _machine.Possibilities.FirstOrDefault(possibility => !possibility.Value).Key;
+        if (impossible is not null)
         {
             return new(Verdict.TooStrict, $"This has to be possible, but it never happens: {impossible}")
             {
@@ -203,14 +204,15 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
 
         _machine.Budget.Renew();
         _machine.Load(heap.Span);
-        return _machine.Threads.ToArray().SelectMany(_machine.GetThreadStack)
-            .Where(call => call.Code.Author == Author.Learner).Select(call => (Place?)call.Place).FirstOrDefault();
+        var calls = _machine.Threads.ToArray().SelectMany(_machine.GetThreadStack);
+        var learnerCalls = calls.Where(call => call.Code.Author == Author.Learner);
+        return learnerCalls.Select(call => (Place?)call.Place).FirstOrDefault();
     }
 
     private Judgment Interrupted(Exception cause) => cause switch
     {
         RefusedException { Line: > 0 } refusal =>
-            Judgments.Refused(refusal, new(refusal.File ?? _reading, refusal.Line)),
+            Judgments.Refused(refusal, new(refusal.File ?? _currentSource, refusal.Line)),
         RefusedException refusal => Judgments.Refused(refusal, _machine.GetCurrentPlace()),
         OverBudgetException limit => Judgments.OverLimit(limit.Message, _machine.GetCurrentPlace() ?? GetLatestPlace()),
         HaltedException when _machine.Halt == Halt.Failed => Judgments.Broken(_machine.Failure!),

@@ -9,6 +9,9 @@ internal static class Judgments
 {
     private const int MaxLength = 500;
 
+    /// <summary>With more threads than this, the message names them as a cause of the number of states.</summary>
+    private const int MaxUnmentionedThreads = 4;
+
     public static Judgment Refused(RefusedException refusal, Place? place) =>
         new(Verdict.Refused, place is null ? refusal.Message : $"{Capitalize(FormatLine(place))}: {refusal.Message}")
         {
@@ -26,28 +29,31 @@ internal static class Judgments
         BreadthFirstSearch search, Place? place, bool readsClock, Func<string?> findGrowingName)
     {
         var states = search.Graph.Count;
-        var seen = string.Create(
+        var limitMessage = string.Create(
             CultureInfo.InvariantCulture,
             $"The judge reached its limit on {search.ReachedLimit} after {states:N0} states. None of them failed.");
 
         if (readsClock)
         {
-            return new(Verdict.Unknown, $"{seen} Your code reads the system clock, so a loop never repeats a state.");
+            return new(
+                Verdict.Unknown, $"{limitMessage} Your code reads the system clock, so a loop never repeats a state.");
         }
 
         // A search that has hardly branched has followed one thread all along.
-        if (states < 2 * search.Graph.GetPath(states - 1).Count && place is not null)
+        var depth = search.Graph.GetPath(states - 1).Count;
+        if (states < 2 * depth && place is not null)
         {
-            return new(Verdict.Unknown, $"{seen} Does the loop around {FormatLine(place)} ever end?") { Place = place };
+            var question = $"Does the loop around {FormatLine(place)} ever end?";
+            return new(Verdict.Unknown, $"{limitMessage} {question}") { Place = place };
         }
 
-        var message = seen;
+        var message = limitMessage;
         if (findGrowingName() is { } name)
         {
             message += $" `{name}` keeps growing, so states never repeat.";
         }
 
-        if (search.MaxThreads > 4)
+        if (search.MaxThreads > MaxUnmentionedThreads)
         {
             message +=
                 $" With {search.MaxThreads} threads at once, each access to shared data multiplies the states, too.";
@@ -76,12 +82,13 @@ internal static class Judgments
     public static Judgment Stuck(string explanation, List<(string Name, ThreadStanding Standing)> threads)
     {
         // Omit the check's own thread, which is obviously waiting for the others.
-        var inCode = threads.FindAll(each => each.Standing.Place?.Source == Source.Code);
-        var sentences = (inCode.Count > 0 ? inCode : threads)
-            .GroupBy(each => each.Standing, each => each.Name)
+        var inCode = threads.FindAll(thread => thread.Standing.Place?.Source == Source.Code);
+        var described = inCode.Count > 0 ? inCode : threads;
+        var sentences = described
+            .GroupBy(thread => thread.Standing, thread => thread.Name)
             .Select(names => DescribeStuck(names.Key, [.. names]));
-        var only = inCode.Count == 1 ? inCode[0].Standing.Place : null;
-        return new(Verdict.Stuck, string.Join(' ', sentences.Prepend(explanation)).TrimStart()) { Place = only };
+        var place = inCode.Count == 1 ? inCode[0].Standing.Place : null;
+        return new(Verdict.Stuck, string.Join(' ', sentences.Prepend(explanation)).TrimStart()) { Place = place };
     }
 
     public static string Capitalize(string text) =>

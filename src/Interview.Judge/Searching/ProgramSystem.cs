@@ -6,7 +6,7 @@ namespace Interview.Judge.Searching;
 /// <summary>A loaded program as a transition system in which any thread can take the next step.</summary>
 internal sealed class ProgramSystem(Machine machine, Value[] start, Limits limits)
 {
-    /// <summary>A search that follows a loop can get too deep to replay, and a few hundred rounds show it.</summary>
+    /// <summary>A search that follows a loop can get too deep to replay. A few hundred rounds show the loop.</summary>
     private const int MaxReplayedTransitions = 500;
 
     private Reductions _latestReductions;

@@ -10,6 +10,11 @@ internal sealed class Replay(Machine machine, Sources sources)
     /// <summary>Only the end of a longer run is narrated.</summary>
     private const int MaxNarratedSteps = 400;
 
+    private const int MainThread = 0;
+
+    /// <summary>The field of a <see cref="Kind.Generator"/> that holds its frame.</summary>
+    private const int GeneratorFrame = 0;
+
     private readonly ThreadRoster _roster = new(machine);
 
     public Judgment Judge(State start, IReadOnlyList<Move> moves)
@@ -49,19 +54,19 @@ internal sealed class Replay(Machine machine, Sources sources)
         var end = RunMoves(machine.Snapshot(), moves, narrator, transcript);
 
         machine.Budget.Renew();
-        var last = failure is null ? _roster.GetStatuses(end) : [];
-        narrator.EndStuck(_roster, last);
+        var statuses = failure is null ? _roster.GetStatuses(end) : [];
+        narrator.EndStuck(_roster, statuses);
         var judgment = failure is null
-            ? Judgments.Stuck(narrator.StuckMessage, [.. last.Select(each => (_roster[each.Key], each.Value))])
+            ? Judgments.Stuck(narrator.StuckMessage, [.. statuses.Select(entry => (_roster[entry.Key], entry.Value))])
             : Judgments.Broken(failure);
         var lines = transcript.Lines.TakeLast(MaxNarratedSteps).ToList();
-        List<int> threads = [.. lines.Select(line => line.Thread).Prepend(0).Distinct().Order()];
+        List<int> threads = [.. lines.Select(line => line.Thread).Prepend(MainThread).Distinct().Order()];
         return judgment with
         {
             Threads = [.. threads.Select(number => _roster[number])],
             Run = new StepBuilder(lines, threads, _roster).Build(),
             Advice = narrator.Advice,
-            Outline = $"{narrator.Outline} {OutlineEnding(failure, last)}",
+            Outline = $"{narrator.Outline} {OutlineEnding(failure, statuses)}",
         };
     }
 
@@ -69,7 +74,7 @@ internal sealed class Replay(Machine machine, Sources sources)
     private Value[] RunMoves(
         Value[] state, IReadOnlyList<Move> moves, ExecutionNarrator narrator, Transcript transcript)
     {
-        var after = new List<(List<TranscriptStep> Lines, Value[] State)>();
+        var changesByMove = new List<(List<TranscriptStep> Lines, Value[] State)>();
         foreach (var (index, move) in moves.Index())
         {
             machine.Load(state);
@@ -90,12 +95,12 @@ internal sealed class Replay(Machine machine, Sources sources)
             var changed = transcript.TakeChanged();
             if (changed.Count > 0)
             {
-                after.Add((changed, state));
+                changesByMove.Add((changed, state));
             }
         }
 
         // Do this last, because even trying a step can make the machine end later steps sooner.
-        foreach (var (lines, heap) in after)
+        foreach (var (lines, heap) in changesByMove)
         {
             var statuses = _roster.GetStatuses(heap);
             lines.ForEach(line => line.Standings = statuses);
@@ -121,6 +126,6 @@ internal sealed class Replay(Machine machine, Sources sources)
     }
 
     private int CountGeneratorsWithCleanup() => machine.Heap.FindAll(Kind.Generator)
-        .Select(generator => machine.GetCallStack(machine.Heap[generator, 0], lag: 1).FirstOrDefault())
+        .Select(generator => machine.GetCallStack(machine.Heap[generator, GeneratorFrame], lag: 1).FirstOrDefault())
         .Count(paused => paused.Code?.Author == Author.Learner && paused.Code.Instructions[paused.Index].Handler >= 0);
 }

@@ -16,6 +16,7 @@ internal sealed class RunOutline
     {
         if (thread != _thread)
         {
+            // A switch to or from the main thread, whose number is 0, doesn't count as interleaving.
             _isInterleaved |= thread > 0 && _thread > 0;
             _turns.Append('|').Append(thread);
             _thread = thread;
@@ -27,7 +28,7 @@ internal sealed class RunOutline
         }
     }
 
-    /// <summary>Records a change to the code's data. Without turns, nothing else tells two bugs apart.</summary>
+    /// <summary>Records a change to the code's data. If threads don't interleave, only these tell bugs apart.</summary>
     public void AddChange(string change) => _changes.Append(' ').Append(change);
 
     /// <summary>Records the method that the check last called on a thread. The task fixes these names.</summary>

@@ -19,7 +19,7 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
 
     private readonly Xoshiro256 _random = new(seed: 1);
 
-    /// <summary>It doubles whenever a run reaches it, because many failures show only at a run's end.</summary>
+    /// <summary>A run's step limit. It doubles when reached, because many failures show only at a run's end.</summary>
     private int _maxSteps = 400;
 
     /// <summary>The moves of a broken run, or null if none turned up.</summary>
@@ -53,13 +53,14 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
             machine.Load(state.Heap);
 
             // Threads that were never delayed go first, and then the others in the order of their latest delays.
-            var order = machine.Threads.ToArray()
+            var newestFirst = machine.Threads.ToArray()
                 .Select((thread, at) => (At: at, Number: machine.Heap[thread, Fields.Thread.Number].Payload))
-                .Reverse().OrderBy(thread => delayed.LastIndexOf(thread.Number)).ToList();
+                .Reverse();
+            var order = newestFirst.OrderBy(thread => delayed.LastIndexOf(thread.Number)).ToList();
             int[] script = [.. Enumerable.Range(0, MaxChoices).Select(_ => _random.Below(int.MaxValue))];
             machine.Budget.Spend(200);
             var (number, move) = order.Select(thread => (thread.Number, Move: system.Try(state, thread.At, script)))
-                .FirstOrDefault(each => each.Move is not null);
+                .FirstOrDefault(attempt => attempt.Move is not null);
             if (move is null)
             {
                 break;

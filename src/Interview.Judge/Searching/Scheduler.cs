@@ -12,7 +12,9 @@ namespace Interview.Judge.Searching;
 /// </remarks>
 internal sealed class Scheduler(Machine machine)
 {
+    // A transition takes no more independent steps once it reaches one of these limits.
     private const int MaxSteps = 64;
+    private const int MaxHeapCells = Heap.Capacity / 16;
 
     private readonly Independence _independence = new(machine);
     private readonly List<(int Thread, int ChoicesSoFar)> _steps = [];
@@ -23,7 +25,7 @@ internal sealed class Scheduler(Machine machine)
     /// <summary>The line of the judged code that caused the delay, or 0.</summary>
     public int DelayLine { get; private set; }
 
-    private bool HasRoom => _steps.Count < MaxSteps && machine.Heap.Top < Heap.Capacity / 16;
+    private bool HasRoom => _steps.Count < MaxSteps && machine.Heap.Top < MaxHeapCells;
 
     /// <summary>Yields how each transition ends, while the machine is in the state that it leads to.</summary>
     public IEnumerable<Halt> RunTransitions(ReadOnlyMemory<Value> state)
@@ -87,8 +89,8 @@ internal sealed class Scheduler(Machine machine)
         while (index >= 0 && HasRoom)
         {
             var thread = machine.Threads[index];
-            var hasRun = thread == active || thread.Payload >= firstNewAddress;
-            var isIndependent = hasRun
+            var isActiveOrNew = thread == active || thread.Payload >= firstNewAddress;
+            var isIndependent = isActiveOrNew
                 ? _independence.IsIndependent(thread)
                 : MayWaitFor(thread, active) && _independence.IsJoining(thread);
             var halt = isIndependent ? RunWhileIndependent(thread) : Halt.Blocked;
@@ -103,7 +105,10 @@ internal sealed class Scheduler(Machine machine)
         return Halt.Paused;
     }
 
-    /// <summary>Saves futile attempts: a thread rarely waits for only a part of another process.</summary>
+    /// <summary>
+    /// Whether a thread is in the active thread's process, or that process has ended. This saves futile attempts,
+    /// because a thread rarely waits for only a part of another process.
+    /// </summary>
     private bool MayWaitFor(Value thread, Value active)
     {
         var memory = machine.Heap[active, Thread.Memory];

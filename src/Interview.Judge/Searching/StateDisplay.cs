@@ -17,9 +17,11 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
     private const int MaxFieldsPerAuthor = 8;
     private const int MaxLocals = 12;
 
+    /// <summary>A memory's block has three cells for each member: its owner, its name, and its value.</summary>
+    private const int CellsPerMember = 3;
+
     private readonly WatchList _watched = new(machine);
-    private readonly bool _checkListsState = sources.Check.Split('\n')
-        .Any(line => line.Split('=')[0].Split(':')[0].Trim() == "_shown");
+    private readonly bool _checkListsState = sources.Check.Split('\n').Any(DeclaresShown);
 
     /// <summary>Indexes into the watch list, with the most recently used object last.</summary>
     private readonly List<int> _objects = [];
@@ -67,7 +69,7 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
             .. call.Code.Variables
                 .Select((name, index) =>
                     (Name: machine.ToText(name), Value: values.Unwrap(machine.Heap[call.Frame, Frame.Count + index])))
-                .Where(local => local.Name is not ("self" or "_" or ['.', ..]) && values.IsData(local.Value))
+                .Where(local => !IsHiddenLocal(local.Name) && values.IsData(local.Value))
                 .Take(MaxLocals)
                 .Select(local => (local.Name, values.Format(local.Value))),
         ];
@@ -77,6 +79,12 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
     public string? FindLabel(Value instance) => _objects.Where(index => _watched[index] == instance)
         .Select(GetLabel).FirstOrDefault(label => label != machine.GetClass(instance).Name);
 
+    /// <summary>Whether a line starts with <c>_shown</c>, followed by its value or a type annotation.</summary>
+    private static bool DeclaresShown(string line) => line.Split('=')[0].Split(':')[0].Trim() == "_shown";
+
+    /// <summary>Whether to omit a local. The names that the parser and compiler generate start with a period.</summary>
+    private static bool IsHiddenLocal(string name) => name is "self" or "_" || name.StartsWith('.');
+
     private bool ShouldShow(Value instance)
     {
         if (!machine.HasAttributes(instance) || machine.GetClass(instance).IsError)
@@ -84,12 +92,12 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
             return false;
         }
 
-        var user = machine.GetCallStack().FirstOrDefault().Code;
+        var runningCode = machine.GetCallStack().FirstOrDefault().Code;
         return machine.GetClass(instance).Author switch
         {
-            Author.Learner => user is { Author: Author.Check } or { Name: "check" },
+            Author.Learner => runningCode is { Author: Author.Check } or { Name: "check" },
             Author.Check when _checkListsState => GetListedNames(instance).Length > 0,
-            Author.Check => user?.Author == Author.Learner && GetShownAttributes(instance).Any(),
+            Author.Check => runningCode?.Author == Author.Learner && GetShownAttributes(instance).Any(),
             _ => false,
         };
     }
@@ -97,9 +105,10 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
     private IEnumerable<(string Name, string Value)> GetFields(Author author)
     {
         var objects = _objects.FindAll(index => machine.GetClass(_watched[index]).Author == author);
-        if (author == Author.Learner && objects is [var only])
+        if (author == Author.Learner && objects.Count == 1)
         {
-            return GetShownAttributes(_watched[only]).Select(field => (field.Name, values.FormatNamed(field.Value)));
+            var instance = _watched[objects[0]];
+            return GetShownAttributes(instance).Select(field => (field.Name, values.FormatNamed(field.Value)));
         }
 
         // Where not all objects fit, those that were used last have priority.
@@ -124,7 +133,8 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
             return type.Name;
         }
 
-        return values.FindName(instance) ?? $"{type.Name} {peers.Count(other => other <= index)}";
+        var ordinal = peers.Count(other => other <= index);
+        return values.FindName(instance) ?? $"{type.Name} {ordinal}";
     }
 
     private IEnumerable<(string Name, Value Value)> GetShownAttributes(Value instance)
@@ -132,6 +142,7 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
         var attributes = values.GetAttributes(instance);
         if (machine.GetClass(instance).Author == Author.Learner)
         {
+            // Show a mangled private name, such as _Queue__items, without its prefix.
             return attributes.Where(field => IsOwnData(field.Value))
                 .Select(field => field with { Name = field.Name.Split("__")[^1] });
         }
@@ -150,7 +161,7 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
             : [];
 
     private IEnumerable<(string Name, Value Value)> GetGlobals(Value memory, Namespace module) =>
-        machine.Heap.GetFields(machine.Heap[memory, 0]).ToArray().Chunk(3)
+        machine.Heap.GetFields(machine.Heap[memory, 0]).ToArray().Chunk(CellsPerMember)
             .Where(entry => entry[0] == module.Value)
             .Select(entry => (machine.ToText(entry[1]), entry[2]));
 

@@ -11,6 +11,9 @@ internal sealed class StateGraph
     public const int Initial = 1;
 
     private const int None = -1;
+    private const long BytesPerNode = 24;
+    private const long BytesPerEdge = 12;
+    private const long BytesPerSlot = sizeof(int);
 
     private readonly ChunkedList<Node> _nodes = new();
     private readonly ChunkedList<Edge> _edges = new();
@@ -20,13 +23,14 @@ internal sealed class StateGraph
 
     public StateGraph(ulong initialFingerprint)
     {
-        _nodes.Add(new(0, None, 0, None));
-        GetOrAdd(initialFingerprint, None, 0);
+        // The first node stands for the finished state.
+        _nodes.Add(new(Fingerprint: 0, Parent: None, Transition: 0, LastIncoming: None));
+        GetOrAdd(initialFingerprint, parent: None, transition: 0);
     }
 
     public int Count => _nodes.Count;
 
-    public long Bytes => (24L * _nodes.Count) + (12L * _edges.Count) + (4L * _table.Length);
+    public long Bytes => (BytesPerNode * _nodes.Count) + (BytesPerEdge * _edges.Count) + (BytesPerSlot * _table.Length);
 
     /// <summary>Returns a state's number. If it's new, records the parent and transition that reached it.</summary>
     public int GetOrAdd(ulong fingerprint, int parent, int transition)

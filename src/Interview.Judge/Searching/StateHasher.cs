@@ -17,24 +17,24 @@ internal sealed class StateHasher(Machine machine)
     private readonly Heap _heap = machine.Heap;
     private readonly ObjectQueue _objects = new();
     private readonly BackoffCounters _counters = new(machine);
-    private readonly Value _holder = machine.Pool.Text("_holder");
-    private readonly Value _creator = machine.Pool.Text("_creator");
-    private readonly Value _sleepers = machine.Pool.Text("_sleepers");
-    private readonly Value _number = machine.Pool.Text("_Thread__number");
-    private readonly Value _ident = machine.Pool.Text("ident");
+    private readonly Value _holderName = machine.Pool.Text("_holder");
+    private readonly Value _creatorName = machine.Pool.Text("_creator");
+    private readonly Value _sleepersName = machine.Pool.Text("_sleepers");
+    private readonly Value _numberName = machine.Pool.Text("_Thread__number");
+    private readonly Value _identName = machine.Pool.Text("ident");
 
     /// <summary>For each thread, a hash of the library objects that store its number.</summary>
     private readonly ulong[] _roles = new ulong[Machine.MaxThreads];
-    private int _cells;
+    private int _hashedCells;
 
     private bool IsSymmetric => machine.Reductions.HasFlag(Reductions.Symmetry);
 
     public ulong Compute()
     {
         _objects.Reset(_heap);
-        _cells = 0;
+        _hashedCells = 0;
         var hash = IsSymmetric ? HashAnonymously() : HashReachable(1, [Heap.Root]);
-        machine.Budget.Spend(_cells / 3);
+        machine.Budget.Spend(_hashedCells / 3);
         return hash;
     }
 
@@ -47,6 +47,8 @@ internal sealed class StateHasher(Machine machine)
         var threads = machine.Threads;
         _roles.AsSpan(0, threads.Length).Clear();
         var hash = HashReachable((ulong)threads.Length, _heap.GetFields(Heap.Root)[Fields.World.Memory..]);
+
+        // The main thread keeps its place. Only the others are sorted.
         hash = HashReachable(hash, threads[..1]);
         Span<ulong> keys = stackalloc ulong[threads.Length - 1];
         Span<int> order = stackalloc int[keys.Length];
@@ -70,7 +72,10 @@ internal sealed class StateHasher(Machine machine)
         return Mix(hash, _roles[0]);
     }
 
-    /// <summary>Hashes a thread without leaving a trace. Any key is sound, and a good one merges more states.</summary>
+    /// <summary>
+    /// Hashes a thread for sorting, and then restores the visited objects and the roles. Any key is sound, and a good
+    /// one merges more states.
+    /// </summary>
     private ulong GetSortKey(int index)
     {
         var thread = machine.Threads[index];
@@ -130,7 +135,7 @@ internal sealed class StateHasher(Machine machine)
 
     private ulong HashValues(ulong hash, ReadOnlySpan<Value> values)
     {
-        _cells += values.Length + 1;
+        _hashedCells += values.Length + 1;
         foreach (var value in values)
         {
             var canonical = value.Tag == Tag.Object ? Value.Of(Tag.Object, _objects.Add(value)) : value;
@@ -140,6 +145,7 @@ internal sealed class StateHasher(Machine machine)
         return hash;
     }
 
+    /// <summary>Hashes a frame. For a backoff counter, only whether it's set counts.</summary>
     private ulong HashFrame(ulong hash, ReadOnlySpan<Value> frame)
     {
         var start = 0;
@@ -163,13 +169,13 @@ internal sealed class StateHasher(Machine machine)
         for (var i = 0; i < attributes.Length; i += 2)
         {
             var name = attributes[i];
-            if (name == _number || name == _ident)
+            if (name == _numberName || name == _identName)
             {
                 hash = Mix(hash, attributes[i + 1].IsGiven ? 1UL : 0);
                 continue;
             }
 
-            if (name != _holder && name != _creator && name != _sleepers)
+            if (name != _holderName && name != _creatorName && name != _sleepersName)
             {
                 hash = HashValues(hash, attributes.Slice(i, 2));
                 continue;

@@ -71,9 +71,11 @@ internal sealed class StepBuilder(List<TranscriptStep> lines, List<int> threads,
     {
         // Show a thread on the narrated line, unless its step ended there and it's now waiting.
         var line = lines[index];
-        var isInside = lines.ElementAtOrDefault(index + 1)?.Standings == line.Standings && !line.IsWait;
+
+        // The lines of one step share one Standings object.
+        var stepContinues = lines.ElementAtOrDefault(index + 1)?.Standings == line.Standings && !line.IsWait;
         var status = line.Standings.GetValueOrDefault(thread);
-        var stoppedHere = !isInside && status?.Place == line.Place;
+        var stoppedHere = !stepContinues && status?.Place == line.Place;
         if (thread == line.Thread && !stoppedHere && !line.IsLast)
         {
             return new(ThreadStatus.Ready, line.Place, "");

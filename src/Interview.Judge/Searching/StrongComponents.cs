@@ -31,7 +31,8 @@ internal static class StrongComponents
         var labels = new int[graph.Count];
         var open = new Stack<int>();
         var roots = new Stack<int>();
-        var pending = new Stack<(int State, bool IsLeaving)>(Enumerable.Range(0, graph.Count).Select(i => (i, false)));
+        var allStates = Enumerable.Range(0, graph.Count).Select(state => (State: state, IsLeaving: false));
+        var pending = new Stack<(int State, bool IsLeaving)>(allStates);
         while (pending.TryPop(out var visit))
         {
             var label = labels[visit.State];

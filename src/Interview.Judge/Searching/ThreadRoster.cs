@@ -16,11 +16,12 @@ internal sealed class ThreadRoster(Machine machine)
     /// <summary>Selects the call site to report: outside atomic calls, and in the learner's code if possible.</summary>
     public static Position? FindSite(IEnumerable<Position> calls)
     {
-        var inward = calls.Reverse().ToList();
-        var entry = inward.FindIndex(call => call.Code.Author == Author.Learner);
-        var start = entry >= 0 && !inward[entry].Code.IsAtomic ? entry : 0;
-        var outside = inward.Skip(start).TakeWhile(call => !call.Code.IsAtomic).Reverse().ToList();
-        return FindFirst(outside, Author.Learner) ?? FindFirst(outside, Author.Check);
+        var outermostFirst = calls.Reverse().ToList();
+        var learnerEntry = outermostFirst.FindIndex(call => call.Code.Author == Author.Learner);
+        var start = learnerEntry >= 0 && !outermostFirst[learnerEntry].Code.IsAtomic ? learnerEntry : 0;
+        var nonatomicCalls = outermostFirst.Skip(start).TakeWhile(call => !call.Code.IsAtomic);
+        var innermostFirst = nonatomicCalls.Reverse().ToList();
+        return FindFirst(innermostFirst, Author.Learner) ?? FindFirst(innermostFirst, Author.Check);
     }
 
     /// <summary>Records a thread's name and returns its number.</summary>
@@ -43,7 +44,7 @@ internal sealed class ThreadRoster(Machine machine)
             _sites[number] = FindSite(machine.GetThreadStack(machine.Threads[i]));
             var place = _sites[number]?.Place;
 
-            // How a callback or a service waits is the check's business.
+            // A wait inside the check's callback or service is described only as a slow call.
             var isInCheck = place?.Source == Source.Code && machine.GetThreadStack(machine.Threads[i])
                 .First(call => call.Code.Author != Author.Library).Code.Author == Author.Check;
             if (IsWaiting(i))
@@ -78,7 +79,7 @@ internal sealed class ThreadRoster(Machine machine)
             machine.Choices.Set([]);
             return machine.Step(thread) == Halt.Blocked || machine.Delay == Delay.Long;
         }
-        catch (Exception other) when (other is RestartException or Reading.RefusedException or OverBudgetException)
+        catch (Exception error) when (error is RestartException or Reading.RefusedException or OverBudgetException)
         {
             // The search stopped before it tried this step.
             return false;

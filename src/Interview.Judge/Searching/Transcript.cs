@@ -99,7 +99,8 @@ internal sealed class Transcript(Machine machine, ThreadRoster roster, StateDisp
             _lines.RemoveAt(_lines.Count - 1);
         }
 
-        var line = _lines is [.., { Actions: [.., (Importance.Failure, _)] } last] ? last : GetLine(place);
+        var endsInFailure = _lines.Count > 0 && _lines[^1].Actions is [.., (Importance.Failure, _)];
+        var line = endsInFailure ? _lines[^1] : GetLine(place);
         line.Comments.Add(message);
     }
 
@@ -111,7 +112,7 @@ internal sealed class Transcript(Machine machine, ThreadRoster roster, StateDisp
             IsWait = true,
             Call = _calls.GetValueOrDefault(thread),
             Standings = statuses,
-            Fields = _lines is [.., var last] ? last.Fields : [],
+            Fields = _lines.LastOrDefault()?.Fields ?? [],
             Locals = display.GetLocals(position),
         };
         Announce(line);

@@ -42,8 +42,10 @@ internal sealed class TranscriptStep(int thread, Place place)
         }
 
         var phrases = Actions.CountBy(action => action.Phrase).TakeLast(MaxActions)
-            .Select(each => AddRepetitions(each.Key, each.Value))
+            .Select(counted => AddRepetitions(phrase: counted.Key, times: counted.Value))
             .ToList();
+
+        // Among equally important actions, the last one wins.
         var mainPhrase = Enumerable.Reverse(Actions).MaxBy(action => action.Weight).Phrase;
         var sentence = $"{subject} {JoinPhrases(phrases)}.";
         return new(index, place, Judgments.Capitalize(mainPhrase), sentence) { Said = [.. Comments] };

@@ -40,7 +40,7 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster roster)
     public IEnumerable<(string Name, Value Value)> GetAttributes(Value instance) => machine.GetAttributes(instance)
         .ToArray().Chunk(2)
         .Select(pair => (Name: machine.ToText(pair[0]), Value: pair[1]))
-        .Where(attribute => attribute.Name is not ['.', ..] && IsData(attribute.Value));
+        .Where(attribute => !attribute.Name.StartsWith('.') && IsData(attribute.Value));
 
     public string Format(Value value) =>
         Sources.Shorten(machine.Describe(value, item => FormatPrimitive(item) ?? FormatInstance(item)), MaxLength);
@@ -58,8 +58,8 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster roster)
     /// <summary>Quotes the output of a call of <c>print</c>.</summary>
     public string QuoteOutput(Value[] items, Value separator)
     {
-        var between = separator.Tag == Tag.Text ? string.Concat(machine.ToText(separator).Take(MaxLength)) : " ";
-        var text = string.Join(between, items.Take(MaxLength).Select(FormatText));
+        var separatorText = separator.Tag == Tag.Text ? string.Concat(machine.ToText(separator).Take(MaxLength)) : " ";
+        var text = string.Join(separatorText, items.Take(MaxLength).Select(FormatText));
         return string.IsNullOrWhiteSpace(text) ? "an empty line" : Sources.Quote(text, MaxLength);
     }
 
@@ -134,7 +134,7 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster roster)
         }
 
         var visible = GetAttributes(value)
-            .Where(attribute => type.Author == Author.Learner || attribute.Name is not ['_', ..]).ToList();
+            .Where(attribute => type.Author == Author.Learner || !attribute.Name.StartsWith('_')).ToList();
         if (visible.Count == 0 && FindName(value) is { } name)
         {
             _namedServices.Add(type);

@@ -228,14 +228,17 @@ internal sealed class BankChecks(BankContent content)
 
     /// <summary>Reports duplicate exercise names, since an exercise's URL uses only the last part of its ID.</summary>
     private IEnumerable<Fault> FindRepeatedNames() =>
-        from duplicates in content.Questions.All.Where(read => read.Question is CodeQuestion)
-            .GroupBy(read => ((CodeQuestion)read.Question!).Name, StringComparer.Ordinal)
+        from duplicates in GroupExercisesByName()
         from later in duplicates.Skip(1)
         select new Fault(
             later.File.Path,
             later.IdLine,
             $"{duplicates.First().File.Path} is an exercise with the same name.",
             "Rename one.");
+
+    private IEnumerable<IGrouping<string, ReadQuestion>> GroupExercisesByName() => content.Questions.All
+        .Where(read => read.Question is CodeQuestion)
+        .GroupBy(read => ((CodeQuestion)read.Question!).Name, StringComparer.Ordinal);
 
     private static Fault RepeatedId(ReadQuestion read, IGrouping<string, ReadQuestion> group)
     {

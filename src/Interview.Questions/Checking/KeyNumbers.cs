@@ -28,11 +28,10 @@ internal static partial class KeyNumbers
     {
         var setup = option.Cases[0];
         var changed = option.Changes.SelectMany(change => NumberInText.FindAll(AddUnits(change, setup))).ToList();
-        var known = option.Cases.SelectMany(runSetup => runSetup.Run()).SelectMany(ListComputed)
-            .Concat(changed)
-            .Concat(changed.SelectMany(value => NumberInText.FindAll(run.Names.GetValueOrDefault(value.Text, ""))))
-            .Concat(NumberInText.FindAll($"{option.Always} ; {option.Sometimes}"))
-            .ToList();
+        var computed = option.Cases.SelectMany(runSetup => runSetup.Run()).SelectMany(ListComputed);
+        var inNames = changed.SelectMany(value => NumberInText.FindAll(run.Names.GetValueOrDefault(value.Text, "")));
+        var inConditions = NumberInText.FindAll($"{option.Always} ; {option.Sometimes}");
+        var known = computed.Concat(changed).Concat(inNames).Concat(inConditions).ToList();
         var setsNumbers = setup is ScenarioSetup && changed.Count > 0;
         foreach (var number in NumberInText.FindAll(text).Where(number => !known.Exists(number.IsConfirmedBy)))
         {
@@ -47,9 +46,10 @@ internal static partial class KeyNumbers
     private static bool IsClaim(NumberInText number, OptionRun option, bool setsNumbers) =>
         option.Role == OptionRole.Prediction || number.Unit.Length > 0 || (setsNumbers && !number.IsSpelledOut);
 
-    /// <summary>The value is compared elsewhere, within the question's tolerance.</summary>
+    /// <summary>Whether the key has the run's unit. Its value is compared elsewhere, within the tolerance.</summary>
     private static bool HasUnitOfRun(NumericQuestion numeric, QuestionRun run)
     {
+        // A unit is only recognized after a number, so 1 serves as a placeholder.
         var unit = NumberInText.FindAll($"1 {numeric.Answer.Unit}").First();
         if (run.Answer is { } formula && run.Headline is { } headline)
         {
@@ -69,7 +69,7 @@ internal static partial class KeyNumbers
     private static string? FindTextAfter(string text, string separator) =>
         text.Split(separator, 2).ElementAtOrDefault(1);
 
-    /// <summary>A key without a unit leaves it to the prompt.</summary>
+    /// <summary>Whether the units agree. A key without a unit always agrees, because the prompt names it.</summary>
     private static bool HasSameUnit(NumberInText unit, string textAfterNumber) =>
         unit.Unit.Length == 0 || unit.IsConfirmedBy(NumberInText.FindAll($"1{textAfterNumber}").First());
 

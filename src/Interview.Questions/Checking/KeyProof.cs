@@ -75,7 +75,10 @@ internal sealed class KeyProof
         return claim with { Transcript = string.Join('\n', RunTranscript.Format(evidence)) };
     }
 
-    /// <summary>A file with the older list of options predates this check, so it only loses its badge.</summary>
+    /// <summary>
+    /// Adds a refuted claim for each number that the key states but the run lacks. A file with the older list of
+    /// options predates this check, so it gets no such claim and only stops counting as proved.
+    /// </summary>
     private Findings AddNumbers(ImmutableArray<ProvedClaim> claims)
     {
         if (claims.IsEmpty || claims.Any(claim => !claim.Holds))

@@ -25,7 +25,7 @@ internal static class LongestOption
 
     private static bool RightIsLongest(SingleChoiceQuestion question)
     {
-        var right = question.Options.First(option => option.IsRight).Text.Plain.Length;
-        return question.Options.All(option => option.IsRight || option.Text.Plain.Length < right);
+        var rightLength = question.Options.First(option => option.IsRight).Text.Plain.Length;
+        return question.Options.All(option => option.IsRight || option.Text.Plain.Length < rightLength);
     }
 }

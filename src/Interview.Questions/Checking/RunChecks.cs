@@ -28,7 +28,7 @@ internal static class RunChecks
 
     private static IEnumerable<(string Problem, string Advice)> CheckVariants(QuestionRun run)
     {
-        var seen = new Dictionary<string, string>(StringComparer.Ordinal);
+        var namesByFingerprint = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (index, option) in run.Options.Index())
         {
             if (option.Role == OptionRole.Prediction || option.Cases.IsEmpty)
@@ -36,21 +36,24 @@ internal static class RunChecks
                 continue;
             }
 
-            if (seen.Count == 0 && !IsReachedByOriginal(run, option))
+            if (namesByFingerprint.Count == 0 && !IsReachedByOriginal(run, option))
             {
-                seen.Add(GetFingerprint(run.Original), "the original");
+                namesByFingerprint.Add(GetFingerprint(run.Original), "the original");
             }
 
             var fingerprint = GetFingerprint(option);
-            if (!seen.TryAdd(fingerprint, $"that of {option.Describe(index)}"))
+            if (!namesByFingerprint.TryAdd(fingerprint, $"that of {option.Describe(index)}"))
             {
-                var problem = $"The run of {option.Describe(index)} equals {seen[fingerprint]}.";
+                var problem = $"The run of {option.Describe(index)} equals {namesByFingerprint[fingerprint]}.";
                 yield return (problem, "Make the option's change, or remove its run.");
             }
         }
     }
 
-    /// <summary>If so, nothing needs fixing, and the question asks which option keeps it that way.</summary>
+    /// <summary>
+    /// Whether the original run already meets the option's goal. If so, nothing needs fixing, and the question asks
+    /// which option keeps it that way.
+    /// </summary>
     private static bool IsReachedByOriginal(QuestionRun run, OptionRun option) =>
         option.Always is { } goal && new OptionRun(run.Original.Cases) { Always = goal }.Verdict.IsConfirmed;
 

@@ -55,7 +55,8 @@ internal static class ShortInterviewChecks
             return;
         }
 
-        var titles = mock.Stages[^1].Prompts.Select(prompt => prompt.Question.Trim('"'));
+        var whatIfStage = mock.Stages[^1];
+        var titles = whatIfStage.Prompts.Select(prompt => prompt.Question.Trim('"'));
         foreach (var title in interview.Curveballs.Except(titles, StringComparer.Ordinal))
         {
             faults.Add(

@@ -13,8 +13,8 @@ namespace Interview.Questions.Checking;
 public static class TestWiseGuessing
 {
     private const int MinWordLength = 4;
-    private const string Harm = "lose|loses|lost|fail|fails|failed|crash|crashes|corrupt|corrupted|wrong|twice|stale"
-        + "|overloaded|deadlock|gone|missing";
+    private const string HarmWords = "lose|loses|lost|fail|fails|failed|crash|crashes|corrupt|corrupted|wrong|twice"
+        + "|stale|overloaded|deadlock|gone|missing";
 
     private static readonly char[] Separators = [.. " \n.,:;?!()\"'"];
 
@@ -27,7 +27,7 @@ public static class TestWiseGuessing
         new("hedged", Counts("usually|often|mostly|can|may|might|could|some|sometimes"), SpeaksForTrue: true),
         new("absolute", Counts("always|never|only|every|any|all|none|no|must|impossible"), SpeaksForTrue: false),
         new("most commas", (text, _) => text.Count(letter => letter == ','), SpeaksForTrue: true),
-        new("worst outcome", Counts(Harm), SpeaksForTrue: true),
+        new("worst outcome", Counts(HarmWords), SpeaksForTrue: true),
         new("words of the question", (text, context) => Overlap(text, context.Prompt), SpeaksForTrue: true),
         new("most like the others", (text, context) => SumSimilarity(text, context.OtherOptions), SpeaksForTrue: true),
     ];
@@ -37,7 +37,7 @@ public static class TestWiseGuessing
     {
         var publicQuestions = bank.Questions.Where(CanBeGuessed).ToArray();
         var results = new List<GuesserResult>();
-        results.AddRange(ComputeResults(kindQuestions: null, publicQuestions));
+        results.AddRange(ComputeResults(kind: null, publicQuestions));
         foreach (var kindQuestions in publicQuestions.GroupBy(question => question.Kind, StringComparer.Ordinal))
         {
             results.AddRange(ComputeResults(kindQuestions.Key, [.. kindQuestions]));
@@ -76,17 +76,17 @@ public static class TestWiseGuessing
 
     private static bool CanBeGuessed(Question question) => question is ChoiceQuestion or TrueFalseQuestion;
 
-    private static IEnumerable<GuesserResult> ComputeResults(string? kindQuestions, Question[] questions)
+    private static IEnumerable<GuesserResult> ComputeResults(string? kind, Question[] questions)
     {
         if (questions.Length == 0)
         {
             return [];
         }
 
-        return Guessers.Select(guesser => ComputeResult(guesser, kindQuestions, questions));
+        return Guessers.Select(guesser => ComputeResult(guesser, kind, questions));
     }
 
-    private static GuesserResult ComputeResult(Guesser guesser, string? kindQuestions, Question[] questions)
+    private static GuesserResult ComputeResult(Guesser guesser, string? kind, Question[] questions)
     {
         var median = Median(questions.OfType<TrueFalseQuestion>().Select(claim => MeasureClaim(guesser, claim)));
         var guesses = questions.Select(question => question switch
@@ -97,7 +97,7 @@ public static class TestWiseGuessing
         }).ToArray();
         return new GuesserResult(
             guesser.Name,
-            kindQuestions,
+            kind,
             questions.Length,
             guesses.Average(guess => guess.Chance),
             guesses.Average(guess => guess.Right));

@@ -8,7 +8,7 @@ namespace Interview.Questions.Checking;
 /// <remarks>Findings are advisory: no file is skipped for its wording.</remarks>
 public static class Wording
 {
-    private const RegexOptions Plain =
+    private const RegexOptions Options =
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking;
 
     private static readonly ImmutableArray<(Regex Words, string Advice)> Rules =
@@ -21,7 +21,7 @@ public static class Wording
         Rule(@"practis\w+|colours?|coloured|behaviours?|neighbours?|analys(e|ed|ing)|organis(e|ed|ing)|cancelled",
             "Use American spelling: practice, color, behavior, analyze."),
         Rule(@"mails", "Write \"emails\"."),
-        (new Regex(@"\d %", Plain), "Write percentages without a space: 99.9%."),
+        (new Regex(@"\d %", Options), "Write percentages without a space: 99.9%."),
         Rule(@"\d{1,3}( \d{3})+", "Separate thousands with commas: 86,400."),
         Rule(@"under way", "Write \"in flight\" or \"in progress\"."),
         Rule(@"mend(s|ed|ing)?", "Write \"fix\" or \"repair\"."),
@@ -45,12 +45,12 @@ public static class Wording
     ];
 
     /// <summary>Code, addresses, ids, and the titles of linked works.</summary>
-    private static readonly Regex Untouched = new(
-        @"`[^`]*`|\[[A-Z][^\]]*\]\([^)]*\)|https?://\S+|\w+([-/]\w+)+", Plain);
+    private static readonly Regex ExemptTextRegex = new(
+        @"`[^`]*`|\[[A-Z][^\]]*\]\([^)]*\)|https?://\S+|\w+([-/]\w+)+", Options);
 
     /// <summary>Lines that hold values, citations or a learner's words.</summary>
-    private static readonly Regex Data = new(
-        @"^\s*(- )?(answer|tolerance|value|expect):|^\s*- \w+-(\w+-)*\d{4}|> Terms:", Plain);
+    private static readonly Regex DataLineRegex = new(
+        @"^\s*(- )?(answer|tolerance|value|expect):|^\s*- \w+-(\w+-)*\d{4}|> Terms:", Options);
 
     /// <summary>Returns wording suggestions for a content folder, sorted by file and line.</summary>
     /// <param name="folder">The content folder.</param>
@@ -66,7 +66,7 @@ public static class Wording
     /// <summary>The advice for one piece of text, reported at the given file and line.</summary>
     internal static IEnumerable<Fault> Check(string path, int line, string text)
     {
-        var words = Untouched.Replace(text, "…");
+        var words = ExemptTextRegex.Replace(text, "…");
         return
             from rule in Rules
             let found = rule.Words.Match(words)
@@ -90,7 +90,7 @@ public static class Wording
                 isTerms = line.TrimEnd() == "terms:";
             }
 
-            if (isCode || Data.IsMatch(line))
+            if (isCode || DataLineRegex.IsMatch(line))
             {
                 continue;
             }
@@ -105,5 +105,5 @@ public static class Wording
     }
 
     private static (Regex Words, string Advice) Rule(string words, string advice) =>
-        (new Regex($@"\b({words})\b", Plain), advice);
+        (new Regex($@"\b({words})\b", Options), advice);
 }

@@ -28,7 +28,10 @@ internal static class FamilyReader
         {
             var values = ReadValues(entry, faults);
             count = Math.Min(count * values.Length, int.MaxValue);
-            combinations = combinations.SelectMany(before => values.Select(value => before.SetItem(entry.Key, value)));
+            combinations =
+                from combination in combinations
+                from value in values
+                select combination.SetItem(entry.Key, value);
         }
 
         if (count is 0 or > MaxCombinations)

@@ -14,6 +14,9 @@ internal static class Formula
     /// <summary>The limit up to which a <see cref="double"/> represents every integer exactly.</summary>
     private const double MaxExact = 1L << 53;
 
+    /// <summary>A floating-point result beyond this magnitude doesn't count as a number.</summary>
+    private const double MaxDoubleResult = 1e15;
+
     /// <summary>The time limit. Parsing takes microseconds, but a deeply nested typo can stall it.</summary>
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(5);
 
@@ -111,7 +114,7 @@ internal static class Formula
     {
         bool isTrue => isTrue ? "true" : "false",
         string text => text,
-        double number when !double.IsFinite(number) || Math.Abs(number) > 1e15 => null,
+        double number when !double.IsFinite(number) || Math.Abs(number) > MaxDoubleResult => null,
         IConvertible number => Math.Round(number.ToDecimal(CultureInfo.InvariantCulture), 10)
             .ToString("0.##########", CultureInfo.InvariantCulture),
         _ => null,

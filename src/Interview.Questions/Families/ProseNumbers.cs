@@ -6,7 +6,7 @@ namespace Interview.Questions.Families;
 /// <summary>Detects prose in a question file, where large numbers get thousands separators.</summary>
 internal static partial class ProseNumbers
 {
-    private const decimal FirstGrouped = 1000;
+    private const decimal MinGroupedNumber = 1000;
     private const NumberStyles PlainNumber = NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint;
 
     /// <summary>Determines whether a position is in prose rather than code, a URL, or a parsed value.</summary>
@@ -34,7 +34,7 @@ internal static partial class ProseNumbers
     public static string GroupThousands(string text)
     {
         var isNumber = decimal.TryParse(text, PlainNumber, CultureInfo.InvariantCulture, out var number);
-        if (isNumber && Math.Abs(number) >= FirstGrouped)
+        if (isNumber && Math.Abs(number) >= MinGroupedNumber)
         {
             return number.ToString($"N{number.Scale}", CultureInfo.InvariantCulture);
         }

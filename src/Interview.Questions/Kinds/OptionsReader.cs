@@ -75,7 +75,7 @@ internal static class OptionsReader
         return new ChoiceOption(text, isRight, comment?.Misconception, comment?.Feedback);
     }
 
-    /// <summary>In a question without a run, such a block is just code that the option shows.</summary>
+    /// <summary>Removes and parses an option's run block. In a question without a run, it stays as code.</summary>
     private static YamlMap? TakeRun(ListItemBlock item, QuestionFile file)
     {
         var blocks = item.OfType<FencedCodeBlock>().Where(block => block.Info == RunReader.Key).ToList();

@@ -11,7 +11,8 @@ internal sealed record PartMap(Question Asked, IReadOnlyDictionary<int, int> Pla
 
     /// <summary>Maps comma-separated positions. A removed part maps to a value that no question accepts.</summary>
     public string MapPositions(string response) => Positions.Map(
-        response, old => Places.TryGetValue(old, out var now) ? Positions.Format(now) : Positions.Invalid);
+        response,
+        oldPlace => Places.TryGetValue(oldPlace, out var newPlace) ? Positions.Format(newPlace) : Positions.Invalid);
 
     /// <summary>
     /// Puts the entries for steps, gaps, or rows in their new order. Null if one was added or removed.

@@ -8,7 +8,7 @@ internal static class PromptEnd
 {
     /// <summary>Removes and returns the last matching block, or reports an error and returns null.</summary>
     /// <param name="file">The question's file.</param>
-    /// <param name="fits">Which blocks of the sort are meant.</param>
+    /// <param name="fits">Determines whether a block of the type matches.</param>
     /// <param name="name">What the block is called, such as <c>numbered list</c>.</param>
     /// <param name="advice">How to write one.</param>
     public static T? Take<T>(QuestionFile file, Predicate<T> fits, string name, string advice)

@@ -4,7 +4,7 @@ using Interview.Questions.Reading;
 namespace Interview.Questions.Kinds;
 
 /// <summary>The base of every kind. <see cref="IQuestionKind"/> describes the members.</summary>
-/// <remarks>They're abstract, so a new kind doesn't compile until it has said how it's shown and reordered.</remarks>
+/// <remarks>Most are abstract, so a new kind doesn't compile until it defines how it's shown and reordered.</remarks>
 internal abstract class QuestionKind<TQuestion> : IQuestionKind
     where TQuestion : Question
 {

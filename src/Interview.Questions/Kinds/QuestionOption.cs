@@ -13,7 +13,10 @@ internal sealed record QuestionOption(int Index, string Value, string Response, 
         words.Select((word, index) =>
             new QuestionOption(index, word.Value, word.Value, WebUtility.HtmlEncode(word.Label)));
 
-    /// <summary>A drill runs its simulation to find out, so ask only once the answer is revealed.</summary>
+    /// <summary>
+    /// Whether this option is correct. A drill runs its simulation to find out, so call this only once the answer is
+    /// revealed.
+    /// </summary>
     public bool IsRight(Question question) =>
         question is ChoiceQuestion choice ? choice.Options[Index].IsRight : question.Mark(Response).Score >= 1;
 }

@@ -4,7 +4,7 @@ using Interview.Simulation.Designs;
 
 namespace Interview.Questions.Mocks;
 
-/// <summary>Reads what one machine of each kind can take when a design runs.</summary>
+/// <summary>Reads the load that one machine of each kind can handle when a design runs.</summary>
 internal static class CapacitiesReader
 {
     public const string FileName = "capacities.yaml";
@@ -38,5 +38,5 @@ internal static class CapacitiesReader
     }
 }
 
-/// <summary>A capacity, and a sentence on which of its ends are published, and which are assumed.</summary>
+/// <summary>A capacity, and a sentence that says whether its best and worst cases are published or assumed.</summary>
 internal sealed record SourcedCapacity(Capacity Capacity, string Basis, ImmutableArray<Citation> Sources);

@@ -27,14 +27,14 @@ internal static class DerivedDiagram
             foreach (var path in stage.Text.OfType<FlowPart>().SelectMany(flow => flow.Paths))
             {
                 var title = path.Words.Length > 0 ? Capitalize(path.Words) : stage.Name;
-                diagram.Begin(index, 0, title);
+                diagram.Begin(stage: index, item: 0, title);
                 diagram.AddSentence(string.Join(" to ", path.Boxes));
                 Join(diagram, path.Boxes);
             }
 
             foreach (var sequence in stage.Text.OfType<SequencePart>())
             {
-                diagram.Begin(index, 0, "Who talks to whom");
+                diagram.Begin(stage: index, item: 0, "Who talks to whom");
                 Add(diagram, sequence);
             }
         }
@@ -46,7 +46,7 @@ internal static class DerivedDiagram
     public static MockDiagram Build(FlowPart flow)
     {
         var diagram = new DiagramBuilder();
-        diagram.Begin(0, 0, "");
+        diagram.Begin(stage: 0, item: 0, title: "");
         foreach (var path in flow.Paths)
         {
             Join(diagram, path.Boxes);
@@ -96,6 +96,14 @@ internal static class DerivedDiagram
         // A longer name is usually an action, such as "Replay its own log".
         var words = name.Split(' ');
         var last = words.Length <= MaxWordsInPartName ? words[^1].ToLowerInvariant() : "";
-        return Shapes.FirstOrDefault(known => known.Words.Any(word => last == word || last == word + "s")).Shape;
+        foreach (var (shape, shapeWords) in Shapes)
+        {
+            if (Array.Exists(shapeWords, word => last == word || last == word + "s"))
+            {
+                return shape;
+            }
+        }
+
+        return PartShape.Service;
     }
 }

@@ -11,7 +11,7 @@ namespace Interview.Questions.Mocks;
 /// <param name="faults">Collects the errors.</param>
 internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Items)> stages, FaultList faults)
 {
-    // What stays readable on a phone, in three columns.
+    // These limits keep a diagram readable on a phone, in three columns.
     private const int MaxParts = 15;
     private const int MaxWordLength = 13;
     private const int MaxNameLength = 24;
@@ -24,13 +24,13 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
 
     [GeneratedRegex(
         @"^\[(?<stage>[^\]]*?)( (?<item>[0-9]{1,3}))?\](?<title>.*)$", RegexOptions.ExplicitCapture, 1000)]
-    private static partial Regex Heading { get; }
+    private static partial Regex HeadingRegex { get; }
 
     [GeneratedRegex(@"(?<sign><->|->|~>)", RegexOptions.ExplicitCapture, 1000)]
-    private static partial Regex Arrows { get; }
+    private static partial Regex ArrowRegex { get; }
 
     [GeneratedRegex(@"^(?<name>[^()<>\[\]]+)(\((?<shape>[^()]*)\))?$", RegexOptions.ExplicitCapture, 1000)]
-    private static partial Regex Box { get; }
+    private static partial Regex BoxRegex { get; }
 
     /// <summary>Parses the diagram, and reports each invalid line.</summary>
     /// <param name="firstLine">The line of the file at which the text begins.</param>
@@ -40,7 +40,7 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
         foreach (var (index, line) in text.Split('\n', StringSplitOptions.TrimEntries).Index())
         {
             _line = firstLine + index;
-            if (Heading.Match(line) is { Success: true } heading)
+            if (HeadingRegex.Match(line) is { Success: true } heading)
             {
                 ReadStep(heading);
             }
@@ -132,8 +132,9 @@ internal sealed partial class DiagramReader(ImmutableArray<(string Name, int Ite
     /// <summary>Splits a path such as <c>A -> B ~> C</c> into its boxes and the arrow signs between them.</summary>
     private static (Match[] Boxes, string[] Signs) SplitPath(string path)
     {
-        var pieces = Arrows.Split(path);
-        var boxes = pieces.Where((_, index) => int.IsEvenInteger(index)).Select(box => Box.Match(box.Trim()));
+        // The pattern captures the signs, so the pieces alternate between boxes and signs.
+        var pieces = ArrowRegex.Split(path);
+        var boxes = pieces.Where((_, index) => int.IsEvenInteger(index)).Select(box => BoxRegex.Match(box.Trim()));
         var signs = pieces.Where((_, index) => int.IsOddInteger(index));
         return ([.. boxes], [.. signs]);
     }

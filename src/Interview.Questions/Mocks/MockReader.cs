@@ -82,17 +82,17 @@ internal sealed class MockReader
     /// <summary>The diagram that the file has; null if it has none.</summary>
     private MockDiagram? ReadDiagram(ImmutableArray<Section> sections)
     {
-        var written = sections.Where(section => section.Name == MockPlan.Diagram).ToArray();
-        if (written is [{ Blocks: [FencedCodeBlock { Info: "diagram" } code] }])
+        var diagramSections = sections.Where(section => section.Name == MockPlan.Diagram).ToArray();
+        if (diagramSections is [{ Blocks: [FencedCodeBlock { Info: "diagram" } code] }])
         {
             var stages = _plan.Stages.Select(stage => (stage.Name, CountItems(FindSection(sections, stage.Name))));
             return new DiagramReader([.. stages], _file.Faults).Read(_body.LineOf(code) + 1, code.Lines.ToString());
         }
 
-        if (written.Length > 0)
+        if (diagramSections.Length > 0)
         {
             _file.Faults.Add(
-                written[^1].Line,
+                diagramSections[^1].Line,
                 "A mock interview has one diagram.",
                 "Write \"## Diagram\" once, and below it nothing but a block that begins with ```diagram.");
         }
@@ -301,18 +301,18 @@ internal sealed class MockReader
             _body.LineOf(section.Blocks[0]), run, Proof: string.Join(LinkUse.FactSeparator, facts)));
         return new MockPrompt(
             section.Name,
-            _body.Render([section.Blocks[1]]),
+            Answer: _body.Render([section.Blocks[1]]),
             Levels: [],
-            codes[0],
-            _body.Render([.. section.Blocks.Skip(2)]));
+            Run: codes[0],
+            More: _body.Render([.. section.Blocks.Skip(2)]));
     }
 
     /// <summary>The points below the name of a stage in the rubric.</summary>
     private ImmutableArray<RichText> ReadPoints(Section rubric, string stage)
     {
-        var named = GetItems(rubric).FirstOrDefault(
+        var stageItem = GetItems(rubric).FirstOrDefault(
             item => item is [ParagraphBlock { Inline: { } name }, ..] && PlainText.Extract(name) == stage);
-        if (named is [_, ListBlock points])
+        if (stageItem is [_, ListBlock points])
         {
             return [.. points.OfType<ListItemBlock>().Select(point => _body.RenderInline([.. point]))];
         }

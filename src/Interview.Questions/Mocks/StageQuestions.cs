@@ -11,6 +11,9 @@ internal static class StageQuestions
     private const string PromptHeading = "### ";
     private const string Fact = "`fact: ";
 
+    /// <summary>The number of spaces by which a rubric's points are indented below their stage.</summary>
+    private const int PointIndent = 2;
+
     /// <summary>The questions, in order; a stage with too few points for a rubric gives none.</summary>
     public static IEnumerable<Question> Generate(ReadMock read, Registers registers)
     {
@@ -101,7 +104,7 @@ internal static class StageQuestions
         .SkipWhile(line => line.TrimEnd() != $"- {stage}")
         .Skip(1)
         .TakeWhile(line => !line.StartsWith("- ", StringComparison.Ordinal))
-        .Select(line => line.Length > 2 ? line[2..] : ""));
+        .Select(line => line.Length > PointIndent ? line[PointIndent..] : ""));
 
     private static string JoinLines(IEnumerable<string> lines) => string.Join('\n', lines);
 }

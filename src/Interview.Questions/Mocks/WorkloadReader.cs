@@ -22,7 +22,7 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
         "challenge",
     ];
 
-    private static readonly Dictionary<string, DesignRule> Reasons = new(StringComparer.Ordinal)
+    private static readonly Dictionary<string, DesignRule> RulesByReason = new(StringComparer.Ordinal)
     {
         ["rate"] = DesignRule.Rate,
         ["hot-key"] = DesignRule.HotKey,
@@ -33,7 +33,7 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
     };
 
     private readonly Dictionary<Flow, FlowHints> _hints = new(ReferenceEqualityComparer.Instance);
-    private readonly string[] _names = [.. diagram.Parts.Select(part => part.Name)];
+    private readonly string[] _partNames = [.. diagram.Parts.Select(part => part.Name)];
     private YamlMap[] _flows = [];
 
     public MockWorkload Read(YamlMap map)
@@ -53,7 +53,7 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
         var boxes = fields.Maps("boxes").Select(ReadBox).ToList();
         var worked = new Design(
             [.. diagram.Parts.Select(part => boxes.Find(box => box.Id == part.Name) ?? CreateUnlistedBox(part))],
-            [.. diagram.Arrows.Select(arrow => (_names[arrow.From], _names[arrow.To]))],
+            [.. diagram.Arrows.Select(arrow => (_partNames[arrow.From], _partNames[arrow.To]))],
             new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal))
         {
             Choice = options.FirstOrDefault()?.Id,
@@ -97,9 +97,9 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
     private TemptingDesign ReadTempting(YamlMap map, WorkloadOption[] options)
     {
         var fields = new Fields(map, faults, ["fails", "flow", "choice", "boxes", "flows"]);
-        var reason = RequireKnown(fields.Text("fails"), Reasons.Keys, fields.LineOf("fails"));
+        var reason = RequireKnown(fields.Text("fails"), RulesByReason.Keys, fields.LineOf("fails"));
         return new TemptingDesign(
-            Reasons.GetValueOrDefault(reason),
+            RulesByReason.GetValueOrDefault(reason),
             RequireKnown(fields.Text("flow"), _flows.Select(GetId), fields.LineOf("flow")),
             ReadReference(fields, "choice", options.Select(option => option.Id)),
             [.. fields.Maps("boxes").Select(ReadBox)],
@@ -113,7 +113,7 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
     }
 
     private string[] ReadPath(Fields fields) =>
-        [.. fields.Texts("path").Select(name => RequireKnown(name.Value, _names, name.Line))];
+        [.. fields.Texts("path").Select(name => RequireKnown(name.Value, _partNames, name.Line))];
 
     private Backlog ReadBacklog(YamlMap map)
     {
@@ -161,14 +161,14 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
     private DesignBox ReadBox(YamlMap map)
     {
         var fields = new Fields(map, faults, ["name", "kind", "shards", "copies", "on-disk", "fifo", "same-as"]);
-        var name = RequireKnown(fields.Text("name"), _names, map.Line);
+        var name = RequireKnown(fields.Text("name"), _partNames, map.Line);
         return new(name, name, fields.OneOf<BoxKind>("kind"))
         {
             Shards = fields.Has("shards") ? fields.Integer("shards", 1, MaxCount) : null,
             Copies = fields.Has("copies") ? fields.Integer("copies", 1, MaxCount) : null,
             IsOnDisk = fields.Has("on-disk") ? fields.IsTrue("on-disk") : null,
             IsFifo = fields.Has("fifo") ? fields.IsTrue("fifo") : null,
-            SameAs = ReadReference(fields, "same-as", _names),
+            SameAs = ReadReference(fields, "same-as", _partNames),
         };
     }
 

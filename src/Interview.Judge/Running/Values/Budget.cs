@@ -11,11 +11,11 @@ internal sealed class Budget(long work, CancellationToken cancel)
     private const int ChunkSize = 100_000;
     private const int NarrationUnits = 25_000_000;
 
-    private long _taken;
-    private long _left;
+    private long _granted;
+    private long _leftInChunk;
 
     /// <summary>The fraction of the budget that's spent, from 0 to 1.</summary>
-    public double Used => (double)_taken / work;
+    public double Used => (double)_granted / work;
 
     public static int CheckLimit(long items)
     {
@@ -29,8 +29,8 @@ internal sealed class Budget(long work, CancellationToken cancel)
 
     public void Spend(long units)
     {
-        _left -= units;
-        if (_left < 0)
+        _leftInChunk -= units;
+        if (_leftInChunk < 0)
         {
             TakeChunk();
         }
@@ -39,16 +39,16 @@ internal sealed class Budget(long work, CancellationToken cancel)
     /// <summary>Grants a new allowance of work, by default enough to narrate the run that a search found.</summary>
     public void Renew(long units = NarrationUnits)
     {
-        _taken = work - units;
-        _left = 0;
+        _granted = work - units;
+        _leftInChunk = 0;
     }
 
     private void TakeChunk()
     {
         cancel.ThrowIfCancellationRequested();
-        _taken += ChunkSize - _left;
-        _left = ChunkSize;
-        if (_taken > work)
+        _granted += ChunkSize - _leftInChunk;
+        _leftInChunk = ChunkSize;
+        if (_granted > work)
         {
             throw new OverBudgetException("takes more work than the judge can do");
         }

@@ -7,13 +7,13 @@ internal sealed class Class : Namespace
         : base(name, author)
     {
         Order = [this, .. ancestors];
-        Layout = Order.Max(each => each.Layout);
-        StoresThreadNumbers = Array.Exists(Order, each => each is
+        Layout = Order.Max(type => type.Layout);
+        StoresThreadNumbers = Array.Exists(Order, type => type is
         {
             Name: "Lock" or "RLock" or "Condition" or "Event" or "Thread" or "ThreadPoolExecutor",
             Author: Author.Library,
         });
-        IsError = Array.Exists(Order, each => each is { Name: "BaseException", Author: Author.Library });
+        IsError = Array.Exists(Order, type => type is { Name: "BaseException", Author: Author.Library });
     }
 
     /// <summary>The method resolution order: the class and its ancestors.</summary>

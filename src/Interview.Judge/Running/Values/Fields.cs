@@ -54,9 +54,15 @@ internal static class Fields
     public static class Frame
     {
         public const int Code = 0;
+
+        /// <summary>The index of the next instruction.</summary>
         public const int Next = 1;
+
+        /// <summary>The number of operands.</summary>
         public const int Operands = 2;
         public const int Caller = 3;
+
+        /// <summary>The <c>ReturnAction</c> to take when the call returns.</summary>
         public const int Then = 4;
 
         /// <summary>A value that overrides the call's result, such as the new object after <c>__init__</c>.</summary>

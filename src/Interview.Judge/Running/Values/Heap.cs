@@ -24,6 +24,12 @@ internal sealed class Heap(Budget budget) : IDisposable
     private const int Constant = 1 << 6;
     private const int LengthShift = 7;
 
+    // Each operation spends one unit of the work budget for this many cells.
+    private const int SplicedCellsPerUnit = 16;
+    private const int CompactedCellsPerUnit = 2;
+    private const int LoadedCellsPerUnit = 32;
+    private const int ReservedCellsPerUnit = 8;
+
     private readonly Value[] _copy = ArrayPool<Value>.Shared.Rent(Capacity);
 
     public Value[] Cells { get; } = ArrayPool<Value>.Shared.Rent(Capacity);
@@ -45,7 +51,7 @@ internal sealed class Heap(Budget budget) : IDisposable
     /// <summary>An object's kind, its length, and whether it's constant, in one number.</summary>
     public int GetShape(Value value) => Cells[value.Payload].Payload & ~HasRoom;
 
-    /// <summary>The fields of an object; none for a block that was never made.</summary>
+    /// <summary>The fields of an object; none for a block that was never allocated.</summary>
     public Span<Value> GetFields(Value owner) =>
         owner.IsSet ? Cells.AsSpan(owner.Payload + 1, Cells[owner.Payload].Payload >> LengthShift) : [];
 
@@ -57,9 +63,9 @@ internal sealed class Heap(Budget budget) : IDisposable
 
     public Value New(Kind kind, params ReadOnlySpan<Value> fields)
     {
-        var made = Allocate(kind, fields.Length);
-        fields.CopyTo(GetFields(made));
-        return made;
+        var allocated = Allocate(kind, fields.Length);
+        fields.CopyTo(GetFields(allocated));
+        return allocated;
     }
 
     /// <summary>Allocates an object with all fields unset.</summary>
@@ -75,15 +81,15 @@ internal sealed class Heap(Budget budget) : IDisposable
     public void Splice(ref Value block, int at, int count, params ReadOnlySpan<Value> items)
     {
         HasChangedConstant |= IsConstant(block);
-        var old = GetFields(block);
-        var length = old.Length - count + items.Length;
+        var oldItems = GetFields(block);
+        var length = oldItems.Length - count + items.Length;
         var hasRoom = block.IsSet && (Cells[block.Payload].Payload & HasRoom) != 0;
-        var capacity = hasRoom ? GetCapacity(old.Length) : old.Length;
+        var capacity = hasRoom ? GetCapacity(oldItems.Length) : oldItems.Length;
         if (length > capacity)
         {
             block = Allocate(Kind.Block, GetCapacity(length));
             hasRoom = true;
-            old[..at].CopyTo(GetFields(block));
+            oldItems[..at].CopyTo(GetFields(block));
         }
 
         if (length == 0)
@@ -92,9 +98,9 @@ internal sealed class Heap(Budget budget) : IDisposable
             return;
         }
 
-        budget.Spend((length - at) / 16);
+        budget.Spend((length - at) / SplicedCellsPerUnit);
         var fields = Cells.AsSpan(block.Payload + 1, length);
-        old[(at + count)..].CopyTo(fields[(at + items.Length)..]);
+        oldItems[(at + count)..].CopyTo(fields[(at + items.Length)..]);
         items.CopyTo(fields[at..]);
         Cells[block.Payload] = Header(Kind.Block, length, flags: hasRoom ? HasRoom : 0);
     }
@@ -137,7 +143,7 @@ internal sealed class Heap(Budget budget) : IDisposable
             }
         }
 
-        budget.Spend(free / 2);
+        budget.Spend(free / CompactedCellsPerUnit);
         if (free > MaxSnapshotCells)
         {
             throw OverBudgetException.Memory;
@@ -157,7 +163,7 @@ internal sealed class Heap(Budget budget) : IDisposable
 
     public void Load(ReadOnlySpan<Value> snapshot)
     {
-        budget.Spend(snapshot.Length / 32);
+        budget.Spend(snapshot.Length / LoadedCellsPerUnit);
         snapshot.CopyTo(Cells);
         Top = snapshot.Length;
         HasChangedConstant = false;
@@ -204,7 +210,7 @@ internal sealed class Heap(Budget budget) : IDisposable
 
     private int Reserve(int cells)
     {
-        budget.Spend(cells / 8);
+        budget.Spend(cells / ReservedCellsPerUnit);
         if (cells > Capacity - Top)
         {
             throw OverBudgetException.Memory;

@@ -8,6 +8,7 @@ internal sealed class Pool(Budget budget)
     private const int MaxBytes = 24 << 20;
     private const int MaxBits = 8192;
     private const int BytesPerEntry = 96;
+    private const int BytesPerDefinition = 256;
 
     private readonly List<object> _entries = [];
     private readonly Dictionary<string, Value> _texts = new(StringComparer.Ordinal);
@@ -37,7 +38,7 @@ internal sealed class Pool(Budget budget)
         var bits = BitConverter.DoubleToInt64Bits(double.IsNaN(number) ? double.NaN : number);
         if (!_floats.TryGetValue(bits, out var value))
         {
-            value = Add(Tag.Float, number, 0);
+            value = Add(Tag.Float, number, bytes: 0);
             _floats[bits] = value;
         }
 
@@ -80,7 +81,7 @@ internal sealed class Pool(Budget budget)
     public T Define<T>(T definition)
         where T : Definition
     {
-        definition.Value = Add(Tag.Definition, definition, 256);
+        definition.Value = Add(Tag.Definition, definition, BytesPerDefinition);
         return definition;
     }
 

@@ -63,11 +63,11 @@ internal sealed class ClozeKind : UnshuffledKind<ClozeQuestion>
     protected override IEnumerable<string> ListParts(ClozeQuestion question)
     {
         // A gap has no text of its own, so the words around it identify it.
-        var between = question.Prompt.Plain.Split(ClozeQuestion.Blank).Select(SplitWords).ToList();
+        var wordsBetweenGaps = question.Prompt.Plain.Split(ClozeQuestion.Blank).Select(SplitWords).ToList();
         for (var index = 0; index < question.Gaps.Length; index++)
         {
-            var before = between[index].TakeLast(WordsAroundGap);
-            var after = between[index + 1].Take(WordsAroundGap);
+            var before = wordsBetweenGaps[index].TakeLast(WordsAroundGap);
+            var after = wordsBetweenGaps[index + 1].Take(WordsAroundGap);
             yield return string.Join(' ', before.Append(ClozeQuestion.Blank).Concat(after));
         }
     }

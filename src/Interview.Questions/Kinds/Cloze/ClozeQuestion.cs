@@ -49,6 +49,7 @@ public sealed record ClozeQuestion : Question
     /// <inheritdoc/>
     public override ResponseReading Read(string submitted)
     {
+        // This is only a rough limit. The exact one applies to each gap after its white space is collapsed.
         var maxLength = 2 * Gaps.Length * Gap.MaxLength;
         if (submitted.Length > maxLength)
         {

@@ -63,5 +63,7 @@ public sealed record Gap(ImmutableArray<string> Answers)
     }
 
     private static string Normalize(string text) =>
-        string.Concat(text.Where(letter => !char.IsWhiteSpace(letter) && letter is not ('-' or '\u2010' or '\u2011')));
+        string.Concat(text.Where(letter => !char.IsWhiteSpace(letter) && !IsHyphen(letter)));
+
+    private static bool IsHyphen(char character) => character is '-' or '\u2010' or '\u2011';
 }

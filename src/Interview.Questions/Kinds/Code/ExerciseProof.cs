@@ -82,14 +82,15 @@ internal static partial class ExerciseProof
     /// <summary>Rewords the judge's message, whose line numbers refer to the code rather than the file.</summary>
     private static string Explain(Judgment judgment)
     {
-        var explanation = judgment is { Verdict: Verdict.Refused, Place: not null }
+        var startsWithLineNumber = judgment is { Verdict: Verdict.Refused, Place: not null };
+        var explanation = startsWithLineNumber
             ? judgment.Message.Split(": ", 2)[^1]
             : OwnLineRegex().Replace(judgment.Message, "$0 of that code");
         var needsPeriod = explanation.Length > 0 && explanation[^1] is not ('.' or '?' or '!');
         return needsPeriod ? $"{explanation}." : explanation;
     }
 
-    [GeneratedRegex(@"\b[Ll]ine \d+\b(?! of the check)", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\b[Ll]ine \d+\b(?! of the check)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex OwnLineRegex();
 
     private static int GetLine(Judgment judgment, int fenceLine) =>

@@ -16,14 +16,14 @@ internal sealed record MutationReport(
     {
         var mutants = MutantGenerator.Generate(exercise.Solutions[0].Code)
             .ToLookup(mutant => exercise.Judge(mutant.Code, cancel).Verdict, mutant => mutant.Description);
-        var holding = mutants[Verdict.Holds].ToList();
-        var survivors = holding.FindAll(mutant => !exercise.EquivalentMutants.Any(entry => Explains(entry, mutant)));
+        var passing = mutants[Verdict.Holds].ToList();
+        var survivors = passing.FindAll(mutant => !exercise.EquivalentMutants.Any(entry => Explains(entry, mutant)));
         var killed = mutants[Verdict.Broken].Concat(mutants[Verdict.Stuck]).Concat(mutants[Verdict.TooStrict]);
-        var stale = exercise.EquivalentMutants.Where(entry => !holding.Exists(mutant => Explains(entry, mutant)));
+        var stale = exercise.EquivalentMutants.Where(entry => !passing.Exists(mutant => Explains(entry, mutant)));
         return new MutationReport(
             Killed: killed.Count(),
             Undecided: mutants[Verdict.Unknown].Count(),
-            Equivalent: holding.Count - survivors.Count,
+            Equivalent: passing.Count - survivors.Count,
             Survivors: survivors,
             StaleEntries: [.. stale]);
     }

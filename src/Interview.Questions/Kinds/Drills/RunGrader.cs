@@ -21,16 +21,16 @@ internal static class RunGrader
             return Grade.Of(0, reason);
         }
 
-        var judged = drill.Judge(run);
-        var explanation = phrases.Reword(judged.Reason);
-        if (judged.IsAccepted)
+        var judgment = drill.Judge(run);
+        var explanation = phrases.Reword(judgment.Reason);
+        if (judgment.IsAccepted)
         {
-            return Grade.Of(1, explanation, CompareWithMinimum(drill, judged), DescribeShare(drill));
+            return Grade.Of(1, explanation, CompareWithMinimum(drill, judgment), DescribeShare(drill));
         }
 
-        if (judged.Breaks)
+        if (judgment.Breaks)
         {
-            return Grade.Of(0, explanation, DescribeOverBudget(drill.Limits, judged));
+            return Grade.Of(0, explanation, DescribeOverBudget(drill.Limits, judgment));
         }
 
         return Grade.Of(0, explanation);
@@ -51,7 +51,7 @@ internal static class RunGrader
         ? RunDescriber.FormatCount(drill.Search.Tried, "state", "states")
         : RunDescriber.FormatCount(drill.Search.Tried, "setting", "settings");
 
-    private static string CompareWithMinimum(BreakDrill drill, BreakJudgement judged)
+    private static string CompareWithMinimum(BreakDrill drill, BreakJudgement judgment)
     {
         var min = drill.Search.Least;
         if (min is null)
@@ -59,17 +59,17 @@ internal static class RunGrader
             return "The minimum is unknown: the search reached its limit.";
         }
 
-        if (judged.Length <= min)
+        if (judgment.Length <= min)
         {
             return drill is RunDrill ? "No run does it in fewer steps." : "It can't be done with fewer changes.";
         }
 
         if (drill is RunDrill)
         {
-            return $"It takes {RunDescriber.FormatCount(judged.Length, "step", "steps")}; the minimum is {min}.";
+            return $"It takes {RunDescriber.FormatCount(judgment.Length, "step", "steps")}; the minimum is {min}.";
         }
 
-        return $"You changed {RunDescriber.FormatCount(judged.Length, "setting", "settings")}; {min} would do.";
+        return $"You changed {RunDescriber.FormatCount(judgment.Length, "setting", "settings")}; {min} would do.";
     }
 
     private static string DescribeShare(BreakDrill drill)
@@ -90,18 +90,18 @@ internal static class RunGrader
             $"Of all runs, {Fraction.Of(broken, total).ToDouble():0.##%} break it.");
     }
 
-    private static string DescribeOverBudget(DrillLimits limits, BreakJudgement judged)
+    private static string DescribeOverBudget(DrillLimits limits, BreakJudgement judgment)
     {
         var sentences = ImmutableArray.CreateBuilder<string>();
-        if (!judged.Faults.IsWithin(limits.Faults))
+        if (!judgment.Faults.IsWithin(limits.Faults))
         {
             sentences.Add(
-                $"It uses {FaultCount.InWords(judged.Faults)}; the limit is {FaultCount.InWords(limits.Faults)}.");
+                $"It uses {FaultCount.InWords(judgment.Faults)}; the limit is {FaultCount.InWords(limits.Faults)}.");
         }
 
-        if (judged.Length > limits.Steps)
+        if (judgment.Length > limits.Steps)
         {
-            sentences.Add($"It takes {judged.Length} steps; the limit is {limits.Steps}.");
+            sentences.Add($"It takes {judgment.Length} steps; the limit is {limits.Steps}.");
         }
 
         return string.Join(' ', sentences);

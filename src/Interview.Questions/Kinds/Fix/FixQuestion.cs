@@ -66,23 +66,23 @@ public sealed record FixQuestion : DrillQuestion
     public override Grade Mark(string response)
     {
         var picked = GetPicked(response);
-        var judged = Drill.Judge(picked);
-        if (judged.IsFewest)
+        var judgment = Drill.Judge(picked);
+        if (judgment.IsFewest)
         {
             return Grade.Of(1, "Everything holds, the work gets done, and no smaller set of fixes works.");
         }
 
-        if (judged.Solves)
+        if (judgment.Solves)
         {
             var fewest = Drill.Fewest[0].Length;
             return Grade.Of(
                 0.5, $"Everything holds and the work gets done, with {picked.Length} switched on; {fewest} would do.");
         }
 
-        var broken = judged.Broken
+        var broken = judgment.Broken
             .Select(verdict => $"Still broken: {verdict.Invariant.Text} {verdict.Reason}")
             .Select(Phrases.Replace);
-        var needed = judged.Unmet.Select(unmet => $"Also needed: {unmet.Condition.Text}. It is {unmet.Value.Text}.");
+        var needed = judgment.Unmet.Select(unmet => $"Also needed: {unmet.Condition.Text}. It is {unmet.Value.Text}.");
         return Grade.Of(0, broken.Concat(needed));
     }
 

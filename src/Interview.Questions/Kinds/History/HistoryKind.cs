@@ -12,11 +12,11 @@ internal sealed class HistoryKind : UnshuffledKind<HistoryQuestion>
     public const string KindName = "history";
 
     private const string Asks = "asks";
-    private const string Block = "history";
+    private const string FenceInfo = "history";
     private const string Linearizable = "linearizable";
     private const string Consistency = "consistency";
     private const string Anomaly = "anomaly";
-    private const string BlockAdvice = $"Write one block that begins with ```{Block} and ends with ```.";
+    private const string BlockAdvice = $"Write one block that begins with ```{FenceInfo} and ends with ```.";
 
     public override string Name => KindName;
 
@@ -67,7 +67,7 @@ internal sealed class HistoryKind : UnshuffledKind<HistoryQuestion>
     /// <summary>Returns the prompt's only history, or reports an error and returns null.</summary>
     private static FencedCodeBlock? FindHistoryBlock(QuestionFile file)
     {
-        var blocks = file.Prompt.OfType<FencedCodeBlock>().Where(block => block.Info == Block).ToList();
+        var blocks = file.Prompt.OfType<FencedCodeBlock>().Where(block => block.Info == FenceInfo).ToList();
         if (blocks.Count == 0)
         {
             file.Faults.Add(file.BodyLine, "The prompt has no history.", BlockAdvice);

@@ -34,10 +34,11 @@ internal sealed class MatchKind : QuestionKind<MatchQuestion>
 
         var line = file.Body.LineOf(table);
         var rows = table.OfType<TableRow>().Select(row => ReadCells(row, file)).ToList();
-        if (rows[0].Texts.Length is not (2 or 3))
+        var header = rows[0];
+        if (header.Texts.Length is not (2 or 3))
         {
             file.Faults.Add(
-                line, $"The table has {rows[0].Texts.Length} columns.", "Give it two, or a third that says why.");
+                line, $"The table has {header.Texts.Length} columns.", "Give it two, or a third that says why.");
             return null;
         }
 
@@ -55,11 +56,7 @@ internal sealed class MatchKind : QuestionKind<MatchQuestion>
         PromptEnd.CheckCount(items.Count, MinEntries, MaxEntries, "rows to match", line, file.Faults);
         PromptEnd.CheckCount(partners.Length, MinEntries, MaxEntries, "different right cells", line, file.Faults);
         CheckDistractors(entries, file.Faults);
-        return new MatchQuestion(
-            head,
-            rows[0].Right.Plain,
-            [.. items.Select(entry => entry.AsRow(partners))],
-            partners);
+        return new MatchQuestion(head, header.Right.Plain, [.. items.Select(entry => entry.AsRow(partners))], partners);
     }
 
     public override string ToSubmission(string shown, ImmutableArray<int> order) => Positions.ToFile(shown, order);
@@ -95,17 +92,19 @@ internal sealed class MatchKind : QuestionKind<MatchQuestion>
             return null;
         }
 
-        return parts.Reorder(parts.MapPositions(response), ',', parts.Asked.OptionCount, corrected.OptionCount);
+        // The rows are numbered after the partners.
+        return parts.Reorder(
+            parts.MapPositions(response), ',', firstBefore: parts.Asked.OptionCount, firstAfter: corrected.OptionCount);
     }
 
     private static void CheckDistractors(List<Entry> entries, FaultList faults)
     {
-        foreach (var extra in entries.Where(entry => entry.Left.Plain.Length == 0))
+        foreach (var distractorRow in entries.Where(entry => entry.Left.Plain.Length == 0))
         {
-            if (entries.Any(entry => entry != extra && entry.Right.Plain == extra.Right.Plain))
+            if (entries.Any(entry => entry != distractorRow && entry.Right.Plain == distractorRow.Right.Plain))
             {
                 faults.Add(
-                    extra.Line,
+                    distractorRow.Line,
                     "This row has no left cell, and its right cell is a duplicate.",
                     "Remove the row, or write a distractor that matches nothing.");
             }

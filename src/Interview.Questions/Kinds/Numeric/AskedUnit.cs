@@ -14,7 +14,10 @@ internal sealed partial record AskedUnit(string Name, string Asking)
     private static readonly string[] RateWords = ["per", "s", "sec", "rps", "qps", "tps", "req", "op"];
 
     /// <summary>What the number is multiplied by, where the unit is a word such as <c>million</c>.</summary>
-    private decimal? Scale => Name.Length > 2 || Name == "%" ? Units.Factor(Name) : null;
+    private decimal? Scale => IsWordOrPercent ? Units.Factor(Name) : null;
+
+    /// <summary>False for an abbreviation such as <c>m</c> or <c>B</c>, which isn't read as a multiplier.</summary>
+    private bool IsWordOrPercent => Name.Length > 2 || Name == "%";
 
     /// <summary>The unit of an answer, or else the one that the prompt asks for: "How many minutes …?"</summary>
     public static AskedUnit Of(string unit, RichText prompt)

@@ -13,6 +13,8 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
     /// <summary>The longest text, in characters.</summary>
     public const int MaxLength = 64;
 
+    private const char MinusSign = '\u2212';
+
     /// <summary>Splits text into parts, or returns null if it doesn't start with a number.</summary>
     public static NumberText? Cut(string text)
     {
@@ -21,7 +23,7 @@ internal sealed partial record NumberText(string Sign, string Digits, string Exp
             return null;
         }
 
-        var match = PartsRegex().Match(text.Replace('\u2212', '-').Trim());
+        var match = PartsRegex().Match(text.Replace(MinusSign, '-').Trim());
         if (!match.Success)
         {
             return null;

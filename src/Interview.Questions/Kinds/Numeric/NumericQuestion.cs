@@ -89,7 +89,8 @@ public sealed record NumericQuestion : Question
     /// <inheritdoc/>
     /// <remarks>
     /// Earlier versions kept 2 for <c>2,000</c> where the answer or its tolerance has decimals, and 0.5% for a bare
-    /// <c>0.5</c>. What was typed wasn't kept, so the doubt favors the learner, but not for a known mistake.
+    /// <c>0.5</c>. The typed text wasn't stored, so the learner gets the benefit of the doubt, unless the value is a
+    /// known mistake.
     /// </remarks>
     public override string Reread(string response)
     {

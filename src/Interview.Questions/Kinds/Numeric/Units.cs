@@ -39,6 +39,7 @@ internal static class Units
         }.ToFrozenDictionary(StringComparer.Ordinal);
 
     /// <summary>Returns the length of a time unit in seconds, or null for any other word.</summary>
+    /// <remarks>The lookup ignores case, but a capital <c>M</c> means million, not minutes.</remarks>
     public static decimal? Seconds(string word) => word == "M" ? null : Find(Durations, word);
 
     /// <summary>Returns the multiplier for a word such as <c>million</c> or <c>%</c>, or null if unknown.</summary>

@@ -15,6 +15,8 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
         | RegexOptions.CultureInvariant;
 
+    private const char MinusSign = '\u2212';
+    private const char FractionSlash = '\u2044';
     private const string Superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁻";
     private const string PlainDigits = "0123456789-";
     private const string VulgarFractions = "½⅓⅔¼¾⅕⅖⅗⅘⅙⅚⅛⅜⅝⅞⅒";
@@ -56,11 +58,11 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     /// <summary>Converts a number to plain digits, and strips filler such as "about".</summary>
     private static string InDigits(string text)
     {
-        var plain = text.Trim().TrimEnd('.').Replace('\u2212', '-').Replace('\u2044', '/');
+        var plain = text.Trim().TrimEnd('.').Replace(MinusSign, '-').Replace(FractionSlash, '/');
         plain = HedgeRegex().Replace(plain, "");
         plain = FirstWordRegex().Replace(plain, match => ConvertNumberWord(match.Value));
-        plain = RaisedRegex().Replace(plain, match => ConvertSuperscript(match.Value));
-        plain = GapsRegex().Replace(plain, "");
+        plain = SuperscriptExponentRegex().Replace(plain, match => ConvertSuperscript(match.Value));
+        plain = ThousandsSeparatorRegex().Replace(plain, "");
         plain = string.Concat(plain.Select(ExpandVulgarFraction)).Trim();
 
         // A power of ten at the very start has no factor before it.
@@ -110,11 +112,11 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     private static partial Regex FirstWordRegex();
 
     [GeneratedRegex($"(?<=10)[{Superscripts}]+", Options, Timeout.Infinite)]
-    private static partial Regex RaisedRegex();
+    private static partial Regex SuperscriptExponentRegex();
 
     /// <summary>Blanks, apostrophes and underscores between thousands.</summary>
     [GeneratedRegex(@"(?<=[0-9])[\s'’_](?=[0-9]{3}(?![0-9]))", Options, Timeout.Infinite)]
-    private static partial Regex GapsRegex();
+    private static partial Regex ThousandsSeparatorRegex();
 
     [GeneratedRegex(@"(^|(?<=[0-9])\s*[x×*·]\s*)10\s*(\^|\*\*)\s*(?=-?[0-9])", Options, Timeout.Infinite)]
     private static partial Regex PowerOfTenRegex();

@@ -18,7 +18,7 @@ public sealed record OpenQuestion : Question
     /// <summary>The maximum answer length, in characters.</summary>
     public const int MaxLength = 10_000;
 
-    // Eight points with commas.
+    // This is enough for the indexes of eight rubric points and the commas between them.
     private const int MaxFirstLineLength = 40;
 
     [SetsRequiredMembers]

@@ -69,10 +69,10 @@ public sealed record OrderQuestion : Question
             return AskForAllPositions();
         }
 
-        var shared = places.GroupBy(place => place).FirstOrDefault(group => group.Count() > 1)?.Key;
-        if (shared is not null)
+        var repeated = places.GroupBy(place => place).FirstOrDefault(group => group.Count() > 1)?.Key;
+        if (repeated is not null)
         {
-            return new ResponseReading(Response: null, $"Several steps are in position {shared}. Give each its own.");
+            return new ResponseReading(Response: null, $"Several steps are in position {repeated}. Give each its own.");
         }
 
         return new ResponseReading(string.Join(',', places), Problem: null);

@@ -17,7 +17,7 @@ public sealed record StepPairs(ImmutableArray<(int Earlier, int Later)> All)
 
     /// <summary>Creates the transitive closure of the given pairs.</summary>
     /// <param name="steps">How many steps there are.</param>
-    /// <param name="pairs">Pairs of which the first step stands earlier in the file.</param>
+    /// <param name="pairs">Pairs whose first step comes earlier in the file.</param>
     internal static StepPairs Of(int steps, IEnumerable<(int Earlier, int Later)> pairs)
     {
         var known = pairs.ToHashSet();

@@ -4,7 +4,7 @@ using Markdig.Syntax;
 
 namespace Interview.Questions.Kinds.TrueFalse;
 
-/// <summary>A claim, whether it is true, and the misconception of those who think otherwise.</summary>
+/// <summary>A claim, whether it is true, and the misconception behind the wrong answer.</summary>
 internal sealed class TrueFalseKind : UnshuffledKind<TrueFalseQuestion>
 {
     public const string KindName = "true-false";
