@@ -9,7 +9,7 @@ namespace Interview.Questions;
 /// </summary>
 public static class PictureFile
 {
-    private const string BesideQuestions = "/pictures/";
+    private const string QuestionPicturePrefix = "/pictures/";
 
     private static readonly FrozenDictionary<string, string> MediaTypes = FrozenDictionary.ToFrozenDictionary(
         [
@@ -25,7 +25,7 @@ public static class PictureFile
     /// <summary>Returns the URL of an image stored with a module's questions.</summary>
     /// <param name="module">The module, such as <c>replication</c>.</param>
     /// <param name="name">The name of the file, such as <c>ring.png</c>.</param>
-    public static string AddressOf(string module, string name) => $"{BesideQuestions}{module}/{name}";
+    public static string AddressOf(string module, string name) => $"{QuestionPicturePrefix}{module}/{name}";
 
     /// <summary>Returns the media type for a file's extension, or null if it isn't a supported image.</summary>
     /// <param name="name">The name of a file.</param>
@@ -43,7 +43,7 @@ public static class PictureFile
 
         if (IsBesideQuestions(address))
         {
-            return Path.Combine(content, "questions", address[BesideQuestions.Length..]);
+            return Path.Combine(content, "questions", address[QuestionPicturePrefix.Length..]);
         }
 
         return Path.Combine(content, "..", "wwwroot", address[1..]);
@@ -51,5 +51,5 @@ public static class PictureFile
 
     /// <summary>Determines whether a URL refers to an image stored with the questions.</summary>
     internal static bool IsBesideQuestions(string address) =>
-        address.StartsWith(BesideQuestions, StringComparison.Ordinal);
+        address.StartsWith(QuestionPicturePrefix, StringComparison.Ordinal);
 }

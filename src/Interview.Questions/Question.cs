@@ -136,7 +136,7 @@ public abstract record Question
 
     internal QuestionRun? Run { get; init; }
 
-    /// <summary>Whether an answer changes the question's system, which then runs. It never runs to find out.</summary>
+    /// <summary>Whether an answer changes the question's system, which then runs. Reading this runs nothing.</summary>
     internal virtual bool IsFix => false;
 
     /// <summary>Returns the variant for a seed, or this question if it has no family.</summary>

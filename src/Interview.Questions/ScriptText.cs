@@ -3,13 +3,17 @@ namespace Interview.Questions;
 /// <summary>Recognizes Markdown superscripts and subscripts, and formats them as plain text, as in 2¹⁰.</summary>
 public static class ScriptText
 {
-    private const string Plain = "0123456789+-=()n";
+    private const string PlainCharacters = "0123456789+-=()n";
     private const string Superscripts = "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿ";
     private const string Subscripts = "₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎ₙ";
 
     private const int MaxLength = 40;
     private const string Signs = "+-−=/.,()′∞";
+
+    /// <summary>The characters besides letters and digits that can end the base of a script.</summary>
     private const string BaseEndings = ")]*`";
+
+    private const char UnicodeMinus = '\u2212';
 
     /// <summary>Formats an exponent or an ordinal suffix, as in 1st, as plain text.</summary>
     /// <param name="text">The superscript or subscript text.</param>
@@ -44,15 +48,15 @@ public static class ScriptText
 
     private static string Write(string text, string scriptLetters, char mark)
     {
-        var trimmed = text.Trim().Replace('\u2212', '-');
+        var trimmed = text.Trim().Replace(UnicodeMinus, '-');
         if (trimmed.Length == 0)
         {
             return text;
         }
 
-        if (trimmed.All(Plain.Contains))
+        if (trimmed.All(PlainCharacters.Contains))
         {
-            return string.Concat(trimmed.Select(letter => scriptLetters[Plain.IndexOf(letter)]));
+            return string.Concat(trimmed.Select(letter => scriptLetters[PlainCharacters.IndexOf(letter)]));
         }
 
         if (trimmed.All(char.IsLetterOrDigit))

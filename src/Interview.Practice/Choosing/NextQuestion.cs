@@ -34,8 +34,8 @@ public sealed class NextQuestion(LearnerRecord record, DateTimeOffset now)
     /// <exception cref="ArgumentOutOfRangeException">The wish is unknown.</exception>
     public Choice? From(IReadOnlyCollection<Candidate> pool, Wish wish, IReadOnlyList<string> asked)
     {
-        var last = asked.Count > 0 ? asked[^1] : null;
-        var candidates = pool.Where(candidate => candidate.Question != last).ToList();
+        var lastAsked = asked.Count > 0 ? asked[^1] : null;
+        var candidates = pool.Where(candidate => candidate.Question != lastAsked).ToList();
         var next = ChooseUnasked(candidates, wish, asked);
         if (wish == Wish.Cram)
         {

@@ -59,12 +59,12 @@ internal static class Coach
         return countdown.Days.Length - countdown.GetDaysLeft(today) + 1;
     }
 
-    /// <summary>Plans the list. A quiz or an exam leads to it, so their misses don't wait until tomorrow.</summary>
+    /// <summary>Plans the list, including the misses of today's quizzes and exams, so that they don't wait.</summary>
     private static DayList PlanDay(DateOnly today, StudyProgress progress, Countdown countdown, List<DayAnswer> answers)
     {
         var list = DayPlanner.Plan(today, progress, countdown);
 
-        // Working through a list must not change it, so its own exam is an exception.
+        // Working through a list must not change it, so the answers in its own exam don't count.
         var hasExam = list[Activity.Exam] is not null;
         var testAnswers = answers.FindAll(answer => answer.IsInQuiz || (answer.IsInExam && !hasExam));
         if (!testAnswers.Exists(answer => answer.IsTestMiss))

@@ -61,7 +61,7 @@ internal enum Activity
 internal sealed record DayList(DateOnly Day, ImmutableArray<DayItem> Items)
 {
     /// <summary>The total duration in minutes, excluding postponed items.</summary>
-    public double Minutes => Math.Round(Items.Where(item => !item.Moves).Sum(item => item.Minutes), 6);
+    public double Minutes => Math.Round(Items.Where(item => !item.Moves).Sum(item => item.Minutes), digits: 6);
 
     /// <summary>How long the unfinished parts take.</summary>
     public double MinutesLeft => Left.Sum(item => item.Minutes * (1 - item.Progress));

@@ -43,7 +43,7 @@ internal sealed class DayPlanner
         _toTeach = [.. _testMisses.Union(ListWeakTopicsToTeach(), StringComparer.Ordinal)];
     }
 
-    private double FreeMinutes => Math.Round(_minutes - _items.Sum(item => item.Minutes), 6);
+    private double FreeMinutes => Math.Round(_minutes - _items.Sum(item => item.Minutes), digits: 6);
 
     private bool IsLastDay => _daysLeft == 1;
 
@@ -266,7 +266,10 @@ internal sealed class DayPlanner
     private bool IsOnList(Design design) =>
         _items.Exists(item => item.Subjects.Length == 1 && item.Subjects[0] == design.Slug);
 
-    /// <summary>They're spread over all but the last two days, and wait while missed topics don't fit.</summary>
+    /// <summary>
+    /// Returns today's limit for topics outside the round. They're spread over all but the final days, and wait while
+    /// missed topics don't fit.
+    /// </summary>
     private int CountTopicsOutsideRound()
     {
         if (_daysLeft <= FinalDays || CatchUpCount < _toTeach.Count)
@@ -298,7 +301,7 @@ internal sealed class DayPlanner
         return drillsComeFirst ? drills.Concat(runs) : runs.Concat(drills);
     }
 
-    /// <summary>A missed interview returns every other day. Otherwise, it's the least recent familiar topic.</summary>
+    /// <summary>Picks a missed interview's topic every other day, or else the least recent familiar topic.</summary>
     private string? PickInterviewTopic()
     {
         var todaysSubjects = _items.SelectMany(item => item.Subjects).ToHashSet(StringComparer.Ordinal);

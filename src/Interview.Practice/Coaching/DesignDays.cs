@@ -13,6 +13,15 @@ internal static class DesignDays
     /// <summary>With this many days left, an exam that was skipped or didn't fit is made up.</summary>
     private const int MakeUpExamDay = 4;
 
+    // The days left on the days of the two regular exams.
+    private const int FirstExamDay = 26;
+    private const int SecondExamDay = 8;
+
+    /// <summary>A learner who is new to designs reads one first, unless at most this many days are left.</summary>
+    private const int MaxDaysToSkipReading = 3;
+
+    private const int WeeksPerTimedDesign = 3;
+
     /// <summary>A day's designs or exam, as far as they fit in the given minutes.</summary>
     /// <param name="hasTopicsLeft">Whether the round has topics to start. Exams and most designs wait.</param>
     public static List<DayItem> Plan(
@@ -79,7 +88,8 @@ internal static class DesignDays
         return items;
     }
 
-    private static bool IsExamDay(int daysLeft, Goal goal) => (daysLeft is 8 or 26) && goal.Minutes >= Goal.UsualDay;
+    private static bool IsExamDay(int daysLeft, Goal goal) =>
+        (daysLeft is FirstExamDay or SecondExamDay) && goal.Minutes >= Goal.UsualDay;
 
     private static bool NeedsMakeUpExam(int daysLeft, StudyProgress progress, Countdown countdown)
     {
@@ -103,7 +113,7 @@ internal static class DesignDays
 
         var wasTimed = HasDoneDesign(progress, StudyActionKind.Timed, countdown.Start);
         var wasRehearsed = wasTimed || HasDoneDesign(progress, StudyActionKind.Guided, countdown.Start);
-        if (daysLeft > 3 && !wasRehearsed && !HasDoneDesign(progress, StudyActionKind.ReadDesign))
+        if (daysLeft > MaxDaysToSkipReading && !wasRehearsed && !HasDoneDesign(progress, StudyActionKind.ReadDesign))
         {
             return [Activity.ReadDesign];
         }
@@ -130,10 +140,10 @@ internal static class DesignDays
         }
 
         var week = dayNumber / DaysInWeek;
-        return week % 3 == 0 ? [Activity.TimedDesign] : [Activity.GuidedDesign];
+        return week % WeeksPerTimedDesign == 0 ? [Activity.TimedDesign] : [Activity.GuidedDesign];
     }
 
-    /// <summary>The most asked design that's new. After the last, guided ones return as timed.</summary>
+    /// <summary>Chooses the most asked new design. When none is new, guided ones are repeated as timed ones.</summary>
     private static DesignChoice? Choose(Activity wanted, StudyProgress progress)
     {
         // A timed design has to wait until the learner has done a guided one.

@@ -38,13 +38,13 @@ internal sealed class DueReviews(DateOnly day, StudyProgress progress, Countdown
     public IEnumerable<string> ListToAsk()
     {
         // "I know this" skips the guide, but is checked.
-        var claimed = progress.Topics.Select(topic => topic.Slug)
+        var skippedTopics = progress.Topics.Select(topic => topic.Slug)
             .Where(topic => progress.HasDone(StudyActionKind.Skipped, topic) && !progress.Answers.ContainsKey(topic));
 
         // A topic that's still to be taught waits, so that its few new questions aren't used up on more misses.
         var topics = DueTopics
             .Where(topic => !NeedsPassage(topic) && !CanWait(topic))
-            .Concat(claimed)
+            .Concat(skippedTopics)
             .OrderByDescending(progress.Syllabus.IsInRound);
         var ownQuestions = progress.Cards.Values
             .Where(card => !progress.Answers.ContainsKey(card.Subject) && IsScheduled(card.Subject))

@@ -12,7 +12,7 @@ internal sealed record Outlook(ImmutableArray<DayList> Days, ImmutableArray<Syll
     private const int DaysWithoutDate = 30;
 
     /// <summary>Simulates the rest of a day and the days after it.</summary>
-    /// <param name="today">The list of that day, checked off.</param>
+    /// <param name="today">The current day's list, with its finished items checked off.</param>
     /// <param name="progress">The learner's progress, which is advanced in place to the interview date.</param>
     public static Outlook Forecast(DayList today, StudyProgress progress, Countdown countdown)
     {

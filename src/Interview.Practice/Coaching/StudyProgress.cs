@@ -13,7 +13,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
     private Dictionary<(string Question, int Variant), DateOnly> _variantSeenOn = [];
     private Dictionary<string, DateOnly> _seenOn = new(StringComparer.Ordinal);
     private Dictionary<string, Mistake> _mistakes = new(StringComparer.Ordinal);
-    private Dictionary<(StudyActionKind, string), DateOnly> _didOn = [];
+    private Dictionary<(StudyActionKind, string), DateOnly> _lastActionDates = [];
     private Dictionary<(GapKind, string), Gap> _gaps = [];
     private SortedSet<DateOnly> _studiedOn = [];
 
@@ -93,7 +93,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         _answers = new(_answers, StringComparer.Ordinal),
         _seenOn = new(_seenOn, StringComparer.Ordinal),
         _variantSeenOn = new(_variantSeenOn),
-        _didOn = new(_didOn),
+        _lastActionDates = new(_lastActionDates),
         _gaps = new(_gaps),
         _mistakes = new(_mistakes, StringComparer.Ordinal),
         _studiedOn = [.. _studiedOn],
@@ -160,7 +160,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         var lastDoneOn = FindActionDate(action.Kind, action.Subject);
         if (lastDoneOn is null || lastDoneOn <= action.Day)
         {
-            _didOn[(action.Kind, action.Subject)] = action.Day;
+            _lastActionDates[(action.Kind, action.Subject)] = action.Day;
         }
 
         RecordStudyDay(action.Day);
@@ -170,9 +170,9 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
 
     /// <summary>Returns the last day on which an action was done, or null if it never was.</summary>
     public DateOnly? FindActionDate(StudyActionKind kind, string subject = "") =>
-        _didOn.TryGetValue((kind, subject), out var day) ? day : null;
+        _lastActionDates.TryGetValue((kind, subject), out var day) ? day : null;
 
-    public bool HasDone(StudyActionKind kind, string subject) => _didOn.ContainsKey((kind, subject));
+    public bool HasDone(StudyActionKind kind, string subject) => _lastActionDates.ContainsKey((kind, subject));
 
     /// <summary>Whether a topic needs no first lesson, because it was answered or set aside.</summary>
     public bool HasStarted(string topic) => _answers.ContainsKey(topic)

@@ -21,7 +21,7 @@ internal sealed class TopicEstimates
     private const double StartLevel = 0.6;
     private const double StartWeight = 5;
 
-    /// <summary>A review moves up by this much chance for each day that its topic has waited.</summary>
+    /// <summary>When reviews are sorted, a topic's chance is lowered by this much for each day it has waited.</summary>
     private const double PriorityPerDay = 0.1;
 
     private const int DaysUntilShakyIsDue = 2;

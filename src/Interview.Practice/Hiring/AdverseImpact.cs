@@ -37,7 +37,7 @@ internal sealed record AdverseImpact
     public double PValue { get; }
 
     /// <summary>Whether its rate is under four fifths of the highest.</summary>
-    public bool IsBigGap => Math.Round(Ratio, 9) < FourFifths;
+    public bool IsBigGap => Math.Round(Ratio, digits: 9) < FourFifths;
 
     /// <summary>Whether the gap isn't statistically significant.</summary>
     public bool MayBeChance => PValue >= Significance;

@@ -11,7 +11,7 @@ internal static class DrawBalancing
 
     /// <summary>The draw whose expected points are closest to the pool's average; of equal ones, the first.</summary>
     public static T Balanced<T>(IEnumerable<T> draws, Func<T, double> expected, double average) =>
-        draws.MinBy(draw => Math.Round(Math.Abs(expected(draw) - average), 9))!;
+        draws.MinBy(draw => Math.Round(Math.Abs(expected(draw) - average), digits: 9))!;
 
     /// <summary>The share of its points that a question is expected to give.</summary>
     /// <param name="level">The level, from 1 to 5, which sets a prior of 80% down to 40%.</param>

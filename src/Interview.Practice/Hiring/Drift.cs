@@ -41,7 +41,7 @@ internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Per
     /// <summary>Returns a drift if the later answers are both better and more than twice as fast.</summary>
     private static Drift? Compare(Answer[] earlier, Answer[] later)
     {
-        var z = ZOf(earlier, later);
+        var z = GetZScore(earlier, later);
         if (double.IsNaN(z) || z < MinZ)
         {
             return null;
@@ -55,12 +55,13 @@ internal sealed record Drift(int From, double Z, Drift.Period Earlier, Drift.Per
     }
 
     /// <summary>The two-sample statistic of the leads, with their pooled variance.</summary>
-    private static double ZOf(Answer[] earlier, Answer[] later)
+    private static double GetZScore(Answer[] earlier, Answer[] later)
     {
         var before = Moments(earlier);
         var after = Moments(later);
-        var pooled = (before.Squares + after.Squares) / (earlier.Length + later.Length - 2);
-        return (after.Mean - before.Mean) / Math.Sqrt(pooled * ((1.0 / earlier.Length) + (1.0 / later.Length)));
+        var pooledVariance = (before.Squares + after.Squares) / (earlier.Length + later.Length - 2);
+        var standardError = Math.Sqrt(pooledVariance * ((1.0 / earlier.Length) + (1.0 / later.Length)));
+        return (after.Mean - before.Mean) / standardError;
     }
 
     private static (double Mean, double Squares) Moments(Answer[] answers)

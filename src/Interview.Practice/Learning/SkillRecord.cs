@@ -69,7 +69,7 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
         var score = answer.WasKnown ? 1 : 0;
         var recall = SpacedRepetition.RecallOf(score, answer.Certainty, tries: 1);
 
-        // Reviews can be taken early, so dating this one that much into its day makes the next due as a day starts.
+        // DueFrom subtracts Early, so adding it here makes the next review available at the start of a day.
         var reviewedAt = answer.DayBegan is { } dayBegan ? dayBegan + Early : answer.At;
         return schedule.ReviewByDays(before, recall, reviewedAt);
     }

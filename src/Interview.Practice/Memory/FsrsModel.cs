@@ -10,10 +10,15 @@ internal sealed class FsrsModel(FsrsParameters parameters)
 {
     private const double MinStability = 0.001;
     private const double MaxStability = 36500;
+    private const double MinDifficulty = 1;
+    private const double MaxDifficulty = 10;
+
+    /// <summary>By definition, the recall probability when as many days have passed as the stability.</summary>
+    private const double RetrievabilityAtStability = 0.9;
 
     private readonly double[] _w = [.. parameters.Weights];
     private readonly double _decay = -parameters.Weights[20];
-    private readonly double _factor = Math.Pow(0.9, -1 / parameters.Weights[20]) - 1;
+    private readonly double _factor = Math.Pow(RetrievabilityAtStability, -1 / parameters.Weights[20]) - 1;
     private readonly double _growth = Math.Exp(parameters.Weights[8]);
     private readonly double _minLoss = Math.Exp(parameters.Weights[17] * parameters.Weights[18]);
     private readonly double _easiest = FirstDifficulty(parameters.Weights[4], parameters.Weights[5], Recall.Easy);
@@ -26,12 +31,14 @@ internal sealed class FsrsModel(FsrsParameters parameters)
 
     public double FirstStability(Recall recall) => _w[(int)recall - 1];
 
-    public double FirstDifficulty(Recall recall) => Math.Clamp(FirstDifficulty(_w[4], _w[5], recall), 1, 10);
+    public double FirstDifficulty(Recall recall) =>
+        Math.Clamp(FirstDifficulty(_w[4], _w[5], recall), MinDifficulty, MaxDifficulty);
 
     public double NextDifficulty(double difficulty, Recall recall)
     {
-        var change = -_w[6] * ((int)recall - 3) * (10 - difficulty) / 9; // The nearer to 10, the smaller.
-        return Math.Clamp((_w[7] * _easiest) + ((1 - _w[7]) * (difficulty + change)), 1, 10);
+        // The change shrinks as the difficulty nears its maximum.
+        var change = -_w[6] * StepsAboveGood(recall) * (MaxDifficulty - difficulty) / (MaxDifficulty - MinDifficulty);
+        return Math.Clamp((_w[7] * _easiest) + ((1 - _w[7]) * (difficulty + change)), MinDifficulty, MaxDifficulty);
     }
 
     public double NextStability(double stability, double difficulty, int days, Recall recall)
@@ -42,6 +49,8 @@ internal sealed class FsrsModel(FsrsParameters parameters)
 
     private static double FirstDifficulty(double w4, double w5, Recall recall) =>
         w4 - Math.Exp(w5 * ((int)recall - 1)) + 1;
+
+    private static int StepsAboveGood(Recall recall) => (int)recall - (int)Recall.Good;
 
     private double AfterReview(double stability, double difficulty, int days, Recall recall)
     {
@@ -61,7 +70,7 @@ internal sealed class FsrsModel(FsrsParameters parameters)
 
     private double AfterSameDay(double stability, Recall recall)
     {
-        var increase = Math.Exp(_w[17] * ((int)recall - 3 + _w[18])) * Math.Pow(stability, -_w[19]);
+        var increase = Math.Exp(_w[17] * (StepsAboveGood(recall) + _w[18])) * Math.Pow(stability, -_w[19]);
         if (recall != Recall.Again)
         {
             increase = Math.Max(1, increase);

@@ -14,12 +14,17 @@ internal readonly record struct LearningStep(LearningPhase Phase, int Index, Tim
     /// <exception cref="ArgumentOutOfRangeException">The recall is unknown.</exception>
     public static LearningStep? After(LearningPhase phase, int index, Recall recall) => (phase, index, recall) switch
     {
-        (LearningPhase.Learning, _, Recall.Again) => Of(LearningPhase.Learning, 0, 1),
-        (LearningPhase.Learning, 0, Recall.Hard) => Of(LearningPhase.Learning, 0, 5.5), // halfway between the two
-        (LearningPhase.Learning, 0, Recall.Good) => Of(LearningPhase.Learning, 1, 10),
-        (LearningPhase.Learning, _, Recall.Hard) => Of(LearningPhase.Learning, 1, 10),
-        (LearningPhase.Review or LearningPhase.Relearning, _, Recall.Again) => Of(LearningPhase.Relearning, 0, 10),
-        (LearningPhase.Relearning, _, Recall.Hard) => Of(LearningPhase.Relearning, 0, 15), // half as long again
+        (LearningPhase.Learning, _, Recall.Again) => Of(LearningPhase.Learning, index: 0, minutes: 1),
+
+        // Hard repeats the first step with a wait halfway between those of the two steps.
+        (LearningPhase.Learning, 0, Recall.Hard) => Of(LearningPhase.Learning, index: 0, minutes: 5.5),
+        (LearningPhase.Learning, 0, Recall.Good) => Of(LearningPhase.Learning, index: 1, minutes: 10),
+        (LearningPhase.Learning, _, Recall.Hard) => Of(LearningPhase.Learning, index: 1, minutes: 10),
+        (LearningPhase.Review or LearningPhase.Relearning, _, Recall.Again) =>
+            Of(LearningPhase.Relearning, index: 0, minutes: 10),
+
+        // Hard repeats the only relearning step with 1.5 times its wait.
+        (LearningPhase.Relearning, _, Recall.Hard) => Of(LearningPhase.Relearning, index: 0, minutes: 15),
         (LearningPhase.Learning or LearningPhase.Relearning, _, Recall.Good or Recall.Easy) => null,
         (LearningPhase.Review, _, Recall.Hard or Recall.Good or Recall.Easy) => null,
         _ => throw new ArgumentOutOfRangeException(nameof(recall), recall, "Must be from 1 to 4."),

@@ -135,7 +135,10 @@ public sealed class SpacedRepetition
     private static int Round(double days) =>
         (int)Math.Clamp(Math.Round(days, MidpointRounding.AwayFromZero), 1, MaxIntervalDays);
 
-    /// <summary>Moves an interval by up to a day, 15 % of days 2.5 to 7, 10 % up to day 20 and 5 % beyond.</summary>
+    /// <summary>
+    /// Moves an interval at random by up to one day, plus 15% of its days from 2.5 to 7, 10% of those from 7 to 20, and
+    /// 5% of the rest.
+    /// </summary>
     private static int Fuzz(int days, ulong seed, ulong number)
     {
         if (days < 2.5)

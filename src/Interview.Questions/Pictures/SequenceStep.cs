@@ -13,21 +13,21 @@ internal sealed record SequenceStep(ImmutableArray<string> Places, string Words,
     public void AddTo(TraceBuilder trace, ImmutableArray<string> places)
     {
         var lane = places.IndexOf(Places[0]);
-        if (Places is not [_, var receiver])
+        if (Places.Length != 2)
         {
             trace.Add(lane, Kind, Words);
             return;
         }
 
-        var receiverLane = places.IndexOf(receiver);
-        var sending = trace.Add(lane, TraceEventKind.Send, IsLost ? $"{Words} (lost)" : Words);
+        var receiverLane = places.IndexOf(Places[1]);
+        var sendEvent = trace.Add(lane, TraceEventKind.Send, IsLost ? $"{Words} (lost)" : Words);
         if (IsLost)
         {
-            trace.Drop(receiverLane, sending, "");
+            trace.Drop(receiverLane, sendEvent, "");
         }
         else
         {
-            trace.Receive(receiverLane, sending, "");
+            trace.Receive(receiverLane, sendEvent, "");
         }
     }
 

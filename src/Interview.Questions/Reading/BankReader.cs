@@ -24,11 +24,12 @@ internal sealed class BankReader
 
     private BankContent Read(string? manual)
     {
-        var basics = ReadRegisters();
-        var scenarios = Open("scenarios", (slug, file) => ScenarioFileReader.Read(slug, file, basics));
+        var registersWithoutStories = ReadRegisters();
+        var scenarios = Open("scenarios", (slug, file) => ScenarioFileReader.Read(slug, file, registersWithoutStories));
         var stories = Open("stories", StoryReader.ReadFile);
         var mergedStories = MergeStories(scenarios.All, stories.All);
-        var registers = basics.With([.. mergedStories.Select(story => story.Story).OfType<ScenarioStory>()]);
+        var validStories = mergedStories.Select(story => story.Story).OfType<ScenarioStory>();
+        var registers = registersWithoutStories.With([.. validStories]);
         var glossary = Register(
             ReadOptional("glossary.yaml"), file => GlossaryReader.Read(file, registers), term => term.Name);
         var terms = new Lazy<GlossaryMarker>(() => new GlossaryMarker(glossary.Entries));

@@ -33,12 +33,15 @@ internal sealed class ContentFolders(IEnumerable<string> folders)
     public List<string> ListNames(string below, string ending) =>
     [
         .. _folders.Select(folder => Path.Combine(folder, below)).Where(Directory.Exists)
-            .SelectMany(
-                root => ListVisibleFiles(root, "*" + ending, SearchOption.AllDirectories),
-                (root, file) => Path.GetRelativePath(root, file).Replace('\\', '/')[..^ending.Length])
+            .SelectMany(root => ListNamesIn(root, ending))
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal),
     ];
+
+    private static IEnumerable<string> ListNamesIn(string root, string extension) =>
+        ListVisibleFiles(root, "*" + extension, SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(root, file).Replace('\\', '/'))
+            .Select(relativePath => relativePath[..^extension.Length]);
 
     private static bool IsHidden(string relativePath) =>
         relativePath.Split(Path.DirectorySeparatorChar).Any(name => name.StartsWith('.'));

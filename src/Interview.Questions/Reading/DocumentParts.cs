@@ -9,7 +9,7 @@ namespace Interview.Questions.Reading;
 /// <summary>Splits a document into text and figures.</summary>
 internal static class DocumentParts
 {
-    private const string Folder = "/scenarios/";
+    private const string ScenarioPrefix = "/scenarios/";
 
     /// <summary>Returns the parts in order. A paragraph with only a valid scenario link becomes a figure.</summary>
     /// <param name="body">The Markdown body that contains the blocks.</param>
@@ -53,18 +53,20 @@ internal static class DocumentParts
             return null;
         }
 
+        // A drawing's URL has the form /images/guides/name.svg.
         var isDrawing = link.Address.Split('/', '.') is ["", "images", "guides", _, "svg"];
         return isDrawing ? new DrawingPart(link.Address, link.Words) : null;
     }
 
     private static FigurePart? ReadFigure(Block block)
     {
-        if (MarkdownBody.LoneLink(block) is not { } link || !link.Address.StartsWith(Folder, StringComparison.Ordinal))
+        if (MarkdownBody.LoneLink(block) is not { } link
+            || !link.Address.StartsWith(ScenarioPrefix, StringComparison.Ordinal))
         {
             return null;
         }
 
-        var scenario = link.Address[Folder.Length..];
+        var scenario = link.Address[ScenarioPrefix.Length..];
         var problems = ScenarioLink.FindProblems(ScenarioLink.WithoutSlots(scenario));
         return problems.IsEmpty ? new FigurePart(scenario, link.Words) : null;
     }

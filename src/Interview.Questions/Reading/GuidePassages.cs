@@ -8,8 +8,8 @@ namespace Interview.Questions.Reading;
 /// <summary>Splits a guide into sections for its page.</summary>
 internal static class GuidePassages
 {
-    private const string Bold = "<strong>";
-    private const string EndOfBold = "</strong>";
+    private const string BoldStartTag = "<strong>";
+    private const string BoldEndTag = "</strong>";
 
     /// <summary>Splits a valid guide into sections, adjusting its heading levels in place.</summary>
     public static ImmutableArray<GuidePassage> Extract(MarkdownBody body, bool hasShortAnswer, FaultList faults)
@@ -66,22 +66,22 @@ internal static class GuidePassages
         MarkdownBody body, IEnumerable<Block> blocks, FaultList faults)
     {
         var parts = new List<DocumentPart>();
-        var before = new List<Block>();
+        var pendingBlocks = new List<Block>();
         foreach (var block in blocks)
         {
             if (block is ListBlock list && RenderLabeledList(body, list) is { } labeled)
             {
-                parts.AddRange(DocumentParts.Split(body, before, faults));
+                parts.AddRange(DocumentParts.Split(body, pendingBlocks, faults));
                 parts.Add(labeled);
-                before.Clear();
+                pendingBlocks.Clear();
             }
             else
             {
-                before.Add(block);
+                pendingBlocks.Add(block);
             }
         }
 
-        return [.. parts, .. DocumentParts.Split(body, before, faults)];
+        return [.. parts, .. DocumentParts.Split(body, pendingBlocks, faults)];
     }
 
     /// <summary>A list in which each item begins with a bold label, as a description list; else null.</summary>
@@ -99,12 +99,12 @@ internal static class GuidePassages
     /// <summary>Renders an item as a term and its description, or returns null if it has no bold label.</summary>
     private static string? RenderRow(string html)
     {
-        if (!html.StartsWith(Bold, StringComparison.Ordinal))
+        if (!html.StartsWith(BoldStartTag, StringComparison.Ordinal))
         {
             return null;
         }
 
-        if (html[Bold.Length..].Split(EndOfBold, 2) is not [var label, var text])
+        if (html[BoldStartTag.Length..].Split(BoldEndTag, 2) is not [var label, var text])
         {
             return null;
         }

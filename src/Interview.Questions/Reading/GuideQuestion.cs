@@ -1,8 +1,11 @@
 namespace Interview.Questions.Reading;
 
-/// <summary>Turns a guide into an open question, to say its topic aloud and compare.</summary>
+/// <summary>Turns a guide into an open question, which a learner answers aloud and compares with the guide.</summary>
 internal static class GuideQuestion
 {
+    /// <summary>How many sentences of the guide's "Say" section become rubric points.</summary>
+    private const int MaxSayPoints = 3;
+
     /// <summary>Creates the question, or returns null if the guide doesn't produce a valid one.</summary>
     public static Question? Create(Guide guide, Topic topic, Registers registers)
     {
@@ -12,7 +15,7 @@ internal static class GuideQuestion
         var body = guide.Text.Split("\n---", 2)[^1];
         var sections = body.Split("\n## ");
         var say = ReadSection(sections, GuideHeadings.Say);
-        var points = say.Split("\n- ").Select(sentence => sentence.TrimStart('-', ' ')).Take(3);
+        var points = say.Split("\n- ").Select(sentence => sentence.TrimStart('-', ' ')).Take(MaxSayPoints);
         var text = $"""
             ---
             id: {id}

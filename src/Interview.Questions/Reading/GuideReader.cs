@@ -24,8 +24,8 @@ internal static class GuideReader
             return new ReadGuide(file, Guide: null, Links: []);
         }
 
-        // Before terms are marked: their explanations have ids, which a page can have only once.
-        var say = ReadSentences(markdown.Body);
+        // Render this before terms are marked, because their tooltips have IDs that can't appear twice on a page.
+        var say = ReadSaySentences(markdown.Body);
         terms.Mark(markdown.Body.Blocks, topic);
         var fields = new Fields(
             markdown.FrontMatter, file.Faults, ["summary", "sources", "title", "covers", "interview"]);
@@ -89,7 +89,7 @@ internal static class GuideReader
         }
     }
 
-    private static ImmutableArray<RichText> ReadSentences(MarkdownBody body) =>
+    private static ImmutableArray<RichText> ReadSaySentences(MarkdownBody body) =>
     [
         .. body.Blocks
             .SkipWhile(block => block is not HeadingBlock || PlainText.Extract([block]) != GuideHeadings.Say)

@@ -9,6 +9,9 @@ internal static class LookupReader
 {
     private const int MaxRank = 999;
 
+    /// <summary>The index of "What they ask next", which follows the opening and two freely titled sections.</summary>
+    private const int FollowUpsIndex = 3;
+
     private const string Advice =
         "Write a paragraph, a picture or a table, two sections of your choice, and then \"## What they ask next\" "
         + "with a \"###\" for each question, \"## Say\", and \"## Don't say\".";
@@ -86,8 +89,8 @@ internal static class LookupReader
     private static bool AreComplete(List<Section> sections)
     {
         var hasLeadAndPicture = sections[0].Blocks is [ParagraphBlock, _, ..];
-        var hasFollowUp = sections[3].Blocks is [HeadingBlock, _, ..];
-        var hasStandardHeadings = sections.Skip(3).Select(section => section.Heading)
+        var hasFollowUp = sections[FollowUpsIndex].Blocks is [HeadingBlock, _, ..];
+        var hasStandardHeadings = sections.Skip(FollowUpsIndex).Select(section => section.Heading)
             .SequenceEqual(["What they ask next", "Say", "Don't say"], StringComparer.Ordinal);
         if (!hasLeadAndPicture || !hasFollowUp || !hasStandardHeadings)
         {

@@ -19,7 +19,7 @@ internal sealed record MarkdownFile(YamlMap FrontMatter, MarkdownBody Body)
         }
 
         var lines = file.Text.Split('\n');
-        var closingFence = Array.FindIndex(lines, 1, IsFence);
+        var closingFence = Array.FindIndex(lines, startIndex: 1, IsFence);
         if (!IsFence(lines[0]) || closingFence < 0)
         {
             file.Faults.Add(
@@ -37,7 +37,7 @@ internal sealed record MarkdownFile(YamlMap FrontMatter, MarkdownBody Body)
     /// <summary>Renders Markdown from the front matter, and adds its links to the body's.</summary>
     public static RichText Inline(string markdown, int line, MarkdownBody body, FaultList faults)
     {
-        var text = MarkdownBody.Parse(markdown, line - 1, MarkdownBody.WithinPage);
+        var text = MarkdownBody.Parse(markdown, linesBefore: line - 1, MarkdownBody.WithinPage);
         faults.Add(text.Faults);
         body.Links.AddRange(text.Links);
         return text.RenderInline(text.Blocks);

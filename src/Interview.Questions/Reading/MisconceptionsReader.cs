@@ -56,7 +56,7 @@ internal static class MisconceptionsReader
             return null;
         }
 
-        var text = MarkdownBody.Parse(repair.Value, repair.Line - 1, MarkdownBody.WithinPage);
+        var text = MarkdownBody.Parse(repair.Value, linesBefore: repair.Line - 1, MarkdownBody.WithinPage);
         faults.Add(text.Faults);
         return new Misconception(name, module, text.RenderInline(text.Blocks)) { Line = entry.Line };
     }

@@ -128,7 +128,7 @@ internal sealed class Registers(
         var place = comma < 0 ? "" : written.Value[(comma + 1)..].Trim();
         if (!sources.ByName.TryGetValue(key, out var source))
         {
-            source = new Source(key, "", key, "", Url: null);
+            source = new Source(key, Authors: "", Title: key, Published: "", Url: null);
             if (sources.IsWhole)
             {
                 faults.Add(

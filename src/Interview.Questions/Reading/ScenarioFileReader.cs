@@ -43,8 +43,8 @@ internal static class ScenarioFileReader
 
     private static ReadStory? ParseStory(ScenarioText text, BankFile file, MarkdownBody body, Fields fields)
     {
-        var heading = body.Blocks.FindIndex(BeginsStory);
-        if (heading < 0)
+        var headingIndex = body.Blocks.FindIndex(BeginsStory);
+        if (headingIndex < 0)
         {
             file.Faults.Add(
                 fields.LineOf(StoryReader.Keys.Append(Lead).First(fields.Has)),
@@ -54,7 +54,7 @@ internal static class ScenarioFileReader
         }
 
         return new StoryReader(text.Slug, file, body, fields)
-            .Read(text.Title, fields.OptionalText(Lead) ?? text.Summary, body.Blocks[(heading + 1)..]);
+            .Read(text.Title, fields.OptionalText(Lead) ?? text.Summary, body.Blocks[(headingIndex + 1)..]);
     }
 
     private static bool BeginsStory(Block block) =>

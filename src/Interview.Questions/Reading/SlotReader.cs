@@ -28,6 +28,7 @@ internal static class SlotReader
 
     public static bool IsValid(string value)
     {
+        // A value is a singular form, optionally followed by its plural.
         var forms = value.Split(" | ");
         return forms.Length <= 2 && forms.All(IsPlain);
     }

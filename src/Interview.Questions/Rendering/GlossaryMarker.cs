@@ -10,7 +10,7 @@ namespace Interview.Questions.Rendering;
 internal sealed class GlossaryMarker
 {
     private readonly FrozenDictionary<string, GlossaryTerm> _terms;
-    private readonly Regex? _words;
+    private readonly Regex? _termRegex;
 
     /// <summary>Builds the search pattern, which ignores the case of each term's first letter.</summary>
     public GlossaryMarker(ImmutableArray<GlossaryTerm> glossary)
@@ -29,7 +29,7 @@ internal sealed class GlossaryMarker
         var patterns = _terms.Keys.GroupBy(form => form[..1], StringComparer.Ordinal).Select(BuildPattern);
 
         // Nothing in the pattern repeats, so no text can make it slow.
-        _words = new Regex(
+        _termRegex = new Regex(
             $@"\b(?:{string.Join('|', patterns)})\b", RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout);
     }
 
@@ -40,7 +40,7 @@ internal sealed class GlossaryMarker
     /// <param name="topic">The slug of the guide's topic.</param>
     public void Mark(IEnumerable<Block> blocks, string topic)
     {
-        if (_words is null)
+        if (_termRegex is null)
         {
             return;
         }
@@ -77,7 +77,7 @@ internal sealed class GlossaryMarker
     private LiteralInline? MarkFirst(LiteralInline text, string topic, HashSet<GlossaryTerm> seen)
     {
         var words = text.Content.ToString();
-        var found = _words!.Matches(words).FirstOrDefault(match => !seen.Contains(_terms[Key(match.Value)]));
+        var found = _termRegex!.Matches(words).FirstOrDefault(match => !seen.Contains(_terms[Key(match.Value)]));
         if (found is null)
         {
             return null;

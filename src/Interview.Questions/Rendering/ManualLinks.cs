@@ -21,9 +21,10 @@ internal static class ManualLinks
             }
             else if (!link.IsImage && url.StartsWith("../", StringComparison.Ordinal))
             {
+                // The manual is in content/docs, so a single ".." stands for the content folder.
                 var path = url.StartsWith(RepositoryRoot, StringComparison.Ordinal)
                     ? url[RepositoryRoot.Length..]
-                    : $"content{url[2..]}";
+                    : $"content{url["..".Length..]}";
                 var text = $"{PlainText.Extract(link)} ({path.Split('#')[0]} in the repository)";
                 link.ReplaceBy(new LiteralInline(text), copyChildren: false);
             }

@@ -52,7 +52,7 @@ internal sealed class MarkdownBody
 
     /// <summary>Parses Markdown. Text that exceeds the limits yields no blocks and one error.</summary>
     /// <param name="linesBefore">How many lines of the file come before it.</param>
-    /// <param name="topHeading">The level that <c>##</c> gets, and <c>#</c> too: the title is the page's.</param>
+    /// <param name="topHeading">The level of <c>##</c>, and also of <c>#</c>, since the page has the title.</param>
     /// <param name="transform">Changes the syntax tree before it's sanitized.</param>
     public static MarkdownBody Parse(
         string text, int linesBefore, int topHeading, Action<MarkdownDocument>? transform = null)
@@ -72,8 +72,8 @@ internal sealed class MarkdownBody
         }
         catch (ArgumentException)
         {
-            // The parser's own limit on depth; it does not say where.
-            return Refused(TextLimits.TooDeep(1), linesBefore);
+            // The parser throws this at its own depth limit, without a position.
+            return Refused(TextLimits.TooDeep(line: 1), linesBefore);
         }
     }
 

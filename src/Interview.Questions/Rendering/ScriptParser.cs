@@ -21,7 +21,7 @@ internal sealed class ScriptParser : InlineParser
     /// <inheritdoc/>
     public override bool Match(InlineProcessor processor, ref StringSlice slice)
     {
-        var mark = slice.CurrentChar;
+        var delimiter = slice.CurrentChar;
         var length = 0;
         while (ScriptText.IsPart(slice.PeekChar(length + 1)))
         {
@@ -29,8 +29,8 @@ internal sealed class ScriptParser : InlineParser
         }
 
         var letters = slice.Text.Substring(slice.Start + 1, length);
-        var isRaised = mark == Raised;
-        var isClosed = slice.PeekChar(length + 1) == mark;
+        var isRaised = delimiter == Raised;
+        var isClosed = slice.PeekChar(length + 1) == delimiter;
         var charBefore = slice.PeekCharExtra(-1);
         var charAfter = slice.PeekChar(length + 2);
         if (!isClosed || !ScriptText.Fits(isRaised, charBefore, letters, charAfter))

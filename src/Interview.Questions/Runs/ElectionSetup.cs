@@ -26,8 +26,8 @@ internal sealed record ElectionSetup(ElectionCheck Check) : RunSetup
 
     public override ImmutableArray<RunResult> Run()
     {
-        var findsTwo = Check.FindsTwoLeaders();
-        return [new RunResult(this, [(RunResult.Holds, !findsTwo), ("two-leaders", findsTwo)])];
+        var hasTwoLeaders = Check.FindsTwoLeaders();
+        return [new RunResult(this, [(RunResult.Holds, !hasTwoLeaders), ("two-leaders", hasTwoLeaders)])];
     }
 
     public override string GetFingerprint() => Check.ToString();

@@ -14,7 +14,7 @@ internal sealed record HistorySetup(string Initial, YamlText History) : RunSetup
 
     public static readonly ImmutableArray<string> Keys = ["initial", "history"];
 
-    /// <summary>As many as a picture has room for.</summary>
+    /// <summary>The number of operations that fit in the history's picture.</summary>
     private const int MaxOperations = 8;
 
     public static HistorySetup Read(Fields values) => new(

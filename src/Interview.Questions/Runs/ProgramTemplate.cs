@@ -62,7 +62,7 @@ internal sealed partial class ProgramTemplate(YamlText program, IReadOnlyDiction
     private List<YamlText> Fill(IEnumerable<YamlText> parts)
     {
         var filled = new List<YamlText>();
-        var added = 0;
+        var addedLength = 0;
         foreach (var part in parts)
         {
             var start = 0;
@@ -70,10 +70,11 @@ internal sealed partial class ProgramTemplate(YamlText program, IReadOnlyDiction
             {
                 filled.Add(new YamlText(part.Line, part.Value[start..name.Index]));
                 start = name.Index + name.Length;
-                if (added <= ProgramText.MostCharacters && values.TryGetValue(name.Groups["name"].Value, out var value))
+                var hasRoom = addedLength <= ProgramText.MostCharacters;
+                if (hasRoom && values.TryGetValue(name.Groups["name"].Value, out var value))
                 {
                     filled.AddRange(SplitLines(value));
-                    added += value.Value.Length;
+                    addedLength += value.Value.Length;
                 }
             }
 

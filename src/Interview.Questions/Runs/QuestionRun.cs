@@ -16,10 +16,13 @@ internal sealed record QuestionRun(
     /// <summary>The condition that a fix has to satisfy.</summary>
     public string? Goal { get; init; }
 
-    /// <summary>If the answer is a setting, -1 if the smallest that reaches the goal is correct, or else 1.</summary>
+    /// <summary>
+    /// For an answer that is a setting: -1 if the smallest value that reaches the goal is correct, 1 if the largest is,
+    /// or null if the run doesn't say.
+    /// </summary>
     public int? BetterStep { get; init; }
 
-    /// <summary>Whether each entry stands with its option, instead of in the older list under <c>run</c>.</summary>
+    /// <summary>Whether options have their own <c>run</c> blocks, instead of the older list under <c>run</c>.</summary>
     public bool HasOptionBlocks { get; init; }
 
     /// <summary>The question's replacements for words in a scenario's picture.</summary>

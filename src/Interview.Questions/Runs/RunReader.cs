@@ -121,7 +121,8 @@ internal sealed class RunReader
         }
 
         var labels = _options.Select(option => option?.OptionalText("tab")).OfType<string>();
-        if (labels.CountBy(label => label, StringComparer.Ordinal).Any(label => label.Value > 1))
+        var labelCounts = labels.CountBy(label => label, StringComparer.Ordinal);
+        if (labelCounts.Any(count => count.Value > 1))
         {
             return ("Two tabs have the same name.", "Rename one.");
         }

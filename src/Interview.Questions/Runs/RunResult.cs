@@ -26,7 +26,7 @@ internal sealed partial record RunResult(RunSetup Setup, ImmutableArray<(string 
 
     public string Evaluate(string formula)
     {
-        RequireOutput(formula, formula);
+        RequireOutput(text: formula, formulas: formula);
         return Compute(formula);
     }
 

@@ -36,8 +36,9 @@ internal sealed class SetupReader(Fields question, Fields run, FaultList faults)
         }
 
         var values = layers.SelectMany(ListValues).ToList();
-        var used = values.Select(entry => GetText(entry).Value).Append(program).SelectMany(ProgramTemplate.ListNames);
-        foreach (var entry in values.ExceptBy(used, entry => entry.Key, StringComparer.Ordinal))
+        var texts = values.Select(entry => GetText(entry).Value).Append(program);
+        var usedNames = texts.SelectMany(ProgramTemplate.ListNames);
+        foreach (var entry in values.ExceptBy(usedNames, entry => entry.Key, StringComparer.Ordinal))
         {
             faults.Add(entry.Line, $"The program doesn't use ${entry.Key}.", "Correct the name, or remove it.");
         }
@@ -60,7 +61,7 @@ internal sealed class SetupReader(Fields question, Fields run, FaultList faults)
     private ScenarioSetup ReadScenario(Dictionary<string, YamlText> values)
     {
         var linkParts = question.Text("scenario").Split('?', '&');
-        var ownSettings = values.Select(value => $"{value.Key}={value.Value.Value}");
+        var ownSettings = values.Select(setting => $"{setting.Key}={setting.Value.Value}");
         var inheritedSettings = linkParts.Skip(1).Where(setting => !values.ContainsKey(setting.Split('=')[0]));
         return new ScenarioSetup($"{linkParts[0]}?{string.Join('&', ownSettings.Concat(inheritedSettings))}");
     }

@@ -54,7 +54,8 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
         var variants = entry.Maps("variants").Select(variant => new Fields(variant, faults, [.. keys, "settings"]));
         ImmutableArray<Prediction> predictions =
             [.. variants.Prepend(ReadMap("prediction", keys)).OfType<Fields>().Select(ReadPrediction)];
-        if (predictions.CountBy(prediction => prediction.Options[0], StringComparer.Ordinal).Any(key => key.Value > 1))
+        var rightAnswers = predictions.Select(prediction => prediction.Options[0]);
+        if (rightAnswers.Distinct(StringComparer.Ordinal).Count() < predictions.Length)
         {
             faults.Add(entry.LineOf("variants"), "A variant repeats an earlier answer.", "Change its settings.");
         }

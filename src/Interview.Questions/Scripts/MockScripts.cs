@@ -120,6 +120,7 @@ internal sealed class MockScripts
     private QuestionMatcher CreateMatcher(
         string slug, MockScript script, ImmutableArray<ImmutableArray<string>> synonyms)
     {
+        // The "several" intent is chosen by the number of questions in a message, not by their words.
         var intents = script.Intents.RemoveAll(intent => intent.Id == "several");
         var examples = ReadExamples(ExamplesFile(slug));
         var finder = new IntentFinder(intents, synonyms, examples, _vectors.Value ?? WordVectors.None);
@@ -133,8 +134,8 @@ internal sealed class MockScripts
         var examples = new List<LabeledQuestion>();
         foreach (var (index, line) in file.Text.Split('\n').Index())
         {
-            if (string.IsNullOrWhiteSpace(line) || line[0] == '#'
-                || line.Equals(Header, StringComparison.OrdinalIgnoreCase))
+            var isBlankOrComment = string.IsNullOrWhiteSpace(line) || line[0] == '#';
+            if (isBlankOrComment || line.Equals(Header, StringComparison.OrdinalIgnoreCase))
             {
                 continue;
             }
@@ -175,14 +176,17 @@ internal sealed class MockScripts
         return file.Faults.ToImmutableArray();
     }
 
-    private IEnumerable<Fault> FindOrphans(string below, string ending) =>
-        from slug in _content.ListNames($"{Folder}/{below}", ending)
+    private IEnumerable<Fault> FindOrphans(string subfolder, string extension) =>
+        from slug in _content.ListNames($"{Folder}/{subfolder}", extension)
         where !slug.Contains('/', StringComparison.Ordinal) && !_content.Has($"mocks/{slug}.md")
         select new Fault(
-            $"{Folder}/{below}/{slug}{ending}", 1, $"There is no mocks/{slug}.md.", "Name the file after its mock.");
+            $"{Folder}/{subfolder}/{slug}{extension}",
+            1,
+            $"There is no mocks/{slug}.md.",
+            "Name the file after its mock.");
 
-    private BankFile ReadOptional(string path, string otherwise) =>
-        _content.Has(path) ? _content.Read(path) : BankFile.FromText(path, otherwise);
+    private BankFile ReadOptional(string path, string fallbackText) =>
+        _content.Has(path) ? _content.Read(path) : BankFile.FromText(path, fallbackText);
 
     private sealed record MockVersion(
         MockInterview Mock, Lazy<string> Snapshot, Lazy<(MockScript Script, FaultList Faults)> Parsed);

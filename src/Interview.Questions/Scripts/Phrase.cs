@@ -44,39 +44,39 @@ internal readonly record struct Phrase(ImmutableArray<string> Parts)
         }
     }
 
-    private bool BeginsAt(string[] text, int at, int reach)
+    private bool BeginsAt(string[] text, int position, int reach)
     {
-        var gap = 0;
+        var skipsLeft = 0;
         foreach (var part in Parts)
         {
             if (part == Stems.Gap)
             {
-                gap = reach;
+                skipsLeft = reach;
                 continue;
             }
 
-            while (at < text.Length && text[at] != part)
+            while (position < text.Length && text[position] != part)
             {
-                if (!Stems.StopWords.Contains(text[at]))
+                if (!Stems.StopWords.Contains(text[position]))
                 {
-                    if (gap <= 0)
+                    if (skipsLeft <= 0)
                     {
                         return false;
                     }
 
-                    gap--;
+                    skipsLeft--;
                 }
 
-                at++;
+                position++;
             }
 
-            if (at == text.Length)
+            if (position == text.Length)
             {
                 return false;
             }
 
-            at++;
-            gap = 0;
+            position++;
+            skipsLeft = 0;
         }
 
         return true;

@@ -14,7 +14,7 @@ internal sealed class ScriptReader
     private readonly FaultList _faults;
     private readonly YamlMap _map;
     private readonly Fields _fields;
-    private readonly List<(string Point, string Intent)> _meets = [];
+    private readonly List<(string Point, string Intent)> _intentsMeetingPoints = [];
 
     public ScriptReader(ReadMock mock, BankFile file, Registers registers)
     {
@@ -70,8 +70,9 @@ internal sealed class ScriptReader
         string[] keys = ["id", "file", "means", "words", "asked", "not", "says", "meets"];
         foreach (var question in ReadEntries("questions", keys))
         {
-            var own = ReadQuestion(question);
-            intents[own.Id] = intents.GetValueOrDefault(own.Id) is { } known ? Merge(own, known) : own;
+            var mockIntent = ReadQuestion(question);
+            var existing = intents.GetValueOrDefault(mockIntent.Id);
+            intents[mockIntent.Id] = existing is null ? mockIntent : Merge(mockIntent, existing);
         }
 
         var unscripted = ClarifyingQuestions.Index()
@@ -86,7 +87,7 @@ internal sealed class ScriptReader
         var promptIndex = FindIndex(question, "file", prompts.Select(prompt => prompt.Question), "clarifying question");
         if (FindIndex(question, "meets", Rubric.Select(point => point.Text), "point of the rubric") is { } point)
         {
-            _meets.Add((Rubric.ElementAt(point).Text, own.Id));
+            _intentsMeetingPoints.Add((Rubric.ElementAt(point).Text, own.Id));
         }
 
         CheckNumbers(own.Says, question.LineOf("says"));
@@ -140,7 +141,7 @@ internal sealed class ScriptReader
         var points = Rubric
             .Select(point => point with
             {
-                Intents = [.. _meets.Where(meet => meet.Point == point.Text).Select(meet => meet.Intent)],
+                Intents = ListIntentsMeeting(point),
             })
             .ToArray();
         string[] keys = ["point", "model", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
@@ -155,10 +156,13 @@ internal sealed class ScriptReader
         return [.. points];
     }
 
+    private ImmutableArray<string> ListIntentsMeeting(RubricPoint point) =>
+        [.. _intentsMeetingPoints.Where(pair => pair.Point == point.Text).Select(pair => pair.Intent)];
+
     private RubricPoint ReadPoint(RubricPoint point, Fields entry, List<ExpectedNumber> numbers)
     {
-        var named = entry.Texts("numbers");
-        foreach (var name in named.Where(name => !numbers.Exists(number => number.Of == name.Value)))
+        var numberNames = entry.Texts("numbers");
+        foreach (var name in numberNames.Where(name => !numbers.Exists(number => number.Of == name.Value)))
         {
             _faults.Add(name.Line, $"There is no number for \"{name.Value}\".", "Add it to numbers, or correct it.");
         }
@@ -166,7 +170,7 @@ internal sealed class ScriptReader
         return point with
         {
             Heard = ReadPhrases(entry, "heard"),
-            Numbers = [.. numbers.Where(number => named.Any(name => name.Value == number.Of))],
+            Numbers = [.. numbers.Where(number => numberNames.Any(name => name.Value == number.Of))],
             Curveballs =
                 (CurveballPart?)FindIndex(entry, "curveballs", Enum.GetNames<CurveballPart>(), "part of an answer"),
             Dive = ReadDiveIndex(entry),
@@ -220,11 +224,11 @@ internal sealed class ScriptReader
     private IEnumerable<Fields> ReadEntries(string key, string[] keys) =>
         _fields.Maps(key).Select(map => new Fields(map, _faults, keys));
 
-    private int? ReadRequired(Fields entry, string key, IEnumerable<string> known, string what) =>
-        entry.Text(key).Length > 0 ? FindIndex(entry, key, known, what) : null;
+    private int? ReadRequired(Fields entry, string key, IEnumerable<string> known, string description) =>
+        entry.Text(key).Length > 0 ? FindIndex(entry, key, known, description) : null;
 
     /// <summary>Returns the index of the mock text that a key quotes, ignoring case and punctuation.</summary>
-    private int? FindIndex(Fields entry, string key, IEnumerable<string> known, string what)
+    private int? FindIndex(Fields entry, string key, IEnumerable<string> known, string description)
     {
         var text = entry.OptionalText(key);
         if (string.IsNullOrEmpty(text))
@@ -236,7 +240,7 @@ internal sealed class ScriptReader
         var index = known.ToList().FindIndex(value => Stems.SplitWords(value).AsSpan().SequenceEqual(words));
         if (index < 0)
         {
-            _faults.Add(entry.LineOf(key), $"The mock has no {what} \"{text}\".", "Write it as the mock does.");
+            _faults.Add(entry.LineOf(key), $"The mock has no {description} \"{text}\".", "Write it as the mock does.");
             return null;
         }
 

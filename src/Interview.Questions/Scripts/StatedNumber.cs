@@ -99,9 +99,9 @@ internal sealed partial record StatedNumber(double Value, string Written, string
         )?
         """,
         Options,
-        5000)]
+        matchTimeoutMilliseconds: 5000)]
     private static partial Regex Pattern { get; }
 
-    [GeneratedRegex(@"\G[^0-9,.;:!?()\n]{0,40}", Options, 5000)]
+    [GeneratedRegex(@"\G[^0-9,.;:!?()\n]{0,40}", Options, matchTimeoutMilliseconds: 5000)]
     private static partial Regex RestOfClause { get; }
 }

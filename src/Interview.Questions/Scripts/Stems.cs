@@ -9,6 +9,9 @@ internal static partial class Stems
     /// <summary>The wildcard for intervening words in a phrase.</summary>
     public const string Gap = "…";
 
+    /// <summary>The minimum number of letters that stemming leaves of a longer word.</summary>
+    private const int MinStemLength = 3;
+
     /// <summary>The stems of the stop words. They still count when they're part of a phrase.</summary>
     public static FrozenSet<string> StopWords { get; } = Extract("""
         a an the is are was were be been it its this that these those i i'm i'll i'd we we'd you you'd he she they them
@@ -37,25 +40,25 @@ internal static partial class Stems
     /// <summary>Returns a word's stem, which is the same for "delete", "deleted", and "deleting".</summary>
     public static string Stem(string word)
     {
-        if (word.Length < 4 || char.IsAsciiDigit(word[0]))
+        if (word.Length <= MinStemLength || char.IsAsciiDigit(word[0]))
         {
             return word;
         }
 
         word = RemovePlural(word);
         var verbSuffix = word.EndsWith("ing", StringComparison.Ordinal) ? "ing" : "ed";
-        word = RemoveSuffix(word, verbSuffix, minStemLength: 3);
+        word = RemoveSuffix(word, verbSuffix, MinStemLength);
         if (EndsWithDoubledConsonant(word))
         {
             word = word[..^1];
         }
 
-        if (word.Length >= 4 && word.EndsWith('y'))
+        if (word.Length > MinStemLength && word.EndsWith('y'))
         {
             return $"{word[..^1]}i";
         }
 
-        return RemoveSuffix(word, "e", minStemLength: 3);
+        return RemoveSuffix(word, "e", MinStemLength);
     }
 
     private static string RemovePlural(string word)
@@ -72,7 +75,7 @@ internal static partial class Stems
 
     /// <summary>Detects an ending like that of "dropp". The "ll" of "call" and the "ss" of "miss" stay.</summary>
     private static bool EndsWithDoubledConsonant(string word) =>
-        word.Length >= 4 && word[^1] == word[^2] && !"aeiouls".Contains(word[^1]);
+        word.Length > MinStemLength && word[^1] == word[^2] && !"aeiouls".Contains(word[^1]);
 
     private static string RemoveSuffix(string word, string suffix, int minStemLength)
     {

@@ -19,7 +19,7 @@ internal sealed partial class Utterance(string text)
     public int Length => Stems.Length;
 
     /// <summary>Whether it begins like a question, with or without a question mark.</summary>
-    public bool BeginsLikeQuestion => Begins.IsMatch(text.Trim().Replace('’', '\'') + " ");
+    public bool BeginsLikeQuestion => QuestionStartRegex.IsMatch(text.Trim().Replace('’', '\'') + " ");
 
     /// <summary>Whether the text starts like a question or ends with a question mark.</summary>
     public bool IsQuestion => text.TrimEnd().EndsWith('?') || BeginsLikeQuestion;
@@ -34,7 +34,7 @@ internal sealed partial class Utterance(string text)
         {
             if (field.IsDefault)
             {
-                var sentences = Ends.Split(text).Select(sentence => new Utterance(sentence.Trim()));
+                var sentences = SentenceEndRegex.Split(text).Select(sentence => new Utterance(sentence.Trim()));
                 field = [.. sentences.Where(sentence => sentence.Length > 0)];
             }
 
@@ -74,7 +74,7 @@ internal sealed partial class Utterance(string text)
     private int[] FindClauseStarts()
     {
         List<int> starts = [0];
-        foreach (var clause in Pauses.Split(text))
+        foreach (var clause in ClauseEndRegex.Split(text))
         {
             starts.Add(starts[^1] + Scripts.Stems.SplitWords(clause).Length);
         }
@@ -83,14 +83,14 @@ internal sealed partial class Utterance(string text)
     }
 
     [GeneratedRegex(@"[,.;:!?]\s|\n|\s(?=(until|unless|but|so)\s)", RegexOptions.ExplicitCapture, 5000)]
-    private static partial Regex Pauses { get; }
+    private static partial Regex ClauseEndRegex { get; }
 
     [GeneratedRegex($"^{Opening}", RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, 5000)]
-    private static partial Regex Begins { get; }
+    private static partial Regex QuestionStartRegex { get; }
 
     [GeneratedRegex(
         @"\n|(?<=[?!;])(?![?!""”])|(?<=\.)(?<!\b(e\.g|i\.e|vs|etc)\.)\s|\b[1-9]\) ",
         RegexOptions.ExplicitCapture,
         5000)]
-    private static partial Regex Ends { get; }
+    private static partial Regex SentenceEndRegex { get; }
 }

@@ -16,14 +16,14 @@ internal sealed class EventNames
 
     private readonly Trace _trace;
     private readonly ImmutableArray<ImmutableArray<string>> _names;
-    private readonly ILookup<string, int> _events;
+    private readonly ILookup<string, int> _indexesByName;
 
     public EventNames(Trace trace)
     {
         _trace = trace;
         _names =
             [.. trace.Events.Select((_, index) => GetNames(index).Distinct(StringComparer.Ordinal).ToImmutableArray())];
-        _events = _names.SelectMany((names, index) => names.Select(name => (Name: name, Index: index)))
+        _indexesByName = _names.SelectMany((names, index) => names.Select(name => (Name: name, Index: index)))
             .ToLookup(item => item.Name, item => item.Index, StringComparer.Ordinal);
     }
 
@@ -33,12 +33,12 @@ internal sealed class EventNames
     /// <summary>The indexes of the events that have a name. <c>X after Y</c> is the first X that follows a Y.</summary>
     public ImmutableArray<int> Find(string name)
     {
-        if (_events.Contains(name) || name.Split(After, 2) is not [var wanted, var earlier])
+        if (_indexesByName.Contains(name) || name.Split(After, 2) is not [var laterName, var earlierName])
         {
-            return [.. _events[name]];
+            return [.. _indexesByName[name]];
         }
 
-        return [.. Find(earlier).SelectMany(start => _events[wanted].Where(index => index > start).Take(1)).Distinct()];
+        return [.. Find(earlierName).SelectMany(start => FindFirstAfter(laterName, start)).Distinct()];
     }
 
     /// <summary>Returns an event's simplest unique name, or null if it has none.</summary>
@@ -62,21 +62,25 @@ internal sealed class EventNames
         return null;
     }
 
-    private string? FindOwnName(int index) => _names[index].FirstOrDefault(name => _events[name].Count() == 1);
+    /// <summary>Returns the index of the first event with a name after another event, or nothing.</summary>
+    private IEnumerable<int> FindFirstAfter(string name, int start) =>
+        _indexesByName[name].Where(index => index > start).Take(1);
+
+    private string? FindOwnName(int index) => _names[index].FirstOrDefault(name => _indexesByName[name].Count() == 1);
 
     /// <summary>All names of an event, the plainest first.</summary>
     private List<string> GetNames(int index)
     {
-        var happened = _trace.Events[index];
+        var traceEvent = _trace.Events[index];
         var names = new List<string>();
         if (index == _trace.Events.Length - 1)
         {
             names.Add("end");
         }
 
-        var actionNames = ListActions(index).Select(action => $"{GetLane(happened)} {action}").ToList();
+        var actionNames = ListActions(index).Select(action => $"{GetLane(traceEvent)} {action}").ToList();
         names.AddRange(actionNames);
-        if (happened.AtMicroseconds is not { } at)
+        if (traceEvent.AtMicroseconds is not { } at)
         {
             return names;
         }
@@ -94,13 +98,13 @@ internal sealed class EventNames
 
     private IEnumerable<string> ListActions(int index)
     {
-        var happened = _trace.Events[index];
-        var arrivals = _trace.Events.Where(other => happened.Kind == TraceEventKind.Send && other.Cause == index);
-        var changes = happened.Changes.Except(_trace.StateAfter(index - 1)[happened.Lane]);
+        var traceEvent = _trace.Events[index];
+        var arrivals = _trace.Events.Where(other => traceEvent.Kind == TraceEventKind.Send && other.Cause == index);
+        var changes = traceEvent.Changes.Except(_trace.StateAfter(index - 1)[traceEvent.Lane]);
         string?[] actions =
         [
-            happened.Name,
-            DescribeAction(happened),
+            traceEvent.Name,
+            DescribeAction(traceEvent),
             .. arrivals.Select(arrival => $"sends to {GetLane(arrival)}"),
             .. changes.Select(change => $"has {change.Variable} = {change.Value}"),
         ];
@@ -108,7 +112,7 @@ internal sealed class EventNames
     }
 
     /// <summary>Describes an event's action. Local steps have none, since any added step would share it.</summary>
-    private string? DescribeAction(TraceEvent happened) => happened switch
+    private string? DescribeAction(TraceEvent traceEvent) => traceEvent switch
     {
         { Kind: TraceEventKind.Receive, Cause: { } sending } => $"hears from {GetLane(_trace.Events[sending])}",
         { Kind: TraceEventKind.Drop, Cause: { } sending } => $"misses {GetLane(_trace.Events[sending])}",
@@ -125,5 +129,5 @@ internal sealed class EventNames
         _ => null,
     };
 
-    private string GetLane(TraceEvent happened) => _trace.Lanes[happened.Lane].Id;
+    private string GetLane(TraceEvent traceEvent) => _trace.Lanes[traceEvent.Lane].Id;
 }

@@ -8,6 +8,9 @@ namespace Interview.Questions.Stories;
 /// <summary>What a challenge can require of two lettered events, such as <c>g.f</c> in logical-clocks.</summary>
 internal static class EventPairFacts
 {
+    /// <summary>The variable that holds an event's Lamport timestamp.</summary>
+    private const string LamportVariable = "L";
+
     private static readonly WordValue Missing = new("missing");
 
     /// <summary>Whether the first is <c>before</c>, <c>after</c>, or <c>concurrent</c> with the second.</summary>
@@ -35,14 +38,14 @@ internal static class EventPairFacts
     }
 
     private static TraceEvent?[] FindEvents(Trace trace, string pair) =>
-    [
-        .. pair.Split('.', 2).Select(
-            name => trace.Events.FirstOrDefault(item => item.Text.StartsWith($"{name}: ", StringComparison.Ordinal))),
-    ];
+        [.. pair.Split('.', 2).Select(name => FindEvent(trace, name))];
+
+    private static TraceEvent? FindEvent(Trace trace, string name) =>
+        trace.Events.FirstOrDefault(item => item.Text.StartsWith($"{name}: ", StringComparison.Ordinal));
 
     private static int? FindTimestamp(TraceEvent? item)
     {
-        if (item?.Changes.FirstOrDefault(change => change.Variable == "L") is not { } timestamp)
+        if (item?.Changes.FirstOrDefault(change => change.Variable == LamportVariable) is not { } timestamp)
         {
             return null;
         }

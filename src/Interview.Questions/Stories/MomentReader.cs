@@ -24,11 +24,11 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
     {
         var line = body.LineOf(item);
         var inlines = item is [ParagraphBlock { Inline: { } text }] ? text.ToArray() : [];
-        if (inlines is not [EmphasisInline { DelimiterCount: 2 } happens, ..])
+        if (inlines is not [EmphasisInline { DelimiterCount: 2 } boldText, ..])
         {
             faults.Add(
                 line, "This isn't a valid moment.", "Write what happens in bold, why it matters, and `A: text`.");
-            return new Moment("", "", [], IsKept: null, Event: null);
+            return new Moment(Happens: "", Why: "", Actions: [], IsKept: null, Event: null);
         }
 
         var codeSpans = inlines.OfType<CodeInline>().ToArray();
@@ -40,7 +40,7 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
         Pointers.AddRange(pointers);
         var lastPointer = pointers.LastOrDefault();
         var moment = new Moment(
-            PlainText.Extract(happens),
+            PlainText.Extract(boldText),
             string.Join(' ', why.Split(' ', StringSplitOptions.RemoveEmptyEntries)),
             ReadActions(codes.Where(IsAction), line),
             ReadIsKept(codes),

@@ -90,9 +90,9 @@ public sealed record Situation(
     {
         get
         {
-            var marked = Moments.ToList().FindIndex(moment => moment.Asks);
-            var preferred = Math.Max(1, marked);
-            return Math.Min(Deciding, preferred);
+            var markedIndex = Moments.ToList().FindIndex(moment => moment.Asks);
+            var preferredIndex = Math.Max(1, markedIndex);
+            return Math.Min(Deciding, preferredIndex);
         }
     }
 

@@ -31,20 +31,20 @@ internal static class StageActionReader
             return ReadChange(text.Trim());
         }
 
-        var before = text[..colon];
-        var after = text[(colon + 1)..].Trim();
-        var shown = ReadShown(before, after);
-        if (before.StartsWith(Outline, StringComparison.Ordinal))
+        var beforeColon = text[..colon];
+        var afterColon = text[(colon + 1)..].Trim();
+        var shown = ReadShown(beforeColon, afterColon);
+        if (beforeColon.StartsWith(Outline, StringComparison.Ordinal))
         {
-            return new NodesOutlined(before[Outline.Length..], ReadNames(after));
+            return new NodesOutlined(beforeColon[Outline.Length..], ReadNames(afterColon));
         }
 
-        if (before.Split(" => ") is [var node, var target])
+        if (beforeColon.Split(" => ") is [var node, var target])
         {
             return new NodePoints(node, target, shown.Text, shown.IsWrong);
         }
 
-        if (ReadMessage(before, after) is { } message)
+        if (ReadMessage(beforeColon, afterColon) is { } message)
         {
             return message;
         }
@@ -93,16 +93,16 @@ internal static class StageActionReader
         return new StageNode(Name: text[..open], Role: text[(open + 2)..^1]);
     }
 
-    private static MessageTravels? ReadMessage(string ends, string text)
+    private static MessageTravels? ReadMessage(string endpoints, string text)
     {
-        if (ends.Split(" -> ") is [var from, var to])
+        if (endpoints.Split(" -> ") is [var from, var to])
         {
             return new MessageTravels(ReadNames(from), ReadNames(to), text, IsLost: false);
         }
 
-        if (ends.Split(" -x ") is [var sender, var missed])
+        if (endpoints.Split(" -x ") is [var sender, var intendedReceiver])
         {
-            return new MessageTravels(ReadNames(sender), ReadNames(missed), text, IsLost: true);
+            return new MessageTravels(ReadNames(sender), ReadNames(intendedReceiver), text, IsLost: true);
         }
 
         return null;

@@ -99,9 +99,10 @@ internal static class StoryChecks
     private static IEnumerable<(string Problem, string Advice)> CheckStage(Situation situation)
     {
         var nodes = situation.Stage.SelectMany(row => row.Nodes).Select(node => node.Name).ToImmutableArray();
-        foreach (var node in nodes.CountBy(node => node, StringComparer.Ordinal).Where(node => node.Value > 1))
+        var duplicates = nodes.CountBy(node => node, StringComparer.Ordinal).Where(count => count.Value > 1);
+        foreach (var duplicate in duplicates)
         {
-            yield return ($"\"{node.Key}\" is on the stage twice.", "Give each node its own name.");
+            yield return ($"\"{duplicate.Key}\" is on the stage twice.", "Give each node its own name.");
         }
 
         if (situation.Stage.Any(row => row.Nodes.Length > (row.IsCircle ? MaxCircleNodes : MaxRowNodes)))

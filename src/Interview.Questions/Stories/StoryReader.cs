@@ -175,8 +175,8 @@ internal sealed class StoryReader
                 section.Line,
                 $"The situation \"{section.Name}\" lacks its settings or its moments.",
                 $"Below the heading, write `{_slug}` with the settings, then a numbered list.");
-            return new ReadSituation(
-                new Situation(section.Name, "", [], []), section.Line, Link: _slug, Fact: null, Pointers: []);
+            var emptySituation = new Situation(section.Name, Settings: "", Stage: [], Moments: []);
+            return new ReadSituation(emptySituation, section.Line, Link: _slug, Fact: null, Pointers: []);
         }
 
         var stage = codes.FirstOrDefault(code => code.StartsWith(StageKey, StringComparison.Ordinal));

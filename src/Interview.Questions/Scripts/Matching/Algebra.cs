@@ -3,23 +3,23 @@ using System.Runtime.CompilerServices;
 
 namespace Interview.Questions.Scripts.Matching;
 
-/// <summary>The linear algebra that learning from examples needs.</summary>
+/// <summary>The linear algebra for training and running the <see cref="Classifier"/>.</summary>
 internal static class Algebra
 {
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static float Dot(ReadOnlySpan<float> left, ReadOnlySpan<float> right)
     {
         var sums = Vector<float>.Zero;
-        var at = 0;
-        for (; at <= left.Length - Vector<float>.Count; at += Vector<float>.Count)
+        var index = 0;
+        for (; index <= left.Length - Vector<float>.Count; index += Vector<float>.Count)
         {
-            sums += new Vector<float>(left[at..]) * new Vector<float>(right[at..]);
+            sums += new Vector<float>(left[index..]) * new Vector<float>(right[index..]);
         }
 
         var sum = Vector.Sum(sums);
-        for (; at < left.Length; at++)
+        for (; index < left.Length; index++)
         {
-            sum += left[at] * right[at];
+            sum += left[index] * right[index];
         }
 
         return sum;
@@ -31,13 +31,14 @@ internal static class Algebra
     {
         var sums = Vector<float>.Zero;
         var count = Vector<float>.Count;
-        for (var at = 0; at < left.Length; at += Vector<sbyte>.Count)
+        for (var index = 0; index < left.Length; index += Vector<sbyte>.Count)
         {
-            Vector.Widen(new Vector<sbyte>(right[at..]), out var low, out var high);
-            sums += (new Vector<float>(left[at..]) * Vector.ConvertToSingle(Vector.WidenLower(low)))
-                + (new Vector<float>(left[(at + count)..]) * Vector.ConvertToSingle(Vector.WidenUpper(low)))
-                + (new Vector<float>(left[(at + (2 * count))..]) * Vector.ConvertToSingle(Vector.WidenLower(high)))
-                + (new Vector<float>(left[(at + (3 * count))..]) * Vector.ConvertToSingle(Vector.WidenUpper(high)));
+            // One vector of bytes widens to four vectors of floats.
+            Vector.Widen(new Vector<sbyte>(right[index..]), out var low, out var high);
+            sums += (new Vector<float>(left[index..]) * Vector.ConvertToSingle(Vector.WidenLower(low)))
+                + (new Vector<float>(left[(index + count)..]) * Vector.ConvertToSingle(Vector.WidenUpper(low)))
+                + (new Vector<float>(left[(index + (2 * count))..]) * Vector.ConvertToSingle(Vector.WidenLower(high)))
+                + (new Vector<float>(left[(index + (3 * count))..]) * Vector.ConvertToSingle(Vector.WidenUpper(high)));
         }
 
         return Vector.Sum(sums);
@@ -69,10 +70,10 @@ internal static class Algebra
         {
             b[row] /= factor[row][row];
             var x = b[row];
-            var line = factor[row];
+            var factorRow = factor[row];
             for (var column = 0; column < row; column++)
             {
-                b[column] -= x * line[column];
+                b[column] -= x * factorRow[column];
             }
         }
     }

@@ -8,17 +8,19 @@ namespace Interview.Questions.Scripts.Matching;
 /// <remarks>Every example is retained, so values use 16 or 8 bits. All mocks together stay below 30 MB.</remarks>
 internal sealed class Classifier
 {
+    /// <summary>The embeddings' share of a similarity. TF-IDF provides the rest.</summary>
     private const float MeaningShare = 0.6f;
+
     private const float Steepness = 1.5f;
     private const float Ridge = 0.3f;
 
     /// <summary>The weight of a stop word or bigram, relative to 1 for a content word.</summary>
-    private const float Slight = 0.5f;
+    private const float MinorTermWeight = 0.5f;
 
     /// <summary>Scales similarity to below 1 for identical questions, and 0 for unrelated ones.</summary>
-    private static readonly float Top = MathF.Exp(Steepness);
+    private static readonly float SimilarityScale = MathF.Exp(Steepness);
 
-    private readonly int _count;
+    private readonly int _exampleCount;
     private readonly sbyte[] _meanings;
 
     /// <summary>The start offset in <see cref="_uses"/> of each term in <see cref="_terms"/>.</summary>
@@ -34,7 +36,7 @@ internal sealed class Classifier
     /// <param name="labels">How many labels there are.</param>
     public Classifier(IReadOnlyList<(Features Question, int Label)> examples, int labels)
     {
-        _count = examples.Count;
+        _exampleCount = examples.Count;
         _meanings = [.. examples.SelectMany(example => example.Question.Meaning)
             .Select(value => (sbyte)MathF.Round(value * sbyte.MaxValue))];
         var exampleCounts = examples.SelectMany(example => Terms(example.Question).Keys)
@@ -60,17 +62,19 @@ internal sealed class Classifier
     /// <summary>Returns a score per label: about 1 for a match, and about 0 otherwise.</summary>
     public float[] Score(Features question)
     {
-        var similarities = GetSimilarities(question, _count);
-        return Array.ConvertAll(
-            _coefficients, label => Algebra.Dot(Array.ConvertAll(label, half => (float)half), similarities));
+        var similarities = GetSimilarities(question, _exampleCount);
+        return Array.ConvertAll(_coefficients, coefficients => Algebra.Dot(ToFloats(coefficients), similarities));
     }
+
+    private static float[] ToFloats(Half[] values) => Array.ConvertAll(values, value => (float)value);
 
     private Half[][] Train(IReadOnlyList<(Features Question, int Label)> examples, int labels)
     {
         float[][] kernel = [.. examples.Select((example, place) => GetSimilarities(example.Question, place + 1))];
         foreach (var row in kernel)
         {
-            row[^1] = 1 - (1 / Top) + Ridge;
+            // A row ends on the diagonal: the example's similarity to itself, plus the regularization term.
+            row[^1] = 1 - (1 / SimilarityScale) + Ridge;
         }
 
         Algebra.Factor(kernel);
@@ -78,31 +82,31 @@ internal sealed class Classifier
 
         Half[] Coefficients(int label)
         {
-            float[] wanted = [.. examples.Select(example => example.Label == label ? 1f : 0f)];
-            Algebra.Solve(kernel, wanted);
-            return Array.ConvertAll(wanted, value => (Half)value);
+            float[] targets = [.. examples.Select(example => example.Label == label ? 1f : 0f)];
+            Algebra.Solve(kernel, targets);
+            return Array.ConvertAll(targets, value => (Half)value);
         }
     }
 
-    /// <summary>Returns a question's similarity, at most 1, to each of the first examples.</summary>
+    /// <summary>Returns a question's similarity, at most 1, to the first <paramref name="count"/> examples.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private float[] GetSimilarities(Features question, int first)
+    private float[] GetSimilarities(Features question, int count)
     {
-        var similarities = new float[first];
+        var similarities = new float[count];
         foreach (var (place, weight) in WeighTerms(question))
         {
-            for (var use = _starts[place]; use < _starts[place + 1] && _uses[use].Example < first; use++)
+            for (var use = _starts[place]; use < _starts[place + 1] && _uses[use].Example < count; use++)
             {
                 similarities[_uses[use].Example] += weight * (float)_uses[use].Weight;
             }
         }
 
         var share = question.Meaning.AsSpan().ContainsAnyExcept(0) ? MeaningShare : 0;
-        for (var i = 0; i < first; i++)
+        for (var i = 0; i < count; i++)
         {
             var meaning = Algebra.Dot(question.Meaning, _meanings.AsSpan(i * WordVectors.Size)) / sbyte.MaxValue;
             var blended = (share * meaning) + ((1 - share) * similarities[i]);
-            similarities[i] = (MathF.Exp(Steepness * blended) - 1) / Top;
+            similarities[i] = (MathF.Exp(Steepness * blended) - 1) / SimilarityScale;
         }
 
         return similarities;
@@ -115,7 +119,7 @@ internal sealed class Classifier
         {
             var place = Array.BinarySearch(_terms, term.Key);
             var exampleCount = place < 0 ? 0 : _starts[place + 1] - _starts[place];
-            return (Place: place, Weight: term.Value * MathF.Log(1 + (_count / (1f + exampleCount))));
+            return (Place: place, Weight: term.Value * MathF.Log(1 + (_exampleCount / (1f + exampleCount))));
         }).ToList();
         var length = MathF.Sqrt(all.Sum(term => term.Weight * term.Weight));
         return [.. all.Where(term => term.Place >= 0).Select(term => (term.Place, term.Weight / length))];
@@ -124,8 +128,9 @@ internal sealed class Classifier
     private static Dictionary<uint, float> Terms(Features question)
     {
         var stems = question.Stems;
-        var words = stems.Select(stem => (Term: Hash(stem), Weight: Stems.StopWords.Contains(stem) ? Slight : 1));
-        var bigrams = stems.Zip(stems.Skip(1), (stem, next) => (Term: Hash($"{stem} {next}"), Weight: Slight));
+        var words = stems.Select(
+            stem => (Term: Hash(stem), Weight: Stems.StopWords.Contains(stem) ? MinorTermWeight : 1));
+        var bigrams = stems.Zip(stems.Skip(1), (stem, next) => (Term: Hash($"{stem} {next}"), Weight: MinorTermWeight));
         return words.Concat(bigrams).DistinctBy(term => term.Term).ToDictionary();
     }
 

@@ -35,9 +35,11 @@ internal sealed class IntentFinder
         _intents = intents;
         _vectors = vectors;
         List<string> labels = [.. intents.Select(intent => intent.Id), LabeledQuestion.None];
-        var examples = intents
-            .SelectMany(intent => intent.Asked.Add(intent.Means).Add(intent.Says).Select(text => (text, intent.Id)))
-            .Concat(labeled.Select(question => (text: question.Question, Id: string.Join('+', question.Ways[0]))))
+        var intentExamples = intents
+            .SelectMany(intent => intent.Asked.Add(intent.Means).Add(intent.Says).Select(text => (text, intent.Id)));
+        var labeledExamples = labeled
+            .Select(question => (text: question.Question, Id: string.Join('+', question.Ways[0])));
+        var examples = intentExamples.Concat(labeledExamples)
             .Where(example => labels.Contains(example.Id))
             .Take(MaxExamples)
             .ToList();
@@ -60,12 +62,13 @@ internal sealed class IntentFinder
         var features = ExtractFeatures(_vocabulary.CorrectTypos(question));
         var exampleScores = _classifier.Score(features);
         var phraseScores = _phraseScorer.Score(features.Stems);
+        var noMatchScore = exampleScores[^1];
         var odds = _intents
             .Select((intent, i) => (Intent: (Intent?)intent, Odds: GetOdds(intent, exampleScores[i], phraseScores[i])))
-            .Append((Intent: null, Odds: Math.Exp(NoMatchBias + (NoMatchWeight * exampleScores[^1]))))
+            .Append((Intent: null, Odds: Math.Exp(NoMatchBias + (NoMatchWeight * noMatchScore))))
             .ToList();
-        var sum = odds.Sum(odd => odd.Odds);
-        return [.. odds.OrderByDescending(odd => odd.Odds).Select(odd => (odd.Intent, odd.Odds / sum))];
+        var sum = odds.Sum(entry => entry.Odds);
+        return [.. odds.OrderByDescending(entry => entry.Odds).Select(entry => (entry.Intent, entry.Odds / sum))];
     }
 
     private static double GetOdds(Intent intent, float exampleScore, double phraseScore)

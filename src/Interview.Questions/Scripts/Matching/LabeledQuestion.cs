@@ -25,8 +25,8 @@ internal sealed record LabeledQuestion(int Line, string Mock, string Question, s
     {
         var answers = understood.Answers.Select(intent => intent.Id).ToHashSet(StringComparer.Ordinal);
         var ways = Ways.Select(way => way.Except([None], StringComparer.Ordinal).ToList()).ToList();
-        var fitting = ways.SelectMany(way => way).ToHashSet(StringComparer.Ordinal);
-        if (!answers.IsSubsetOf(fitting))
+        var acceptableIds = ways.SelectMany(way => way).ToHashSet(StringComparer.Ordinal);
+        if (!answers.IsSubsetOf(acceptableIds))
         {
             return Outcome.Wrong;
         }
@@ -41,7 +41,7 @@ internal sealed record LabeledQuestion(int Line, string Mock, string Question, s
             return Outcome.None;
         }
 
-        if (understood.Offers.Any(offer => fitting.Contains(offer.Id)))
+        if (understood.Offers.Any(offer => acceptableIds.Contains(offer.Id)))
         {
             return Outcome.Offered;
         }

@@ -17,12 +17,17 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     private const int MaxAnswers = 3;
     private const int MaxOffers = 2;
 
+    /// <summary>A question with more content stems than this is never read as a follow-up.</summary>
+    private const int MaxFollowUpStems = 2;
+
+    private const int MinCommasInList = 2;
+
     // More than any candidate asks at once; the rest isn't read.
     private const int MaxQuestions = 6;
     private const int MaxChars = 400;
 
     /// <summary>The stems that refer to the previous question when they appear alone.</summary>
-    private static readonly string[] Bare = ["how-many", "how-long", "how-big", "how-much", "what-if"];
+    private static readonly string[] BareFollowUpStems = ["how-many", "how-long", "how-big", "how-much", "what-if"];
 
     public Understanding Understand(string message, string before)
     {
@@ -33,12 +38,12 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
         }
 
         var questions = MessageParts.SplitQuestions(whole).Take(MaxQuestions).ToList();
-        var results = new List<Found>();
+        var results = new List<MatchResult>();
         foreach (var question in questions)
         {
-            var single = MatchInContext(question, FindFollowUp(question, before));
-            results.AddRange(SplitList(question, single));
-            if (single.Answer is not null)
+            var match = MatchInContext(question, FindFollowUp(question, before));
+            results.AddRange(SplitList(question, match));
+            if (match.Answer is not null)
             {
                 before = question;
             }
@@ -58,7 +63,8 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
             return true;
         }
 
-        var hasList = message.Sentences.Any(sentence => !sentence.BeginsLikeQuestion && sentence.Text.Count(',') >= 2);
+        var hasList = message.Sentences.Any(
+            sentence => !sentence.BeginsLikeQuestion && sentence.Text.Count(',') >= MinCommasInList);
         if (!hasList)
         {
             return false;
@@ -69,15 +75,15 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     }
 
     /// <summary>"And for writes?" is read together with the question before it.</summary>
-    private Found FindFollowUp(string question, string before)
+    private MatchResult FindFollowUp(string question, string before)
     {
         var stems = finder.GetContentStems(question);
-        if (before.Length == 0 || stems.Length > 2 || !MessageParts.MayFollowUp(question))
+        if (before.Length == 0 || stems.Length > MaxFollowUpStems || !MessageParts.MayFollowUp(question))
         {
             return Find(question);
         }
 
-        var isBare = MessageParts.FollowsUp(question) || stems.All(Bare.Contains);
+        var isBare = MessageParts.FollowsUp(question) || stems.All(BareFollowUpStems.Contains);
         if (!isBare)
         {
             var alone = Find(question);
@@ -91,7 +97,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     }
 
     /// <summary>Marks a question as ambiguous if it matches another fact without its preceding statements.</summary>
-    private Found MatchInContext(string question, Found whole)
+    private MatchResult MatchInContext(string question, MatchResult whole)
     {
         var inContext = whole.Answer;
         if (inContext is null)
@@ -108,7 +114,7 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
         var alone = Find(sentences[^1].Text).Answer;
         if (alone is { IsFact: true } && alone != inContext)
         {
-            return new Found([alone, inContext], IsUnclear: true);
+            return new MatchResult([alone, inContext], IsUnclear: true);
         }
 
         return whole;
@@ -117,32 +123,32 @@ internal sealed class QuestionMatcher(IntentFinder finder, Intent? summary)
     /// <summary>
     /// "Latency and availability?" is two questions, if each is clear, and they are the likeliest two.
     /// </summary>
-    private Found[] SplitList(string question, Found whole)
+    private MatchResult[] SplitList(string question, MatchResult whole)
     {
         var items = Array.ConvertAll(MessageParts.SplitItems(question), Find);
-        var meant = items.Select(item => item.Answer).Intersect(whole.Likeliest.Take(items.Length));
-        var isList = items.Length > 0 && meant.Count() == items.Length;
+        var likelyItemAnswers = items.Select(item => item.Answer).Intersect(whole.Likeliest.Take(items.Length));
+        var isList = items.Length > 0 && likelyItemAnswers.Count() == items.Length;
         return isList ? items : [whole];
     }
 
-    private Found Find(string question)
+    private MatchResult Find(string question)
     {
         var tail = question.Length > MaxChars ? question[^MaxChars..] : question;
         var chances = finder.GetProbabilities(tail);
         var best = chances[0];
         if (best.Intent is null && best.Chance >= NoMatchThreshold)
         {
-            return new Found([], IsUnclear: false);
+            return new MatchResult([], IsUnclear: false);
         }
 
         Intent[] likeliest = [.. chances.Select(chance => chance.Intent).OfType<Intent>().Take(MaxAnswers)];
-        return new Found(likeliest, IsUnclear: best.Chance < AnswerThreshold);
+        return new MatchResult(likeliest, IsUnclear: best.Chance < AnswerThreshold);
     }
 
     /// <summary>The match result for one question.</summary>
     /// <param name="Likeliest">The likeliest intents, or none if nothing matches.</param>
     /// <param name="IsUnclear">Whether clarification is needed.</param>
-    private sealed record Found(Intent[] Likeliest, bool IsUnclear)
+    private sealed record MatchResult(Intent[] Likeliest, bool IsUnclear)
     {
         public Intent? Answer => IsUnclear ? null : Likeliest.FirstOrDefault();
 

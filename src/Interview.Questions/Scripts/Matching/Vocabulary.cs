@@ -12,7 +12,7 @@ internal sealed class Vocabulary
     private readonly Dictionary<string, string> _synonyms = new(StringComparer.Ordinal);
 
     /// <summary>The correctly spelled words, most frequent first.</summary>
-    private readonly string[] _spelled;
+    private readonly string[] _knownWords;
 
     /// <summary>Builds the vocabulary from sample texts and groups of synonyms.</summary>
     /// <param name="texts">Texts whose words are spelled right.</param>
@@ -21,7 +21,7 @@ internal sealed class Vocabulary
     public Vocabulary(IEnumerable<string> texts, IEnumerable<ImmutableArray<string>> same, WordVectors vectors)
     {
         _vectors = vectors;
-        _spelled =
+        _knownWords =
         [
             .. texts.SelectMany(Stems.SplitWords).Where(word => word.Length >= MinTypoLength)
                 .CountBy(word => word, StringComparer.Ordinal)
@@ -52,21 +52,21 @@ internal sealed class Vocabulary
     {
         var words = Stems.SplitWords(text);
         var stems = Array.ConvertAll(words, Stems.Stem);
-        var read = new List<string>();
-        var at = 0;
-        while (at < words.Length)
+        var result = new List<string>();
+        var position = 0;
+        while (position < words.Length)
         {
-            var length = Math.Min(MaxSynonymWords, words.Length - at);
-            while (length > 1 && FindSynonym(at, length) is null)
+            var length = Math.Min(MaxSynonymWords, words.Length - position);
+            while (length > 1 && FindSynonym(position, length) is null)
             {
                 length--;
             }
 
-            read.Add(FindSynonym(at, length) ?? stems[at]);
-            at += length;
+            result.Add(FindSynonym(position, length) ?? stems[position]);
+            position += length;
         }
 
-        return [.. read];
+        return [.. result];
 
         string? FindSynonym(int start, int length) =>
             _synonyms.GetValueOrDefault(string.Join(' ', words, start, length))
@@ -81,17 +81,17 @@ internal sealed class Vocabulary
             return word;
         }
 
-        return Array.Find(_spelled, known => known[0] == word[0] && IsOneTypo(word, known)) ?? word;
+        return Array.Find(_knownWords, known => known[0] == word[0] && IsOneTypo(word, known)) ?? word;
     }
 
-    private bool IsKnown(string word) => _vectors.Has(word) || _spelled.Contains(word);
+    private bool IsKnown(string word) => _vectors.Has(word) || _knownWords.Contains(word);
 
     /// <summary>Determines whether words differ by one insertion, deletion, substitution, or adjacent swap.</summary>
     public static bool IsOneTypo(ReadOnlySpan<char> typed, ReadOnlySpan<char> meant)
     {
-        var same = typed.CommonPrefixLength(meant);
-        typed = typed[same..];
-        meant = meant[same..];
+        var prefixLength = typed.CommonPrefixLength(meant);
+        typed = typed[prefixLength..];
+        meant = meant[prefixLength..];
         if (typed.IsEmpty || meant.IsEmpty)
         {
             return typed.Length + meant.Length == 1;

@@ -15,7 +15,7 @@ internal sealed partial class WordVectors
     private const int EntrySize = sizeof(float) + Size;
     private const int MaxPieceLength = 20;
 
-    private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _entryOffsets = new(StringComparer.Ordinal);
     private readonly byte[] _file;
 
     private WordVectors(byte[] file)
@@ -45,14 +45,14 @@ internal sealed partial class WordVectors
         var vectors = new WordVectors(file);
         foreach (var (place, word) in words.Index())
         {
-            vectors._starts[word] = vectorsStart + (place * EntrySize);
+            vectors._entryOffsets[word] = vectorsStart + (place * EntrySize);
         }
 
         return vectors;
     }
 
     /// <summary>Determines whether a whole word has an embedding.</summary>
-    public bool Has(string word) => _starts.ContainsKey(word);
+    public bool Has(string word) => _entryOffsets.ContainsKey(word);
 
     /// <summary>Returns the normalized sum of a text's word vectors, or zeros if no word is known.</summary>
     public float[] Embed(string text)
@@ -71,16 +71,17 @@ internal sealed partial class WordVectors
         return length > 0 ? Array.ConvertAll(sum, value => value / length) : sum;
     }
 
-    /// <summary>Splits a word into the longest known subwords, as WordPiece does.</summary>
+    /// <summary>Splits a word into the longest known subwords, as WordPiece does, and returns their offsets.</summary>
     private IEnumerable<int> Tokenize(string word)
     {
-        var at = 0;
-        while (at < word.Length)
+        var position = 0;
+        while (position < word.Length)
         {
-            var continuationMark = at > 0 ? "##" : "";
-            var length = Math.Min(MaxPieceLength, word.Length - at);
+            var continuationMark = position > 0 ? "##" : "";
+            var length = Math.Min(MaxPieceLength, word.Length - position);
             var start = 0;
-            while (length > 0 && !_starts.TryGetValue($"{continuationMark}{word.AsSpan(at, length)}", out start))
+            while (length > 0
+                && !_entryOffsets.TryGetValue($"{continuationMark}{word.AsSpan(position, length)}", out start))
             {
                 length--;
             }
@@ -90,10 +91,10 @@ internal sealed partial class WordVectors
                 yield return start;
             }
 
-            at += Math.Max(1, length);
+            position += Math.Max(1, length);
         }
     }
 
-    [GeneratedRegex("[a-z]+|[0-9]+", RegexOptions.None, 5000)]
+    [GeneratedRegex("[a-z]+|[0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 5000)]
     private static partial Regex Word { get; }
 }
