@@ -7,6 +7,7 @@ namespace Interview.Judge.Mutation;
 /// <summary>Makes mutants of Python: other operators and constants, fixed conditions, and missing statements.</summary>
 internal static class MutantGenerator
 {
+    /// <summary>Each entry is <c>token:replacement</c>. An empty replacement deletes the token.</summary>
     private static readonly FrozenDictionary<string, string> Replacements = """
         <:<= <=:< >:>= >=:> ==:!= !=:== +:- -:+ *:+ /:* //:* +=:-= -=:+= and:or or:and not: True:False False:True
         while:if break:continue continue:break min:max max:min any:all all:any notify_all:notify popleft:pop
@@ -18,7 +19,7 @@ internal static class MutantGenerator
     /// <summary>Lists the mutants in source order. Some may not be valid Python.</summary>
     public static IEnumerable<Mutant> Generate(string code) => SplitStatements(code)
         .Where(statement => statement[0].Text is not ("import" or "from" or "def" or "class" or "@" or "pass"))
-        .SelectMany(statement => statement.Select(ChangeToken).OfType<Edit>().Concat(ChangeStatement(statement)))
+        .SelectMany(ListEdits)
         .Select(edit => Apply(code, edit))
         .Where(mutant => mutant.Before != mutant.After)
         .DistinctBy(mutant => mutant.Code, StringComparer.Ordinal);
@@ -40,6 +41,9 @@ internal static class MutantGenerator
         }
     }
 
+    private static IEnumerable<Edit> ListEdits(List<Token> statement) =>
+        statement.Select(ChangeToken).OfType<Edit>().Concat(ChangeStatement(statement));
+
     private static Edit? ChangeToken(Token token) => token.Kind switch
     {
         TokenKind.Number when long.TryParse(token.Text, CultureInfo.InvariantCulture, out var number) =>
@@ -57,6 +61,8 @@ internal static class MutantGenerator
             [{ Text: "if" or "elif" } keyword, .., { Text: ":" }] =>
                 [new(whole, $"{keyword.Text} True:"), new(whole, $"{keyword.Text} False:")],
             [{ Text: "with" }, .., { Text: ":" }] => [new(whole, "if True:")],
+
+            // Other block headers and docstrings stay as they are.
             [.., { Text: ":" }] or [{ Kind: TokenKind.String }] => [],
             _ => [new(whole, "pass")],
         };

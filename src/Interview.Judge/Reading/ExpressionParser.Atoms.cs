@@ -41,7 +41,7 @@ internal sealed partial class ExpressionParser
             }
         }
 
-        return Closed(")", BuildCall(function, positional, named));
+        return ExpectClosing(")", BuildCall(function, positional, named));
     }
 
     private static Call BuildCall(
@@ -93,9 +93,9 @@ internal sealed partial class ExpressionParser
 
     private Expression ParseBracketed() => tokens.Take().Text switch
     {
-        "(" => Closed(")", ParseParenthesized()),
-        "[" => Closed("]", ParseList()),
-        _ => Closed("}", ParseBraced()),
+        "(" => ExpectClosing(")", ParseParenthesized()),
+        "[" => ExpectClosing("]", ParseList()),
+        _ => ExpectClosing("}", ParseBraced()),
     };
 
     private static object ParseNumber(Token token)

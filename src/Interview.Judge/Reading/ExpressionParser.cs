@@ -8,23 +8,29 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     private const int NotLevel = 3;
     private const int CompareLevel = 4;
     private const int BitsLevel = 5;
+    private const int XorLevel = 6;
+    private const int BitAndLevel = 7;
+    private const int ShiftLevel = 8;
+    private const int SumLevel = 9;
+    private const int ProductLevel = 10;
     private const int SignLevel = 11;
+    private const int PowerLevel = 12;
 
     /// <summary>Returns a symbol's arithmetic operator and precedence, or null if it has none.</summary>
     public static (Operator Operator, int Level)? FindOperator(string symbol) => symbol switch
     {
         "|" => (Operator.Or, BitsLevel),
-        "^" => (Operator.Xor, 6),
-        "&" => (Operator.And, 7),
-        "<<" => (Operator.ShiftLeft, 8),
-        ">>" => (Operator.ShiftRight, 8),
-        "+" => (Operator.Add, 9),
-        "-" => (Operator.Subtract, 9),
-        "*" => (Operator.Multiply, 10),
-        "/" => (Operator.Divide, 10),
-        "//" => (Operator.FloorDivide, 10),
-        "%" => (Operator.Modulo, 10),
-        "**" => (Operator.Power, 12),
+        "^" => (Operator.Xor, XorLevel),
+        "&" => (Operator.And, BitAndLevel),
+        "<<" => (Operator.ShiftLeft, ShiftLevel),
+        ">>" => (Operator.ShiftRight, ShiftLevel),
+        "+" => (Operator.Add, SumLevel),
+        "-" => (Operator.Subtract, SumLevel),
+        "*" => (Operator.Multiply, ProductLevel),
+        "/" => (Operator.Divide, ProductLevel),
+        "//" => (Operator.FloorDivide, ProductLevel),
+        "%" => (Operator.Modulo, ProductLevel),
+        "**" => (Operator.Power, PowerLevel),
         _ => null,
     };
 
@@ -76,7 +82,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             {
                 parameters = parameters.ConvertAll(parameter => parameter with { IsPositionalOnly = true });
             }
-            else if (kind != ParameterKind.Rest || !tokens.IsNext(","))
+            else if (!IsBareStar(kind))
             {
                 parameters.Add(ParseParameter(kind, end));
                 RequireOrder(parameters);
@@ -91,6 +97,9 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         tokens.Expect(end);
         return parameters;
     }
+
+    /// <summary>Whether a <c>*</c> has no name, and so only marks the start of the keyword-only parameters.</summary>
+    private bool IsBareStar(ParameterKind kind) => kind == ParameterKind.Rest && tokens.IsNext(",");
 
     private ParameterKind? ParseStars()
     {
@@ -198,9 +207,9 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         var start = tokens.Next.At;
         var depth = tokens.Depth;
         var left = ParsePrefix(level);
-        while (ParseInfix(left, level) is { } longer)
+        while (ParseInfix(left, level) is { } combined)
         {
-            left = tokens.WithExtent(start, longer);
+            left = tokens.WithExtent(start, combined);
             tokens.Descend();
         }
 
@@ -249,6 +258,8 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         {
             tokens.Take();
             tokens.Descend();
+
+            // Only ** groups from the right, and its exponent can have a sign.
             var right = ParseBinary(arithmetic.Operator == Operator.Power ? SignLevel : arithmetic.Level + 1);
             tokens.Depth--;
             return new Binary(arithmetic.Operator, left, right);
@@ -333,7 +344,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             {
                 "." => new Member(value, tokens.TakeName()),
                 "(" => ParseArguments(value),
-                _ => new Subscript(value, Closed("]", ParseCommaList(ParseSlice))),
+                _ => new Subscript(value, ExpectClosing("]", ParseCommaList(ParseSlice))),
             });
         }
 
@@ -356,7 +367,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
 
     private Expression ParseSliceBound() => BeginsExpression() ? ParseExpression() : new Literal(null);
 
-    private T Closed<T>(string bracket, T value)
+    private T ExpectClosing<T>(string bracket, T value)
     {
         if (!tokens.TryTake(bracket))
         {

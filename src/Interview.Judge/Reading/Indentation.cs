@@ -6,34 +6,36 @@ internal sealed class Indentation
 {
     private const int TabWidth = 8;
 
-    private readonly Stack<(int Wide, int Narrow)> _open = new([(0, 0)]);
+    private readonly Stack<(int Wide, int Narrow)> _openLevels = new([(0, 0)]);
 
     /// <summary>Returns the indent or dedent tokens for a line's leading whitespace.</summary>
     public List<Token> Enter(string margin, Extent at)
     {
         var narrow = margin.Count(each => each != '\f');
         var wide = MeasureWithWideTabs(margin);
-        var mixed = new Token(
+        var mixedTabsError = new Token(
             TokenKind.Fault, "The indentation mixes tabs and spaces. Use four spaces for each level.", at);
-        if (wide > _open.Peek().Wide)
+        if (wide > _openLevels.Peek().Wide)
         {
-            var isConsistent = narrow > _open.Peek().Narrow;
-            _open.Push((wide, narrow));
+            var isConsistent = narrow > _openLevels.Peek().Narrow;
+            _openLevels.Push((wide, narrow));
             var indent = new Token(TokenKind.Indent, "", at);
-            return isConsistent ? [indent] : [mixed, indent];
+            return isConsistent ? [indent] : [mixedTabsError, indent];
         }
 
         var tokens = new List<Token>();
-        var hasTabs = wide != narrow || _open.Peek().Wide != _open.Peek().Narrow;
-        while (wide < _open.Peek().Wide)
+        var hasTabs = wide != narrow || _openLevels.Peek().Wide != _openLevels.Peek().Narrow;
+        while (wide < _openLevels.Peek().Wide)
         {
-            _open.Pop();
+            _openLevels.Pop();
             tokens.Add(new(TokenKind.Dedent, "", at));
         }
 
-        if ((wide, narrow) != _open.Peek())
+        if ((wide, narrow) != _openLevels.Peek())
         {
-            tokens.Add(hasTabs ? mixed : mixed with { Text = "The indentation doesn't match any outer block." });
+            tokens.Add(hasTabs
+                ? mixedTabsError
+                : mixedTabsError with { Text = "The indentation doesn't match any outer block." });
         }
 
         return tokens;

@@ -14,7 +14,7 @@ internal sealed partial class Lexer(string source, Extent within)
         + "global if import in is lambda nonlocal not or pass raise return try while with yield").Split(' '));
 
     private readonly List<Token> _tokens = [];
-    private readonly Stack<int> _brackets = new();
+    private readonly Stack<int> _openBracketIndexes = new();
     private readonly Indentation _indentation = new();
     private int _position = within.Start;
     private int _line = within.Line;
@@ -63,23 +63,24 @@ internal sealed partial class Lexer(string source, Extent within)
 
     private void ReadLine()
     {
-        var before = _tokens.Count;
-        while (_position < within.End && (source[_position] != '\n' || _brackets.Count > 0))
+        var tokenCountBefore = _tokens.Count;
+        while (_position < within.End && (source[_position] != '\n' || _openBracketIndexes.Count > 0))
         {
             ReadToken();
         }
 
-        if (_brackets.TryPeek(out var open))
+        if (_openBracketIndexes.TryPeek(out var open))
         {
             var bracket = _tokens[open];
             _tokens[open] = new(TokenKind.Fault, $"The `{bracket.Text}` on this line is never closed.", bracket.At);
         }
 
-        if (_tokens.Count > before)
+        if (_tokens.Count > tokenCountBefore)
         {
             Add(TokenKind.Newline, 0);
         }
 
+        // Skip the line feed, unless the text ends here.
         Skip(Math.Min(1, within.End - _position));
     }
 
@@ -113,24 +114,24 @@ internal sealed partial class Lexer(string source, Extent within)
         }
     }
 
-    private void ReadString(int prefix)
+    private void ReadString(int prefixLength)
     {
-        var isFormatted = source.AsSpan(_position, prefix).ContainsAny('f', 'F');
-        var length = Strings.MeasureLiteral(source.AsSpan((_position + prefix)..within.End), isFormatted);
+        var isFormatted = source.AsSpan(_position, prefixLength).ContainsAny('f', 'F');
+        var length = Strings.MeasureLiteral(source.AsSpan((_position + prefixLength)..within.End), isFormatted);
         if (length < 0)
         {
             EmitError("The string on this line is never closed.");
             return;
         }
 
-        Add(TokenKind.String, prefix + length);
+        Add(TokenKind.String, prefixLength + length);
     }
 
     private void ReadSymbol(string symbol)
     {
         if (symbol is "(" or "[" or "{")
         {
-            _brackets.Push(_tokens.Count);
+            _openBracketIndexes.Push(_tokens.Count);
         }
         else if (symbol is ")" or "]" or "}")
         {
@@ -140,7 +141,7 @@ internal sealed partial class Lexer(string source, Extent within)
                 "]" => "[",
                 _ => "{",
             };
-            if (!_brackets.TryPop(out var open) || _tokens[open].Text != opening)
+            if (!_openBracketIndexes.TryPop(out var open) || _tokens[open].Text != opening)
             {
                 EmitError($"This `{symbol}` has no matching `{opening}`.");
                 return;
@@ -154,7 +155,7 @@ internal sealed partial class Lexer(string source, Extent within)
     private void EmitError(string message)
     {
         _tokens.Add(new(TokenKind.Fault, message, new(_position, _position, _line)));
-        _brackets.Clear();
+        _openBracketIndexes.Clear();
         var lineBreak = source.IndexOf('\n', _position + 1, within.End - _position - 1);
         var end = lineBreak < 0 ? within.End : lineBreak;
         Skip(end - _position);

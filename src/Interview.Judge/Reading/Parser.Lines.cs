@@ -136,6 +136,7 @@ internal sealed partial class Parser
         return new Raise(error);
     }
 
+    /// <summary>Parses <c>yield from</c> into a loop that yields each item.</summary>
     private For ParseYieldFrom()
     {
         _tokens.Position += 2;
@@ -205,13 +206,13 @@ internal sealed partial class Parser
             return [new AugmentedAssign(first, op, _expressions.ParseExpressionList())];
         }
 
-        var all = new List<Expression> { first };
+        var targetsAndValue = new List<Expression> { first };
         while (_tokens.TryTake("="))
         {
-            all.Add(_expressions.ParseExpressionList());
+            targetsAndValue.Add(_expressions.ParseExpressionList());
         }
 
-        return [all.Count == 1 ? first : new Assign(all[..^1], all[^1])];
+        return [targetsAndValue.Count == 1 ? first : new Assign(targetsAndValue[..^1], targetsAndValue[^1])];
     }
 
     private static Operator? FindAugmentedOperator(Token token)

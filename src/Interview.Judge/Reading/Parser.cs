@@ -54,7 +54,7 @@ internal sealed partial class Parser
         return statements;
     }
 
-    /// <summary>Whether <c>if __name__ == "__main__":</c> is next. Its block is skipped, whatever it has.</summary>
+    /// <summary>Whether <c>if __name__ == "__main__":</c> is next. Its block is skipped without being parsed.</summary>
     private bool IsAtMainGuard() =>
         _tokens.IsNext("if")
         && _tokens.Peek(1).Text == "__name__"
@@ -325,7 +325,7 @@ internal sealed partial class Parser
         }
         catch (UnsupportedException unsupported)
         {
-            // It's refused only if it's used.
+            // Replace the definition with a placeholder, so that the code is refused only if it uses the definition.
             _tokens.Position = position;
             SkipBlock();
             var placeholder = CallLibrary("vm_unavailable", name, unsupported.Message);
@@ -401,7 +401,9 @@ internal sealed partial class Parser
         var head = _tokens.TryTake("(") ? _expressions.ParseArguments(new Name(name)) : new(new Name(name), [], []);
         var bases = head.Arguments[..^head.Keywords.Count];
         var isAbstract = head is { Keywords: ["metaclass"], Arguments: [.., Name("ABCMeta") or Member(_, "ABCMeta")] };
-        if (head.Function is Intrinsic || (head.Keywords is not ([] or ["total"]) && !isAbstract))
+        var unpacksArguments = head.Function is Intrinsic;
+        var hasUnsupportedKeywords = head.Keywords is not ([] or ["total"]) && !isAbstract;
+        if (unpacksArguments || hasUnsupportedKeywords)
         {
             throw new UnsupportedException(
                 "The judge doesn't support metaclasses. Name only the base classes.", start.Line);

@@ -54,9 +54,9 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
     private static Expression MatchSequence(Name subject, List<(Pattern Pattern, bool IsStarred)> items)
     {
         var count = Number(items.Count);
-        var star = Number(items.FindIndex(item => item.IsStarred));
+        var starIndex = Number(items.FindIndex(item => item.IsStarred));
         var parts = new Name(subject.Id + "*");
-        var split = new Walrus(parts, CallLibrary("_parts", subject, count, star));
+        var split = new Walrus(parts, CallLibrary("_parts", subject, count, starIndex));
         var hasParts = new Binary(Operator.IsNot, split, new Literal(null));
         var partTests = items.Select((item, at) => MatchPart(subject, item.Pattern, new Subscript(parts, Number(at))));
         return All([hasParts, .. partTests]);

@@ -121,6 +121,7 @@ internal sealed class StringParser(string source, TokenReader tokens)
         }
 
         tokens.Depth--;
+        // As in Python, a field such as {x=} shows the repr unless it has a conversion or a format.
         if (label.Length > 0 && conversion.Length == 0 && spec is null)
         {
             conversion = "r";
@@ -166,7 +167,8 @@ internal sealed class StringParser(string source, TokenReader tokens)
         for (var depth = 0; _at < _end; _at++)
         {
             var rest = source.AsSpan(_at.._end);
-            if (rest is ['=' or '!' or '<' or '>', '=', ..])
+            var isTwoCharacterComparison = rest is ['=' or '!' or '<' or '>', '=', ..];
+            if (isTwoCharacterComparison)
             {
                 _at++;
             }

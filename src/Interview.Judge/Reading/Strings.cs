@@ -27,7 +27,7 @@ internal static class Strings
             {
                 return at + quote.Length;
             }
-            else if (text[at..] is ['\\', not ('{' or '}'), ..] || (braces == 0 && text[at..] is ['{', '{', ..]))
+            else if (StartsWithEscape(text[at..], isInField: braces != 0))
             {
                 at += 2;
             }
@@ -89,6 +89,10 @@ internal static class Strings
 
         return result.ToString();
     }
+
+    /// <summary>Whether the text starts with a backslash escape or, outside a field, with <c>{{</c>.</summary>
+    private static bool StartsWithEscape(ReadOnlySpan<char> text, bool isInField) =>
+        text is ['\\', not ('{' or '}'), ..] || (!isInField && text is ['{', '{', ..]);
 
     private static string DecodeLetter(char letter) => letter switch
     {

@@ -46,7 +46,8 @@ internal static partial class SyntaxAdvice
             }
         }
 
-        var line = Quoted.Replace(source.Split('\n').ElementAtOrDefault(refusal.Line - 1) ?? "", "\"\"").Trim();
+        var sourceLine = source.Split('\n').ElementAtOrDefault(refusal.Line - 1) ?? "";
+        var line = StringOrComment.Replace(sourceLine, "\"\"").Trim();
         var advice = FindAdvice(line);
         return advice is null ? refusal : new(advice, refusal.Line);
     }
@@ -95,7 +96,7 @@ internal static partial class SyntaxAdvice
     };
 
     [GeneratedRegex("\"[^\"]*\"|'[^']*'|#.*", RegexOptions.NonBacktracking)]
-    private static partial Regex Quoted { get; }
+    private static partial Regex StringOrComment { get; }
 
     private static bool Has(string line, string part) => line.Contains(part, StringComparison.Ordinal);
 }

@@ -4,6 +4,7 @@ namespace Interview.Judge.Reading;
 internal sealed class TokenReader(List<Token> tokens, int depth = 0)
 {
     private const int MaxDepth = 100;
+    private const int MaxQuoteLength = 40;
 
     /// <summary>How deeply the tree is nested here. Compiling recurses as deeply, so it's limited.</summary>
     public int Depth { get; set; } = depth;
@@ -110,6 +111,6 @@ internal sealed class TokenReader(List<Token> tokens, int depth = 0)
         TokenKind.Newline or TokenKind.End or TokenKind.Dedent => $"Python expects {expected} before the line ends.",
         TokenKind.String => $"Python expects {expected} here, not a string.",
         _ when Next.Text is "async" or "await" => "The judge doesn't support `async` or `await`. Use threads.",
-        _ => $"Python expects {expected} here, not `{Next.Text[..Math.Min(Next.Text.Length, 40)]}`.",
+        _ => $"Python expects {expected} here, not `{Next.Text[..Math.Min(Next.Text.Length, MaxQuoteLength)]}`.",
     });
 }

@@ -1,6 +1,6 @@
 namespace Interview.Judge.Running;
 
-/// <summary>The time that has to pass for a step. If several apply, the last of these counts.</summary>
+/// <summary>The time that has to pass for a step. If several apply, the step gets the highest value.</summary>
 internal enum Delay : byte
 {
     None,

@@ -36,7 +36,7 @@ internal sealed partial class Machine
             return Push(attribute);
         }
 
-        var self = Heap.GetKind(of) == Kind.Super ? Heap[of, 1] : of;
+        var self = Heap.GetKind(of) == Kind.Super ? Heap[of, SuperSelfField] : of;
         var owner = this.AsOwner(self);
         if (owner.Author == Author.Check && (isComputed || _code.Author == Author.Learner))
         {
@@ -52,7 +52,7 @@ internal sealed partial class Machine
         var own = this.GetOwn(of, name);
 
         // A lookup through super() starts after the class that it names.
-        var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, 0]]) + 1;
+        var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, SuperClassField]]) + 1;
         var value = own.IsSet ? own : Find(owner, name, skip);
         if (!value.IsSet)
         {
@@ -84,16 +84,17 @@ internal sealed partial class Machine
         var isOnClass = self == owner.Value;
         return Heap.GetKind(member) switch
         {
-            Kind.StaticMethod => Push(Heap[member, 0]),
-            Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, 0], owner.Value)),
+            Kind.StaticMethod => Push(Heap[member, WrappedFunctionField]),
+            Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, WrappedFunctionField], owner.Value)),
             Kind.Instance when this.FindHook(member, "__get__") is { IsSet: true } hook =>
                 Call(hook, new(member, [isOnClass ? Value.None : self, owner.Value]), ReturnAction.Push),
-            Kind.Property when !isOnClass => Call(Heap[member, 0], new(self, []), ReturnAction.Push),
+            Kind.Property when !isOnClass => Call(Heap[member, GetterField], new(self, []), ReturnAction.Push),
             _ when !isOnClass && BindsAsMethod(member) => Push(Heap.New(Kind.Method, member, self)),
             _ => Push(member),
         };
     }
 
+    /// <summary>Whether a member receives <c>self</c>. A result of <c>functools.partial</c> doesn't.</summary>
     private bool BindsAsMethod(Value member) => FindFunctionCode(member) is { } code
         ? code is not { Author: Author.Library, Name: "partial" }
         : Pool.FindDefinition(member) is Native { Owner: not null };
@@ -201,8 +202,8 @@ internal sealed partial class Machine
             throw isMeantToBeSet ? new UnsupportedException(Reason) : new RefusedException(Reason);
         }
 
-        var old = this.GetFunctionAttribute(of, name).Or(this.GetBuiltInAttribute(of, name));
-        if (!Writes(Value.Unset, name, isAgain: old.IsSet))
+        var oldValue = this.GetFunctionAttribute(of, name).Or(this.GetBuiltInAttribute(of, name));
+        if (!Writes(Value.Unset, name, isAgain: oldValue.IsSet))
         {
             return false;
         }
@@ -265,9 +266,9 @@ internal sealed partial class Machine
 
         if (Heap.GetKind(member) == Kind.Property)
         {
-            if (Heap[member, 1].IsGiven && value.IsSet)
+            if (Heap[member, SetterField].IsGiven && value.IsSet)
             {
-                return Call(Heap[member, 1], new(of, [value]), ReturnAction.Drop);
+                return Call(Heap[member, SetterField], new(of, [value]), ReturnAction.Drop);
             }
 
             throw this.Error("AttributeError", $"property '{this.ToText(name)}' has no setter");

@@ -37,21 +37,21 @@ internal sealed partial class Machine
         using var nested = Nest();
         var outerStopDepth = _stopDepth;
         _stopDepth = _depth;
-        if (_atomic == 0)
+        if (_atomicDepth == 0)
         {
             _atomicAuthor = Author.Library;
         }
 
-        _atomic++;
+        _atomicDepth++;
         try
         {
-            Call(function, new(Value.Unset, arguments), ReturnAction.Hand);
+            Call(function, new(Value.Unset, arguments), ReturnAction.PassToBuiltIn);
             Run();
         }
         finally
         {
             _stopDepth = outerStopDepth;
-            _atomic--;
+            _atomicDepth--;
         }
 
         var error = _uncaught;
@@ -66,7 +66,7 @@ internal sealed partial class Machine
             throw new PythonException(error);
         }
 
-        return _handed;
+        return _lastResult;
     }
 
     /// <summary>Counts a level of recursion in built-in code until it's disposed.</summary>
@@ -84,22 +84,24 @@ internal sealed partial class Machine
 
     /// <summary>The code of a function that is written in Python, or null.</summary>
     public Code? FindFunctionCode(Value function) =>
-        Pool.FindDefinition(Heap.GetKind(function) == Kind.Function ? Heap[function, 0] : function) as Code;
+        Pool.FindDefinition(Heap.GetKind(function) == Kind.Function ? Heap[function, FunctionCodeField] : function)
+            as Code;
 
     private bool Call(Value function, in Arguments arguments, ReturnAction then, Value result = default)
     {
         var kind = Heap.GetKind(function);
         if (kind == Kind.Method)
         {
-            Observer?.OnUse(Heap[function, 1]);
-            return CallNested(Heap[function, 0], arguments.Prepend(Heap[function, 1]), then, result);
+            Observer?.OnUse(Heap[function, MethodSelfField]);
+            return CallNested(
+                Heap[function, MethodFunctionField], arguments.Prepend(Heap[function, MethodSelfField]), then, result);
         }
 
-        return Pool.FindDefinition(kind == Kind.Function ? Heap[function, 0] : function) switch
+        return Pool.FindDefinition(kind == Kind.Function ? Heap[function, FunctionCodeField] : function) switch
         {
             Code code => CallCode(function, code, arguments, then, result),
             Native native => CallNative(native, arguments, then, result),
-            Class made => Instantiate(made, arguments, then),
+            Class type => Instantiate(type, arguments, then),
             Unavailable when _code.Sites[_next - 1] is Call { IsDecorator: true } => Deliver(function, then),
             Unavailable missing => throw missing.Refusal,
             _ => CallObject(function, arguments, then, result),
@@ -241,28 +243,28 @@ internal sealed partial class Machine
         return Call(Modules.GetIntrinsic(Pool.Text("_drain")), new(Value.Unset, call), then, result);
     }
 
-    private bool Instantiate(Class made, in Arguments arguments, ReturnAction then)
+    private bool Instantiate(Class type, in Arguments arguments, ReturnAction then)
     {
-        if (made.Constructor.IsSet)
+        if (type.Constructor.IsSet)
         {
             return CallNested(
-                made.Constructor, made.Body is null ? arguments : arguments.Prepend(made.Value), then, default);
+                type.Constructor, type.Body is null ? arguments : arguments.Prepend(type.Value), then, default);
         }
 
-        if (made.Layout == Kind.Immediate)
+        if (type.Layout == Kind.Immediate)
         {
-            throw this.TypeError($"cannot create '{made.Name}' instances");
+            throw this.TypeError($"cannot create '{type.Name}' instances");
         }
 
-        var instance = this.New(made);
-        if (made.IsError)
+        var instance = this.New(type);
+        if (type.IsError)
         {
             this.SetOwn(instance, Names.Args, this.NewTuple(arguments.All().AsSpan(0, arguments.Count)));
         }
 
-        SkipsFinalizer |= made.Author == Author.Learner && this.FindHook(instance, "__del__").IsSet;
+        SkipsFinalizer |= type.Author == Author.Learner && this.FindHook(instance, "__del__").IsSet;
         Observer?.OnUse(instance);
-        return CallNested(Find(made, Names.Init), arguments.Prepend(instance), then, instance);
+        return CallNested(Find(type, Names.Init), arguments.Prepend(instance), then, instance);
     }
 
     private bool Apply()

@@ -14,7 +14,7 @@ internal sealed partial class Machine
     /// <summary>A replay keeps dead locals in order to show them, as long as the state stays small.</summary>
     private const int MaxHeapWithDeadLocals = 10_000;
 
-    // The running frame, unpacked. Variables and top are addresses in the heap.
+    // Cached fields of the running frame. _variables and _top are heap addresses.
     private Value _frame;
     private Code _code = null!;
     private Instruction[] _instructions = [];
@@ -25,7 +25,7 @@ internal sealed partial class Machine
 
     /// <summary>The depth at which to stop, because built-in code waits there for a result or an exception.</summary>
     private int _stopDepth;
-    private Value _handed;
+    private Value _lastResult;
     private Value _uncaught;
 
     /// <summary>How a call's result is handled.</summary>
@@ -40,7 +40,7 @@ internal sealed partial class Machine
         Retry,
 
         /// <summary>The result is passed to built-in code.</summary>
-        Hand,
+        PassToBuiltIn,
 
         /// <summary>The generator is exhausted, which ends the loop over it.</summary>
         EndLoop,
@@ -139,14 +139,14 @@ internal sealed partial class Machine
         Heap[frame, Frame.Result] = result;
         _depth++;
         Resume(frame);
-        if (_atomic == 0)
+        if (_atomicDepth == 0)
         {
             _atomicAuthor = _code.Author;
         }
 
         if (_code.IsAtomic)
         {
-            _atomic++;
+            _atomicDepth++;
         }
 
         if (then != ReturnAction.EndLoop)
@@ -164,12 +164,13 @@ internal sealed partial class Machine
         var result = Heap[_frame, Frame.Result];
         if (then == ReturnAction.EndLoop)
         {
-            Heap[result, 0] = Value.Unset;
+            // The result is the generator, which has now ended.
+            Heap[result, GeneratorFrameField] = Value.Unset;
         }
 
         if (_code.IsAtomic)
         {
-            _atomic--;
+            _atomicDepth--;
         }
 
         _depth--;
@@ -187,7 +188,7 @@ internal sealed partial class Machine
 
     private bool Deliver(Value result, ReturnAction then)
     {
-        _handed = result;
+        _lastResult = result;
         switch (then)
         {
             case ReturnAction.Push:
@@ -221,8 +222,8 @@ internal sealed partial class Machine
     /// <summary>Runs a generator up to its next item.</summary>
     private bool Continue(Value generator, int end)
     {
-        var frame = Heap[generator, 0];
-        var error = Heap[generator, 1];
+        var frame = Heap[generator, GeneratorFrameField];
+        var error = Heap[generator, GeneratorErrorField];
         if (!frame.IsSet)
         {
             return JumpTo(end);
@@ -234,7 +235,7 @@ internal sealed partial class Machine
         }
 
         Enter(frame, ReturnAction.EndLoop, generator);
-        Heap[generator, 1] = Value.Unset;
+        Heap[generator, GeneratorErrorField] = Value.Unset;
         if (error.IsSet)
         {
             return Unwind(error);

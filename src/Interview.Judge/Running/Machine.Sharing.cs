@@ -21,14 +21,17 @@ internal sealed partial class Machine
     private bool _hasMoved;
 
     /// <summary>The heap address at which objects that no other thread can reach begin.</summary>
-    private int _private;
+    private int _privateHeapStart;
 
-    /// <summary>The number of atomic calls in progress. The next field holds the outermost call's author.</summary>
-    private int _atomic;
+    /// <summary>The number of atomic calls in progress.</summary>
+    private int _atomicDepth;
+
+    /// <summary>The author of the outermost atomic call.</summary>
     private Author _atomicAuthor;
-    private int _turns;
 
-    public bool IsAtomic => _atomic > 0;
+    private int _loopIterations;
+
+    public bool IsAtomic => _atomicDepth > 0;
 
     /// <summary>Whether code can tell when a thread ends without waiting for it; only then is that a step.</summary>
     public bool SeesThreadsEnd { get; set; }
@@ -36,7 +39,7 @@ internal sealed partial class Machine
     /// <summary>Whether code can observe when a pool starts a task. Only then is that a step.</summary>
     public bool SeesTasksBegin { get; set; }
 
-    /// <summary>Notes names that are assigned more than once. One that is missed only costs a restart.</summary>
+    /// <summary>Records names that are assigned more than once. Omitting one only makes the search restart.</summary>
     public void ExpectReassigned(IEnumerable<Value> names) => _reassigned.UnionWith(names.Select(name => name.Bits));
 
     /// <summary>
@@ -44,8 +47,8 @@ internal sealed partial class Machine
     /// </summary>
     private bool Touch(bool isCall = false)
     {
-        _private = Heap.Top;
-        if (_atomic > 0 || (!isCall && Heap[Running, Thread.IsProcess].IsSet))
+        _privateHeapStart = Heap.Top;
+        if (_atomicDepth > 0 || (!isCall && Heap[Running, Thread.IsProcess].IsSet))
         {
             return true;
         }
@@ -55,7 +58,8 @@ internal sealed partial class Machine
         return !endsStep;
     }
 
-    private bool IsPrivate(Value owner) => owner.Tag == Tag.Object && owner.Payload >= _private && _mergesSteps;
+    private bool IsPrivate(Value owner) =>
+        owner.Tag == Tag.Object && owner.Payload >= _privateHeapStart && _mergesSteps;
 
     /// <summary>Determines whether another thread can change a value's contents.</summary>
     private bool IsShared(Value value) => Heap.GetKind(value) switch
@@ -159,7 +163,7 @@ internal sealed partial class Machine
     /// </summary>
     private void RequireOwnStep()
     {
-        var isInsideBuiltIn = _atomic > 0 && _atomicAuthor == Author.Library;
+        var isInsideBuiltIn = _atomicDepth > 0 && _atomicAuthor == Author.Library;
         if (isInsideBuiltIn && _code.Author == Author.Learner && !IsLoading)
         {
             throw new UnsupportedException(
@@ -171,10 +175,10 @@ internal sealed partial class Machine
     private bool JumpTo(int target)
     {
         var repeatsLoop = target < _next;
-        if (repeatsLoop && _atomic == 0)
+        if (repeatsLoop && _atomicDepth == 0)
         {
-            _turns++;
-            if (_turns > MaxIterationsPerStep || Heap.Top > Heap.Capacity / 2)
+            _loopIterations++;
+            if (_loopIterations > MaxIterationsPerStep || Heap.Top > Heap.Capacity / 2)
             {
                 _halt = Halt.Paused;
             }

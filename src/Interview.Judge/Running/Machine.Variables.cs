@@ -12,6 +12,8 @@ internal sealed partial class Machine
 {
     /// <summary>A member in a memory block takes three cells: its owner, its name, and its value.</summary>
     private const int CellsPerMember = 3;
+    private const int MemberNameOffset = 1;
+    private const int MemberValueOffset = 2;
 
     private readonly Dictionary<(Definition Body, int Number, string Name), Class> _classes = [];
 
@@ -24,7 +26,7 @@ internal sealed partial class Machine
             var at = IndexIn(memory, owner, name);
             if (at >= 0)
             {
-                return Heap[memory, at + 2];
+                return Heap[memory, at + MemberValueOffset];
             }
         }
 
@@ -59,9 +61,9 @@ internal sealed partial class Machine
             owner.HasState = true;
         }
 
-        if (owner is Class made && Names.IsOperator(this.ToText(name)))
+        if (owner is Class type && Names.IsOperator(this.ToText(name)))
         {
-            made.HasOperators = true;
+            type.HasOperators = true;
         }
     }
 
@@ -77,10 +79,10 @@ internal sealed partial class Machine
             return known;
         }
 
-        var made = Class.Derive(name, author, body, bases)
+        var type = Class.Derive(name, author, body, bases)
             ?? throw this.TypeError("Cannot create a consistent method resolution order");
-        _classes[key] = Pool.Define(made);
-        return made;
+        _classes[key] = Pool.Define(type);
+        return type;
     }
 
     /// <summary>The block with owner, name, and value of each member that is part of the state.</summary>
@@ -93,7 +95,7 @@ internal sealed partial class Machine
         Budget.Spend(entries.Length / 16);
         for (var at = 0; at < entries.Length; at += CellsPerMember)
         {
-            if (entries[at + 1] == name && entries[at] == owner.Value)
+            if (entries[at + MemberNameOffset] == name && entries[at] == owner.Value)
             {
                 return at;
             }
@@ -137,7 +139,7 @@ internal sealed partial class Machine
     {
         var cell = _cells[_variables + variable];
         var name = _code.Variables[variable];
-        var value = Heap[cell, 0];
+        var value = Heap[cell, CellValueField];
         if (!Reads(cell, name, value))
         {
             return false;
@@ -155,12 +157,12 @@ internal sealed partial class Machine
     {
         var cell = _cells[_variables + variable];
         var value = Pop();
-        if (!Writes(cell, _code.Variables[variable], isAgain: Heap[cell, 0].IsSet))
+        if (!Writes(cell, _code.Variables[variable], isAgain: Heap[cell, CellValueField].IsSet))
         {
             return false;
         }
 
-        Heap[cell, 0] = value;
+        Heap[cell, CellValueField] = value;
         return HasWritten(cell, value);
     }
 
@@ -188,8 +190,8 @@ internal sealed partial class Machine
 
     private bool StoreMember(Namespace owner, Value name, Value value)
     {
-        var old = owner is Class made ? Find(made, name) : Modules.FindGlobal((Module)owner, name);
-        if (!Writes(Value.Unset, name, isAgain: old.IsSet))
+        var oldValue = owner is Class type ? Find(type, name) : Modules.FindGlobal((Module)owner, name);
+        if (!Writes(Value.Unset, name, isAgain: oldValue.IsSet))
         {
             return false;
         }
@@ -213,24 +215,25 @@ internal sealed partial class Machine
 
     private bool MakeClass()
     {
+        // A class body's only parameter is the tuple of its base classes.
         Class[] bases = [.. Heap.GetFields(_cells[_variables]).ToArray().Select(this.AsBaseClass)];
-        var made = DefineClass(_code.Name, _code.Author, _code, bases is [] ? [Types.Object] : bases);
+        var type = DefineClass(_code.Name, _code.Author, _code, bases is [] ? [Types.Object] : bases);
         foreach (var (variable, name) in _code.Variables.Index())
         {
             var value = _cells[_variables + variable];
             if (BecomesMember(name, value))
             {
-                SetMember(made, name, value);
+                SetMember(type, name, value);
             }
 
             if (Heap.GetKind(value) == Kind.Instance && this.FindHook(value, "__set_name__") is { IsSet: true } hook)
             {
-                CallQuietly(hook, value, made.Value, name);
+                CallQuietly(hook, value, type.Value, name);
             }
         }
 
-        _private = Heap.Top;
-        return Push(made.Value);
+        _privateHeapStart = Heap.Top;
+        return Push(type.Value);
     }
 
     /// <summary>Whether a variable of a class body becomes a member of the class.</summary>

@@ -17,6 +17,19 @@ internal sealed partial class Machine
 {
     public const int MaxThreads = 50;
 
+    // The field indexes of the heap objects that Kind describes.
+    private const int FunctionCodeField = 0;
+    private const int MethodFunctionField = 0;
+    private const int MethodSelfField = 1;
+    private const int WrappedFunctionField = 0;
+    private const int GetterField = 0;
+    private const int SetterField = 1;
+    private const int SuperClassField = 0;
+    private const int SuperSelfField = 1;
+    private const int GeneratorFrameField = 0;
+    private const int GeneratorErrorField = 1;
+    private const int CellValueField = 0;
+
     private readonly Value[] _cells;
     private readonly List<Value> _started = [];
     private Value _world;
@@ -116,8 +129,8 @@ internal sealed partial class Machine
         _started.Clear();
         Delay = Delay.None;
         var frame = Heap[Threads[thread], Thread.Frame];
-        var isFirst = Heap[frame, Frame.Next].Payload == 0 && !Heap[frame, Frame.Caller].IsSet;
-        var halt = Advance(Threads[thread], hasMoved: isFirst);
+        var isFirstStep = Heap[frame, Frame.Next].Payload == 0 && !Heap[frame, Frame.Caller].IsSet;
+        var halt = Advance(Threads[thread], hasMoved: isFirstStep);
 
         // A new thread immediately runs up to its first visible operation.
         for (var i = 0; i < _started.Count && halt == Halt.Paused; i++)
@@ -154,7 +167,7 @@ internal sealed partial class Machine
         StartIn(thread, main, threadObject);
         ThreadGroups.Add(this, thread);
         _started.Add(thread);
-        _private = Heap.Top;
+        _privateHeapStart = Heap.Top;
     }
 
     public void Block(Value reason)
@@ -180,8 +193,8 @@ internal sealed partial class Machine
         Heap[thread, Thread.Number] = number;
         Heap[thread, Thread.Object] = threadObject;
         Heap[thread, Thread.Memory] = memory;
-        var before = Threads.ToArray().Count(other => Heap[other, Thread.Number].Payload < number.Payload);
-        Heap.Splice(ref this[World.Threads], before, 0, thread);
+        var sortedIndex = Threads.ToArray().Count(other => Heap[other, Thread.Number].Payload < number.Payload);
+        Heap.Splice(ref this[World.Threads], sortedIndex, 0, thread);
         return thread;
     }
 
@@ -197,10 +210,10 @@ internal sealed partial class Machine
     {
         Running = thread;
         _hasMoved = hasMoved;
-        _private = Heap.Top;
-        _turns = 0;
+        _privateHeapStart = Heap.Top;
+        _loopIterations = 0;
         _halt = Halt.None;
-        _atomic = 0;
+        _atomicDepth = 0;
         _stopDepth = 0;
         _nesting = 0;
         _uncaught = Value.Unset;

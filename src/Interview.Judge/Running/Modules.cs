@@ -11,7 +11,7 @@ namespace Interview.Judge.Running;
 internal sealed class Modules
 {
     /// <summary>The library modules that are always loaded, in dependency order.</summary>
-    private static readonly ImmutableArray<string> Always =
+    private static readonly ImmutableArray<string> AlwaysLoaded =
         ["builtins", "collections", "heapq", "typing", "time", "threading", "queue", "interview"];
 
     /// <summary>The library modules that are loaded only if a program mentions them.</summary>
@@ -36,7 +36,7 @@ internal sealed class Modules
     public Modules(Machine machine)
     {
         _machine = machine;
-        foreach (var name in Always.Concat(OnDemand).Concat(["concurrent", "collections.abc", "urllib"]))
+        foreach (var name in AlwaysLoaded.Concat(OnDemand).Concat(["concurrent", "collections.abc", "urllib"]))
         {
             _library[name] = machine.Pool.Define(new Module(name, Author.Library));
         }
@@ -70,7 +70,7 @@ internal sealed class Modules
     public void LoadLibrary(Func<string, bool> isMentioned)
     {
         Natives.Define(_machine);
-        foreach (var name in Always.Concat(OnDemand.Where(name => isMentioned(name.Split('.')[0]))))
+        foreach (var name in AlwaysLoaded.Concat(OnDemand.Where(name => isMentioned(name.Split('.')[0]))))
         {
             Load(name);
         }
@@ -183,10 +183,10 @@ internal sealed class Modules
     public Value Import(string module, string member, string error = "ImportError")
     {
         var name = _machine.Pool.Text(member);
-        var whole = $"{module}.{member}";
-        if (_machine.Pool[Import(module)] is not Module home || _library.ContainsKey(whole))
+        var qualifiedName = $"{module}.{member}";
+        if (_machine.Pool[Import(module)] is not Module home || _library.ContainsKey(qualifiedName))
         {
-            return Import(_library.ContainsKey(whole) ? whole : module);
+            return Import(_library.ContainsKey(qualifiedName) ? qualifiedName : module);
         }
 
         var value = Exports(home, name) ? _machine.GetMember(home, name) : MissingMember(module, member, error);
@@ -202,7 +202,7 @@ internal sealed class Modules
     /// <summary>Binds all public names of a module in the one that is running.</summary>
     public void ImportAll(string module)
     {
-        var into = _machine.GetCallStack().First().Code.Module;
+        var importer = _machine.GetCallStack().First().Code.Module;
         _starImports.Add(module);
         if (_machine.Pool[Import(module)] is not Module home)
         {
@@ -212,7 +212,7 @@ internal sealed class Modules
         var names = home.Constants.Keys.ToList();
         foreach (var name in names.Select(bits => new Value(bits)).Where(name => Exports(_library[module], name)))
         {
-            _machine.SetMember(into, name, Import(module, _machine.ToText(name)));
+            _machine.SetMember(importer, name, Import(module, _machine.ToText(name)));
         }
     }
 
@@ -261,6 +261,8 @@ internal sealed class Modules
         var package = name.Split('.')[0];
         var isStandard = PythonNames.IsStandardModule(package);
         var import = _machine.GetCallStack().First();
+
+        // An import that has an exception handler counts as optional.
         var isOptional = import.Code.Instructions[import.Index].Handler >= 0;
         if (isOptional && !isStandard && !IsForChecks(name))
         {

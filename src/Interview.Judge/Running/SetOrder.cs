@@ -12,7 +12,8 @@ internal sealed class SetOrder(Machine machine)
     /// <summary>Whether the judged code has iterated over a set of several items.</summary>
     public bool WasObserved { get; private set; }
 
-    /// <summary>The numbers 0 to 7 stay sorted, because each has its own slot in CPython's smallest table.</summary>
+    /// <summary>Determines whether a new item goes to the front of a set.</summary>
+    /// <remarks>The numbers 0 to 7 stay sorted, because each has its own slot in CPython's smallest table.</remarks>
     public bool InsertsAtFront(Value item) =>
         IsNewestFirst && item is not { Tag: Tag.SmallInt, Payload: >= 0 and < 8 }
         && machine.GetAuthor() == Author.Learner;

@@ -27,9 +27,10 @@ internal static class ThreadGroups
         var caller = machine.GetCallStack().FirstOrDefault(call => call.Code.Module.Name != "threading");
         var canShare = machine.Reductions.HasFlag(Reductions.ThreadGroups) && caller.Code?.Author == Author.Learner;
         var line = Value.Small(canShare ? caller.Place.Line : 0);
-        var group = machine.Threads.ToArray().Select(other => heap[other, Thread.Group])
-            .FirstOrDefault(other => canShare && other.IsSet && heap[other, Line] == line)
-            .Or(machine.NewTuple(line, Value.Small(0)));
+        var existingGroup = machine.Threads.ToArray()
+            .Select(other => heap[other, Thread.Group])
+            .FirstOrDefault(candidate => canShare && candidate.IsSet && heap[candidate, Line] == line);
+        var group = existingGroup.Or(machine.NewTuple(line, Value.Small(0)));
         heap[group, Size] = Value.Small(GetSize(machine, group) + 1);
         heap[thread, Thread.Group] = group;
         machine.SetOwn(heap[thread, Thread.Object], machine.Pool.Text(Attribute), group);
@@ -50,7 +51,8 @@ internal static class ThreadGroups
         machine.Budget.Spend(joined.Length * (1L + (joined.Length / 32)));
         for (var i = 0; i < joined.Length; i++)
         {
-            if (machine.GetOwn(joined[i], attribute) == group && joined.IndexOf(joined[i]) == i)
+            var isNewMember = machine.GetOwn(joined[i], attribute) == group && joined.IndexOf(joined[i]) == i;
+            if (isNewMember)
             {
                 members++;
             }

@@ -17,39 +17,39 @@ internal static class TraceExcerpt
         Trace trace, Func<TraceEvent, TraceEvent?, bool> isShown, (long AtMicroseconds, int Lane, string Text)? broken)
     {
         var builder = new TraceBuilder(trace.Lanes);
-        var places = new int?[trace.Events.Length];
+        var excerptIndexes = new int?[trace.Events.Length];
         var arrivals = Arrivals(trace.Events);
-        for (var i = 0; i < places.Length; i++)
+        for (var i = 0; i < excerptIndexes.Length; i++)
         {
             var happened = trace.Events[i];
-            if (broken is { } before && happened.AtMicroseconds >= before.AtMicroseconds)
+            if (broken is { } violation && happened.AtMicroseconds >= violation.AtMicroseconds)
             {
-                AddViolation(builder, before);
+                AddViolation(builder, violation);
                 broken = null;
             }
 
             builder.AtMicroseconds = happened.AtMicroseconds;
             if (happened.Cause is { } cause)
             {
-                if (places[cause] is { } sending)
+                if (excerptIndexes[cause] is { } sending)
                 {
-                    places[i] = AddArrival(builder, happened, sending);
+                    excerptIndexes[i] = AddArrival(builder, happened, sending);
                 }
             }
             else if (isShown(happened, arrivals[i]))
             {
-                places[i] = builder.Add(happened.Lane, happened.Kind, happened.Text, happened.Changes);
+                excerptIndexes[i] = builder.Add(happened.Lane, happened.Kind, happened.Text, happened.Changes);
             }
 
-            if (places[i] is not null && happened.Name is not null)
+            if (excerptIndexes[i] is not null && happened.Name is not null)
             {
                 builder.Name(happened.Name);
             }
         }
 
-        if (broken is { } after)
+        if (broken is { } trailingViolation)
         {
-            AddViolation(builder, after);
+            AddViolation(builder, trailingViolation);
         }
 
         return builder.Build();

@@ -54,7 +54,7 @@ internal static partial class ClockFinder
             return found[0];
         }
 
-        // A line can have other JSON too. The clock is the one that names a process of the line.
+        // A line can contain other JSON too. Prefer the object that has an entry for a process named before it.
         return Array.Find(found, line => line.Clock!.Exists(entry => line.Mentions(entry.Host))) ?? found[^1];
     }
 
@@ -194,6 +194,8 @@ internal static partial class ClockFinder
     }
 
     [GeneratedRegex(
-        @"\s?(\b(vc|v?clock)[=:] ?)?$", RegexOptions.ExplicitCapture | RegexOptions.RightToLeft, -1)]
+        @"\s?(\b(vc|v?clock)[=:] ?)?$",
+        RegexOptions.ExplicitCapture | RegexOptions.RightToLeft,
+        matchTimeoutMilliseconds: -1)]
     private static partial Regex ClockLabel();
 }

@@ -81,7 +81,7 @@ internal sealed partial class LogExpression
     private static double MultiplyGroupRepeats(string pattern)
     {
         var product = 1.0;
-        foreach (Match quantifier in CountOfGroup().Matches(pattern))
+        foreach (Match quantifier in GroupQuantifier().Matches(pattern))
         {
             var minRepeats = double.Parse(quantifier.Groups["least"].ValueSpan, CultureInfo.InvariantCulture);
             product *= Math.Max(1, minRepeats);
@@ -92,19 +92,19 @@ internal sealed partial class LogExpression
 
     private Match Next(string part, int start, CancellationToken cancel)
     {
-        const string Slow = "takes too long on this log. Avoid nested quantifiers, such as (.*)*";
+        const string TooSlowMessage = "takes too long on this log. Avoid nested quantifiers, such as (.*)*";
         try
         {
             if (cancel.IsCancellationRequested)
             {
-                throw Fault(Slow);
+                throw Fault(TooSlowMessage);
             }
 
             return _regex.Match(part, start);
         }
         catch (RegexMatchTimeoutException)
         {
-            throw Fault(Slow);
+            throw Fault(TooSlowMessage);
         }
     }
 
@@ -130,7 +130,7 @@ internal sealed partial class LogExpression
     private FormatException Fault(string fault) => new($"The {_name} {fault}.");
 
     [GeneratedRegex(@"\)\{(?<least>[0-9]+)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: -1)]
-    private static partial Regex CountOfGroup();
+    private static partial Regex GroupQuantifier();
 
     /// <summary>Matches a comment or the x flag, either of which could separate a group from its quantifier.</summary>
     [GeneratedRegex(@"\(\?(#|[imnsIMNS+-]*[xX])", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: -1)]

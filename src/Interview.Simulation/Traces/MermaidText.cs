@@ -67,7 +67,8 @@ public static class MermaidText
     {
         var from = trace.Lanes[sent.Lane].Id;
         var to = trace.Lanes[arrival.Lane].Id;
-        if (sent.Text.Split($" to {to}.")[0].Split(" sends ") is [_, var message]
+        var beforeRecipient = sent.Text.Split($" to {to}.")[0];
+        if (beforeRecipient.Split(" sends ") is [_, var message]
             && arrival.Text.Equals($"{to} gets {message} from {from}.", StringComparison.OrdinalIgnoreCase))
         {
             return message;

@@ -128,7 +128,7 @@ public sealed class ShiVizLog
         LogExpression parser, string text, int firstLine, CancellationToken cancel)
     {
         var events = new List<LoggedEvent>();
-        var used = new HashSet<int>();
+        var matchedLines = new HashSet<int>();
         var at = 0;
         var line = firstLine;
         foreach (var (start, match) in parser.Matches(text, cancel))
@@ -136,14 +136,14 @@ public sealed class ShiVizLog
             line += text.AsSpan(at, start - at).Count('\n');
             at = start;
             var lineCount = match.ValueSpan.TrimEnd('\n').Count('\n') + 1;
-            used.UnionWith(Enumerable.Range(line, lineCount));
+            matchedLines.UnionWith(Enumerable.Range(line, lineCount));
             events.Add(EventOf(match, line));
         }
 
         var skipped = text.Split('\n').Index()
             .Where(item => !string.IsNullOrWhiteSpace(item.Item))
             .Select(item => firstLine + item.Index)
-            .Where(number => !used.Contains(number))
+            .Where(number => !matchedLines.Contains(number))
             .ToList();
         return (events, skipped);
     }

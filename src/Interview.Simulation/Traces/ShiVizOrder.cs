@@ -15,22 +15,22 @@ internal static class ShiVizOrder
             .ToArray();
         var order = Sort(stampedEvents, hosts.Length);
         var byLane = order.Index().ToLookup(item => item.Item.Lane, item => item.Index);
-        int[][] places = [.. hosts.Select((_, lane) => byLane[lane].ToArray())];
-        var causes = order.Select(stamped => FindCause(stamped, order, places)).ToArray();
-        var sendings = causes.OfType<int>().ToHashSet();
+        int[][] indexesByLane = [.. hosts.Select((_, lane) => byLane[lane].ToArray())];
+        var causes = order.Select(stamped => FindCause(stamped, order, indexesByLane)).ToArray();
+        var sendIndexes = causes.OfType<int>().ToHashSet();
         var events = order.Select((entry, i) => new TraceEvent(
-            entry.Lane, InferKind(i, causes[i], sendings), entry.Logged.Text, causes[i], entry.Stamp));
+            entry.Lane, InferKind(i, causes[i], sendIndexes), entry.Logged.Text, causes[i], entry.Stamp));
         return new Trace([.. hosts.Select(host => new Lane(host, "process"))], [.. events]);
     }
 
-    private static TraceEventKind InferKind(int index, int? cause, HashSet<int> sendings)
+    private static TraceEventKind InferKind(int index, int? cause, HashSet<int> sendIndexes)
     {
         if (cause is not null)
         {
             return TraceEventKind.Receive;
         }
 
-        return sendings.Contains(index) ? TraceEventKind.Send : TraceEventKind.Local;
+        return sendIndexes.Contains(index) ? TraceEventKind.Send : TraceEventKind.Local;
     }
 
     private static ImmutableArray<int> StampOf(LoggedEvent entry, Dictionary<string, int> lanes)
@@ -78,36 +78,36 @@ internal static class ShiVizOrder
         Stamped[][] byLane =
         [
             .. logged.GroupBy(stamped => stamped.Lane)
-                .Select(same => same.OrderBy(stamped => stamped.Stamp[stamped.Lane]).ToArray()),
+                .Select(laneEvents => laneEvents.OrderBy(stamped => stamped.Stamp[stamped.Lane]).ToArray()),
         ];
-        var done = new int[lanes];
+        var sortedCounts = new int[lanes];
         var sorted = new List<Stamped>();
         while (sorted.Count < logged.Length)
         {
             var next = byLane
-                .Select((events, lane) => events.ElementAtOrDefault(done[lane]))
+                .Select((events, lane) => events.ElementAtOrDefault(sortedCounts[lane]))
                 .OfType<Stamped>()
-                .Where(stamped => IsReady(stamped, done))
+                .Where(stamped => IsReady(stamped, sortedCounts))
                 .MinBy(stamped => stamped.Place);
             if (next is null)
             {
-                var firstUnsorted = logged.First(stamped => stamped.Stamp[stamped.Lane] > done[stamped.Lane]);
+                var firstUnsorted = logged.First(stamped => stamped.Stamp[stamped.Lane] > sortedCounts[stamped.Lane]);
                 throw ShiVizReader.Fault(
                     firstUnsorted.Logged.Line, "the clocks say that this event comes before itself.");
             }
 
-            done[next.Lane]++;
+            sortedCounts[next.Lane]++;
             sorted.Add(next);
         }
 
         return sorted;
     }
 
-    private static bool IsReady(Stamped entry, int[] done)
+    private static bool IsReady(Stamped entry, int[] sortedCounts)
     {
-        for (var lane = 0; lane < done.Length; lane++)
+        for (var lane = 0; lane < sortedCounts.Length; lane++)
         {
-            if (lane != entry.Lane && done[lane] < entry.Stamp[lane])
+            if (lane != entry.Lane && sortedCounts[lane] < entry.Stamp[lane])
             {
                 return false;
             }
@@ -117,14 +117,14 @@ internal static class ShiVizOrder
     }
 
     /// <summary>Returns the index of the latest remote event that this event newly observes, or null.</summary>
-    private static int? FindCause(Stamped entry, List<Stamped> order, int[][] places)
+    private static int? FindCause(Stamped entry, List<Stamped> order, int[][] indexesByLane)
     {
         // A clock entry counts a lane's events from 1.
         var indexInLane = entry.Stamp[entry.Lane] - 1;
-        var previous = indexInLane > 0 ? order[places[entry.Lane][indexInLane - 1]] : null;
-        return Enumerable.Range(0, places.Length)
+        var previous = indexInLane > 0 ? order[indexesByLane[entry.Lane][indexInLane - 1]] : null;
+        return Enumerable.Range(0, indexesByLane.Length)
             .Where(lane => lane != entry.Lane && entry.Stamp[lane] > (previous?.Stamp[lane] ?? 0))
-            .Max(lane => (int?)places[lane][entry.Stamp[lane] - 1]);
+            .Max(lane => (int?)indexesByLane[lane][entry.Stamp[lane] - 1]);
     }
 
     private sealed record Stamped(LoggedEvent Logged, int Place, int Lane, ImmutableArray<int> Stamp);

@@ -144,13 +144,13 @@ internal sealed class ShiVizReader(string log)
     {
         Expect(cursor, '{', "a vector clock such as {\"A\":1}");
         var clock = new List<(string Host, int Time)>();
-        var named = new HashSet<string>(StringComparer.Ordinal);
+        var seenHosts = new HashSet<string>(StringComparer.Ordinal);
         do
         {
             cursor.SkipBlanks();
             var place = cursor.Position;
             var host = ReadName(cursor);
-            if (!named.Add(host))
+            if (!seenHosts.Add(host))
             {
                 throw cursor.FaultAt(place, "a process that is not yet in the clock");
             }
@@ -193,6 +193,7 @@ internal sealed class ShiVizReader(string log)
         var name = new StringBuilder();
         while (!cursor.IsAtEnd && cursor.Next != '"')
         {
+            // A backslash escapes the next character, which is then taken as it is.
             cursor.TryTake('\\');
             name.Append(cursor.Next);
             cursor.TryTake(cursor.Next);

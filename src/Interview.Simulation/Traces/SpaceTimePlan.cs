@@ -97,10 +97,10 @@ internal sealed class SpaceTimePlan
     /// </summary>
     private IEnumerable<MessageArrow> InFlightArrows()
     {
-        var caused = _trace.Events.Select(happened => happened.Cause).OfType<int>().ToHashSet();
+        var causeIndexes = _trace.Events.Select(happened => happened.Cause).OfType<int>().ToHashSet();
         return
             from entry in _trace.Events.Index()
-            where entry.Item.Kind == TraceEventKind.Send && !caused.Contains(entry.Index)
+            where entry.Item.Kind == TraceEventKind.Send && !causeIndexes.Contains(entry.Index)
             let across = Across(entry.Item.Lane) + (_options.LaneDistance / 4)
             let end = At(_along[entry.Index] + (_options.EventDistance / 2), across)
             select new MessageArrow(entry.Index, null, Place(entry.Index), end, MessageFate.UnderWay);
@@ -126,15 +126,15 @@ internal sealed class SpaceTimePlan
 
     private StateSpan Span(int first, TraceEventKind ending)
     {
-        var begun = _trace.Events[first];
-        int? lane = begun.Kind == TraceEventKind.Partition ? null : begun.Lane;
+        var startEvent = _trace.Events[first];
+        int? lane = startEvent.Kind == TraceEventKind.Partition ? null : startEvent.Lane;
         var last = _trace.Events.Index()
             .Where(item => item.Index > first && item.Item.Kind == ending && (lane is null || item.Item.Lane == lane))
             .Select(item => (int?)item.Index)
             .FirstOrDefault();
         var end = last is { } index ? _along[index] : _end;
         return new StateSpan(
-            begun.Kind,
+            startEvent.Kind,
             lane,
             first,
             last,

@@ -31,14 +31,14 @@ public static class TraceQueries
         {
             foreach (var change in happened.Changes)
             {
-                var known = lanes[happened.Lane].FindIndex(other => other.Variable == change.Variable);
-                if (known < 0)
+                var existingIndex = lanes[happened.Lane].FindIndex(other => other.Variable == change.Variable);
+                if (existingIndex < 0)
                 {
                     lanes[happened.Lane].Add(change);
                 }
                 else
                 {
-                    lanes[happened.Lane][known] = change;
+                    lanes[happened.Lane][existingIndex] = change;
                 }
             }
         }
@@ -58,14 +58,14 @@ public static class TraceQueries
             return 0;
         }
 
-        var same = 0;
-        var shared = Math.Min(trace.Events.Length, other.Events.Length);
-        while (same < shared && AreSame(trace.Events[same], other.Events[same]))
+        var prefixLength = 0;
+        var shorterLength = Math.Min(trace.Events.Length, other.Events.Length);
+        while (prefixLength < shorterLength && AreSame(trace.Events[prefixLength], other.Events[prefixLength]))
         {
-            same++;
+            prefixLength++;
         }
 
-        return same == trace.Events.Length && same == other.Events.Length ? null : same;
+        return prefixLength == trace.Events.Length && prefixLength == other.Events.Length ? null : prefixLength;
     }
 
     private static bool AreSame(TraceEvent left, TraceEvent right) =>

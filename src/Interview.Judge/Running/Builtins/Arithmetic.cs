@@ -10,6 +10,9 @@ internal static class Arithmetic
     /// <summary>The number of bits that a double stores after its binary point.</summary>
     private const int FractionBits = 52;
 
+    /// <summary>The limit on the number of digits to round to, on either side of the decimal point.</summary>
+    private const int MaxRoundingPlaces = 400;
+
     public static Value Calculate(this Machine m, Operator op, Value left, Value right)
     {
         if (left.Tag == Tag.SmallInt && right.Tag == Tag.SmallInt && op is Operator.Add or Operator.Subtract)
@@ -73,7 +76,7 @@ internal static class Arithmetic
 
     public static Value Round(this Machine m, Value number, Value digits)
     {
-        var places = digits.IsGiven ? (int)Math.Clamp(m.ToIndex(digits), -400, 400) : 0;
+        var places = digits.IsGiven ? (int)Math.Clamp(m.ToIndex(digits), -MaxRoundingPlaces, MaxRoundingPlaces) : 0;
         m.Budget.Spend(50 + Math.Abs(places));
         if (number.IsInt)
         {
@@ -109,8 +112,8 @@ internal static class Arithmetic
     private static BigInteger DivideRounded(BigInteger numerator, BigInteger denominator)
     {
         var (quotient, remainder) = BigInteger.DivRem(BigInteger.Abs(numerator), denominator);
-        var half = (2 * remainder).CompareTo(denominator);
-        var roundsUp = half > 0 || (half == 0 && !quotient.IsEven);
+        var comparedToHalf = (2 * remainder).CompareTo(denominator);
+        var roundsUp = comparedToHalf > 0 || (comparedToHalf == 0 && !quotient.IsEven);
         return numerator.Sign * (roundsUp ? quotient + 1 : quotient);
     }
 

@@ -6,6 +6,10 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Equality, order, and membership.</summary>
 internal static class Comparisons
 {
+    // The field indexes of a range.
+    private const int RangeStart = 0;
+    private const int RangeStep = 2;
+
     /// <summary>For two different values, whether their tags alone show that they aren't equal.</summary>
     public static bool DifferByTag(Value left, Value right)
     {
@@ -119,8 +123,8 @@ internal static class Comparisons
             case Kind.Dict or Kind.Set:
                 return m.Has(container, item);
             case Kind.Range when item.IsInt:
-                var offset = m.ToIndex(item) - m.ToIndex(m.Heap[container, 0]);
-                var step = m.ToIndex(m.Heap[container, 2]);
+                var offset = m.ToIndex(item) - m.ToIndex(m.Heap[container, RangeStart]);
+                var step = m.ToIndex(m.Heap[container, RangeStep]);
                 return offset % step == 0 && offset / step >= 0 && offset / step < m.GetLength(container);
             case Kind.Immediate when container.Tag == Tag.Text:
                 return m.Search(m.ToText(container), m.ToText(item)) >= 0;
@@ -145,37 +149,37 @@ internal static class Comparisons
         m.Budget.Spend(20 + (items.Length * 20));
         var isReversed = reverse.IsSet && m.IsTrue(reverse);
         var keys = key.IsGiven ? Array.ConvertAll(items, item => m.CallQuietly(key, item)) : items;
-        bool Precedes(int place, int other) => isReversed
-            ? m.Compare(Operator.Less, keys[other], keys[place])
-            : m.Compare(Operator.Less, keys[place], keys[other]);
+        bool Precedes(int index, int other) => isReversed
+            ? m.Compare(Operator.Less, keys[other], keys[index])
+            : m.Compare(Operator.Less, keys[index], keys[other]);
 
-        int[] Sort(int[] places)
+        int[] Sort(int[] indexes)
         {
-            if (places.Length < 2)
+            if (indexes.Length < 2)
             {
-                return places;
+                return indexes;
             }
 
-            var first = Sort(places[..(places.Length / 2)]);
-            var second = Sort(places[(places.Length / 2)..]);
+            var first = Sort(indexes[..(indexes.Length / 2)]);
+            var second = Sort(indexes[(indexes.Length / 2)..]);
             var i = 0;
             var j = 0;
-            for (var at = 0; at < places.Length; at++)
+            for (var at = 0; at < indexes.Length; at++)
             {
                 if (i == first.Length || (j < second.Length && Precedes(second[j], first[i])))
                 {
-                    places[at] = second[j++];
+                    indexes[at] = second[j++];
                 }
                 else
                 {
-                    places[at] = first[i++];
+                    indexes[at] = first[i++];
                 }
             }
 
-            return places;
+            return indexes;
         }
 
-        return Array.ConvertAll(Sort([.. Enumerable.Range(0, items.Length)]), place => items[place]);
+        return Array.ConvertAll(Sort([.. Enumerable.Range(0, items.Length)]), index => items[index]);
     }
 
     private static bool HaveEqualContents(this Machine m, Value left, Value right)

@@ -23,15 +23,15 @@ internal static class Constructors
             .Add("range(first, stop=, step=)", ConstructRange)
             .AddOpaque("type(value)", (m, a) => m.GetClass(a[0]).Value)
             .AddOpaque("property(/, fget, fset=)", (m, a) => m.Heap.New(Kind.Property, a));
-        Class[] all =
+        Class[] builtInClasses =
         [
             types.Int, types.Float, types.Bool, types.Str, types.Tuple, types.Range, types.Type, types.Property,
             types.Object, types.List, types.Dict, types.Set, types.FrozenSet,
         ];
-        foreach (var each in all)
+        foreach (var builtIn in builtInClasses)
         {
-            each.Constructor = machine.GetMember(machine.Modules.Builtins, machine.Pool.Text(each.Name));
-            builtins.AddConstant(each.Name, each.Value);
+            builtIn.Constructor = machine.GetMember(machine.Modules.Builtins, machine.Pool.Text(builtIn.Name));
+            builtins.AddConstant(builtIn.Name, builtIn.Value);
         }
 
         new Natives(machine, machine.Modules["collections"]).AddConstant("deque", types.Deque.Value);
@@ -128,12 +128,12 @@ internal static class Constructors
     private static Value ConstructRange(Machine m, Value[] a)
     {
         var defaultStep = Value.Small(1);
-        Value[] given = a[1].IsSet ? [a[0], a[1], a[2].Or(defaultStep)] : [Value.Small(0), a[0], defaultStep];
-        if (m.ToIndex(given[2]) == 0)
+        Value[] startStopStep = a[1].IsSet ? [a[0], a[1], a[2].Or(defaultStep)] : [Value.Small(0), a[0], defaultStep];
+        if (m.ToIndex(startStopStep[2]) == 0)
         {
             throw m.ValueError("range() arg 3 must not be zero");
         }
 
-        return m.Heap.New(Kind.Range, Array.ConvertAll(given, bound => m.Pool.Int(m.ToIndex(bound))));
+        return m.Heap.New(Kind.Range, Array.ConvertAll(startStopStep, bound => m.Pool.Int(m.ToIndex(bound))));
     }
 }

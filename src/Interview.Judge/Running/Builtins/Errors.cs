@@ -60,6 +60,8 @@ internal static class Errors
         return m.Materialize(args) switch
         {
             [] => "",
+
+            // As in Python, a KeyError shows its key in quotes.
             [{ Tag: Tag.Text } text] when m.GetClass(error).Name != "KeyError" => m.ToText(text),
             [var only] => write(m, only),
             _ => write(m, args),

@@ -122,7 +122,8 @@ internal static partial class Formatting
                 : m.ApplyConversion(value, type);
             return m.Format(value, ToSpec(match.Groups["flags"].Value, match.Groups["size"].Value, type));
         });
-        if (unused.Count > 0 && m.Heap.GetKind(arguments) is not (Kind.Dict or Kind.List))
+        var allowsUnusedArguments = m.Heap.GetKind(arguments) is Kind.Dict or Kind.List;
+        if (unused.Count > 0 && !allowsUnusedArguments)
         {
             throw m.TypeError("not all arguments converted during string formatting");
         }
@@ -169,13 +170,13 @@ internal static partial class Formatting
         var fill = parts["fill"].Success ? parts["fill"].Value[0] : defaultFill;
         var align = parts["align"].Success ? parts["align"].Value[0] : defaultAlign;
         var width = parts["width"].Success ? int.Parse(parts["width"].Value, null) : 0;
-        var room = Budget.CheckLimit(width - sign.Length - text.Length);
+        var padding = Budget.CheckLimit(width - sign.Length - text.Length);
         return align switch
         {
-            '<' => sign + text + new string(fill, room),
-            '>' => new string(fill, room) + sign + text,
-            '=' => sign + new string(fill, room) + text,
-            _ => new string(fill, room / 2) + sign + text + new string(fill, room - (room / 2)),
+            '<' => sign + text + new string(fill, padding),
+            '>' => new string(fill, padding) + sign + text,
+            '=' => sign + new string(fill, padding) + text,
+            _ => new string(fill, padding / 2) + sign + text + new string(fill, padding - (padding / 2)),
         };
     }
 
@@ -286,7 +287,9 @@ internal static partial class Formatting
 
     private static string GroupDigits(string digits, string separator)
     {
-        for (var at = digits.TakeWhile(char.IsAsciiDigit).Count() - 3; at > 0 && separator.Length > 0; at -= 3)
+        const int GroupSize = 3;
+        var integerLength = digits.TakeWhile(char.IsAsciiDigit).Count();
+        for (var at = integerLength - GroupSize; at > 0 && separator.Length > 0; at -= GroupSize)
         {
             digits = digits.Insert(at, separator);
         }

@@ -126,25 +126,28 @@ internal static class Functions
             : m.Pool.Float(Math.Abs(m.ToDouble(number)));
     }
 
-    private static Value FindExtreme(Machine m, Value[] a, Operator beats)
+    private static Value FindExtreme(Machine m, Value[] a, Operator comparison)
     {
-        var items = m.GetLength(a[1]) == 0 ? m.Materialize(a[0]) : [a[0], .. m.GetItems(a[1])];
+        var rest = a[1];
+        var keyFunction = a[2];
+        var defaultValue = a[3];
+        var items = m.GetLength(rest) == 0 ? m.Materialize(a[0]) : [a[0], .. m.GetItems(rest)];
         var best = Value.Unset;
         var bestKey = Value.Unset;
         foreach (var item in items)
         {
-            var key = a[2].IsGiven ? m.CallQuietly(a[2], item) : item;
-            if (!best.IsSet || m.Compare(beats, key, bestKey))
+            var key = keyFunction.IsGiven ? m.CallQuietly(keyFunction, item) : item;
+            if (!best.IsSet || m.Compare(comparison, key, bestKey))
             {
                 best = item;
                 bestKey = key;
             }
         }
 
-        var found = best.Or(a[3]);
+        var found = best.Or(defaultValue);
         if (!found.IsSet)
         {
-            throw m.ValueError($"{(beats == Operator.Less ? "min" : "max")}() arg is an empty sequence");
+            throw m.ValueError($"{(comparison == Operator.Less ? "min" : "max")}() arg is an empty sequence");
         }
 
         return found;

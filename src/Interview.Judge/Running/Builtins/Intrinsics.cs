@@ -11,6 +11,9 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>The intrinsic functions that give the library and compiled code access to the machine.</summary>
 internal static class Intrinsics
 {
+    /// <summary>The index of the field that holds the error to raise in a generator.</summary>
+    private const int GeneratorErrorField = 1;
+
     public static void Define(Machine machine)
     {
         var intrinsics = new Natives(machine, machine.Modules.IntrinsicModule);
@@ -134,7 +137,7 @@ internal static class Intrinsics
             throw m.TypeError("a context manager's function has to yield");
         }
 
-        m.Heap[generator, 1] = error;
+        m.Heap[generator, GeneratorErrorField] = error;
         return error;
     }
 
@@ -205,6 +208,8 @@ internal static class Intrinsics
     {
         var code = m.FindFunctionCode(a[0])?.AsAtomic(m.Pool)
             ?? throw m.TypeError("@atomic has to be directly above a def");
+
+        // A function in the heap has its code in the first field. Keep the other fields: its defaults and cells.
         return a[0].Tag == Tag.Object
             ? m.Heap.New(Kind.Function, [code.Value, .. m.Heap.GetFields(a[0])[1..]])
             : code.Value;

@@ -8,6 +8,8 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Operations on any Python value: its class, attributes, truthiness, and conversion to C#.</summary>
 internal static class Objects
 {
+    private const long MaxIndex = 1L << 60;
+
     public static Class GetClass(this Machine m, Value value) => value.Tag switch
     {
         Tag.SmallInt or Tag.BigInt => m.Types.Int,
@@ -59,8 +61,8 @@ internal static class Objects
     /// <summary>An attribute that no class stores, such as <c>__name__</c>, or unset.</summary>
     public static Value GetBuiltInAttribute(this Machine m, Value of, Value name)
     {
-        var definition = m.FindFunctionCode(m.Heap.GetKind(of) == Kind.Method ? m.Heap[of, 0] : of)
-            ?? m.Pool.FindDefinition(of);
+        var unbound = m.Heap.GetKind(of) == Kind.Method ? m.Heap[of, 0] : of;
+        var definition = m.FindFunctionCode(unbound) ?? m.Pool.FindDefinition(of);
         return m.ToText(name) switch
         {
             "__class__" => m.GetClass(of).Value,
@@ -194,7 +196,7 @@ internal static class Objects
 
     /// <summary>Converts an int to an index or count, clamping values too large for any container.</summary>
     public static long ToIndex(this Machine m, Value value) =>
-        value.Tag == Tag.SmallInt ? value.Payload : (long)BigInteger.Clamp(m.ToInteger(value), -1L << 60, 1L << 60);
+        value.Tag == Tag.SmallInt ? value.Payload : (long)BigInteger.Clamp(m.ToInteger(value), -MaxIndex, MaxIndex);
 
     public static double ToDouble(this Machine m, Value value) => value.Tag switch
     {

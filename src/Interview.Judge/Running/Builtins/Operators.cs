@@ -6,7 +6,7 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Evaluates binary operators for each kind of operand.</summary>
 internal static class Operators
 {
-    // Both in the order of the enum.
+    // Symbols and Methods are both indexed by Operator.
     private static readonly string[] Symbols =
         ["+", "-", "*", "/", "//", "%", "**", "<<", ">>", "&", "|", "^", "<", "<=", ">", ">="];
 
@@ -38,7 +38,7 @@ internal static class Operators
 
     public static PythonException Unsupported(this Machine m, Operator op, Value left, Value right)
     {
-        m.RequireOperator(right, "__r" + GetMethodName(op)[2..]);
+        m.RequireOperator(right, GetReflectedMethodName(op));
         var operands = $"'{m.GetClass(left).Name}' and '{m.GetClass(right).Name}'";
         return m.NoOperator(left, GetMethodName(op), $"'{Symbols[(int)op]}' isn't supported between {operands}");
     }
@@ -81,6 +81,12 @@ internal static class Operators
         return set;
     }
 
+    /// <summary>Returns the name of the right operand's method, such as <c>__radd__</c>.</summary>
+    private static string GetReflectedMethodName(Operator op) => "__r" + GetMethodName(op)[2..];
+
+    /// <summary>Returns the name of an augmented assignment's method, such as <c>__iadd__</c>.</summary>
+    private static string GetInPlaceMethodName(Operator op) => "__i" + GetMethodName(op)[2..];
+
     private static Value EvaluateNotEqual(this Machine m, Value left, Value right)
     {
         var answer = m.CallOverload(left, "__ne__", right, "__ne__");
@@ -105,12 +111,12 @@ internal static class Operators
         if (m.HasAttributes(left) || m.HasAttributes(right))
         {
             var method = GetMethodName(op);
-            if (inPlace && m.CallMethod(left, "__i" + method[2..], right) is { IsSet: true } changed)
+            if (inPlace && m.CallMethod(left, GetInPlaceMethodName(op), right) is { IsSet: true } changed)
             {
                 return changed;
             }
 
-            if (m.CallOverload(left, method, right, "__r" + method[2..]) is { IsSet: true } answer)
+            if (m.CallOverload(left, method, right, GetReflectedMethodName(op)) is { IsSet: true } answer)
             {
                 return answer;
             }
@@ -122,22 +128,22 @@ internal static class Operators
     private static Value CombineBuiltIns(this Machine m, Operator op, Value left, Value right, bool inPlace)
     {
         var kind = m.Heap.GetKind(left);
-        var changes = inPlace && m.IsMutableContainer(left);
+        var mutatesLeft = inPlace && m.IsMutableContainer(left);
         return op switch
         {
             Operator.Modulo when left.Tag == Tag.Text => m.Pool.Text(m.Interpolate(m.ToText(left), m.Unwrap(right))),
             Operator.Add when left.Tag == Tag.Text && right.Tag == Tag.Text =>
                 m.Pool.Text(m.ToText(left) + m.ToText(right)),
-            Operator.Add when changes && kind is Kind.List or Kind.Deque => m.Extend(left, m.Materialize(right)),
+            Operator.Add when mutatesLeft && kind is Kind.List or Kind.Deque => m.Extend(left, m.Materialize(right)),
             Operator.Add when m.IsSequence(left) && kind == m.Heap.GetKind(right) && right.Tag == Tag.Object =>
                 m.NewSequence(m.GetClass(left), [.. m.GetItems(left), .. m.GetItems(right)]),
-            Operator.Multiply when right.IsInt && m.IsSequence(left) => m.Repeat(left, right, changes),
+            Operator.Multiply when right.IsInt && m.IsSequence(left) => m.Repeat(left, right, mutatesLeft),
             Operator.Multiply when left.IsInt && m.IsSequence(right) => m.Repeat(right, left, inPlace: false),
             Operator.Subtract or Operator.And or Operator.Or or Operator.Xor
                 when m.IsSetLike(left) && (kind == Kind.View || m.IsSetLike(right)) =>
-                m.Refill(changes ? left : m.NewSet(m.GetClass(left), []), m.ApplySetOperator(op, left, right)),
-            Operator.Or when kind == Kind.Dict && (changes || m.Heap.GetKind(right) == Kind.Dict) =>
-                m.Merge(changes ? left : m.NewDict(m.GetItems(left).ToArray()), right),
+                m.Refill(mutatesLeft ? left : m.NewSet(m.GetClass(left), []), m.ApplySetOperator(op, left, right)),
+            Operator.Or when kind == Kind.Dict && (mutatesLeft || m.Heap.GetKind(right) == Kind.Dict) =>
+                m.Merge(mutatesLeft ? left : m.NewDict(m.GetItems(left).ToArray()), right),
             Operator.Or when m.IsTypeUnion(left, right) => m.NewTuple(m.NoneToClass(left), m.NoneToClass(right)),
             _ => m.OperateUnwrapped(op, left, right),
         };

@@ -9,6 +9,7 @@ internal static class Printing
 {
     private const int MaxDescriptionDepth = 3;
     private const int MaxDescriptionLength = 200;
+    private const int MaxDescribedAttributes = 3;
 
     private static readonly string[] Views = ["keys", "values", "items"];
 
@@ -38,7 +39,8 @@ internal static class Printing
     public static string Describe(this Machine m, Value value) => m.Describe(value, _ => null, depth: 0);
 
     /// <summary>Returns a short description of a value, with a callback that can override it.</summary>
-    public static string Describe(this Machine m, Value value, Func<Value, string?> own) => m.Describe(value, own, 0);
+    public static string Describe(this Machine m, Value value, Func<Value, string?> own) =>
+        m.Describe(value, own, depth: 0);
 
     public static string FormatFloat(double number)
     {
@@ -66,19 +68,20 @@ internal static class Printing
         // .NET finds the same shortest digits as Python, and only places the point differently.
         var parts = number.ToString("R", CultureInfo.InvariantCulture).Split('E');
         var exponent = parts.Length == 2 ? int.Parse(parts[1], null) : 0;
-        var all = parts[0].Replace(".", "", StringComparison.Ordinal);
-        var leadingZeros = all.Length - all.TrimStart('0').Length;
+        var allDigits = parts[0].Replace(".", "", StringComparison.Ordinal);
+        var leadingZeros = allDigits.Length - allDigits.TrimStart('0').Length;
         var point = parts[0].Split('.')[0].Length + exponent - leadingZeros;
-        var digits = all.Trim('0');
+        var digits = allDigits.Trim('0');
         return point switch
         {
+            // Python uses scientific notation below 1e-4, and from 1e16 on.
             < -3 or > 16 => $"{digits.Insert(1, ".").TrimEnd('.')}e{point - 1:+00;-00}",
             <= 0 => $"0.{new string('0', -point)}{digits}",
             _ => point < digits.Length ? digits.Insert(point, ".") : digits.PadRight(point, '0') + ".0",
         };
     }
 
-    private static string Repr(this Machine m, Value value, HashSet<Value> open)
+    private static string Repr(this Machine m, Value value, HashSet<Value> ancestors)
     {
         using var nested = m.Nest();
         if (m.FindHook(value, "__repr__") is { IsSet: true } hook)
@@ -86,25 +89,25 @@ internal static class Printing
             return m.ToText(m.CallQuietly(hook, value));
         }
 
-        if (!open.Add(value))
+        if (!ancestors.Add(value))
         {
             return m.Heap.GetKind(value) == Kind.Dict ? "{...}" : "[...]";
         }
 
-        var text = m.FormatValue(value, item => m.Repr(item, open), Budget.MaxItems);
-        open.Remove(value);
+        var text = m.FormatValue(value, item => m.Repr(item, ancestors), Budget.MaxItems);
+        ancestors.Remove(value);
         m.Budget.Spend(20 + (Budget.CheckLimit(text.Length) / 4));
         return text;
     }
 
-    private static string Describe(this Machine m, Value value, Func<Value, string?> own, int depth)
+    private static string Describe(this Machine m, Value value, Func<Value, string?> describeCustom, int depth)
     {
         if (depth > MaxDescriptionDepth)
         {
             return "…";
         }
 
-        if (own(value) is { } custom)
+        if (describeCustom(value) is { } custom)
         {
             return Truncate(custom);
         }
@@ -114,7 +117,7 @@ internal static class Printing
             return Truncate(m.DescribeInstance(value));
         }
 
-        return Truncate(m.FormatValue(value, item => m.Describe(item, own, depth + 1), maxItems: 10));
+        return Truncate(m.FormatValue(value, item => m.Describe(item, describeCustom, depth + 1), maxItems: 10));
     }
 
     private static string Truncate(string text) =>
@@ -126,8 +129,9 @@ internal static class Printing
     private static string DescribeInstance(this Machine m, Value value)
     {
         var attributes = m.GetAttributes(value).ToArray().Chunk(2)
-            .Where(each => m.ToText(each[0]) is not ['_' or '.', ..] && each[1].Tag != Tag.Definition)
-            .Select(each => (Name: m.ToText(each[0]), Value: each[1])).ToList();
+            .Select(pair => (Name: m.ToText(pair[0]), Value: pair[1]))
+            .Where(attribute => attribute.Name is not ['_' or '.', ..] && attribute.Value.Tag != Tag.Definition)
+            .ToList();
         var owner = m.GetClass(value);
         var isLibrary = Array.Exists(owner.Order, each => each is { Author: Author.Library, Body: not null });
         if (isLibrary && attributes.Find(each => each.Name is "name" or "hex").Value is { Tag: Tag.Text } name)
@@ -135,7 +139,7 @@ internal static class Printing
             return m.ToText(name);
         }
 
-        var shown = attributes.Where(each => each.Value.Tag != Tag.Object).Take(3)
+        var shown = attributes.Where(each => each.Value.Tag != Tag.Object).Take(MaxDescribedAttributes)
             .Select(each => $"{each.Name}={m.Describe(each.Value)}");
         return $"{owner.Name}({string.Join(", ", shown)})";
     }
@@ -207,7 +211,7 @@ internal static class Printing
         Tag.SmallInt or Tag.BigInt => m.ToInteger(value).ToString(CultureInfo.InvariantCulture),
         Tag.Float => FormatFloat(m.ToDouble(value)),
         Tag.Text => Quote(m.ToText(value)),
-        Tag.Definition when m.Pool[value] is Class made => $"<class '{made.Name}'>",
+        Tag.Definition when m.Pool[value] is Class type => $"<class '{type.Name}'>",
         Tag.Definition => $"<{m.GetClass(value).Name} {m.Pool.FindDefinition(value)!.Name}>",
         _ when value.IsBool => value == Value.True ? "True" : "False",
         _ => value == Value.None ? "None" : "NotImplemented",

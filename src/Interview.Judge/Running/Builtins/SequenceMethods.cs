@@ -95,8 +95,8 @@ internal static class SequenceMethods
         var steps = m.ToIndex(a[1].Or(Value.Small(1)));
 
         // Adding the length turns a rotation to the left into the same rotation to the right.
-        var by = (int)(((steps % length) + length) % length);
-        Replace(m, a[0], [.. items[^by..], .. items[..^by]]);
+        var shift = (int)(((steps % length) + length) % length);
+        Replace(m, a[0], [.. items[^shift..], .. items[..^shift]]);
     }
 
     private static void Replace(Machine m, Value of, Value[] items) => m.Splice(of, 0, m.GetItems(of).Length, items);

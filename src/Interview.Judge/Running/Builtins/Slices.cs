@@ -6,6 +6,11 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Implements indexing and slicing for built-in containers.</summary>
 internal static class Slices
 {
+    // The field indexes of a slice or a range.
+    private const int StartField = 0;
+    private const int StopField = 1;
+    private const int StepField = 2;
+
     /// <summary>How many numbers a range has.</summary>
     public static long Count(long start, long stop, long step) =>
         Math.Max(0, (stop - start + step - Math.Sign(step)) / step);
@@ -21,7 +26,7 @@ internal static class Slices
 
         if (m.Pool.FindDefinition(of) is Class generic)
         {
-            // deque[int] is a deque.
+            // Subscripting a class, as in deque[int], returns the class itself.
             if (m.Find(generic, m.Pool.Text("__class_getitem__")).IsSet)
             {
                 throw new UnsupportedException("The judge doesn't call `__class_getitem__`. Use a class method.");
@@ -83,7 +88,7 @@ internal static class Slices
         if (m.Heap.GetKind(of) == Kind.Range && count > 0)
         {
             var first = m.ToIndex(m.ItemAt(of, start));
-            var stride = step * m.ToIndex(m.Heap[of, 2]);
+            var stride = step * m.ToIndex(m.Heap[of, StepField]);
             return m.Heap.New(Kind.Range, m.Pool.Int(first), m.Pool.Int(first + (count * stride)), m.Pool.Int(stride));
         }
 
@@ -121,7 +126,7 @@ internal static class Slices
     private static (long Start, long Count, long Step) GetBounds(this Machine m, Value of, Value slice)
     {
         var length = m.GetLength(of);
-        var step = m.Heap[slice, 2].IsGiven ? m.ToIndex(m.Heap[slice, 2]) : 1;
+        var step = m.Heap[slice, StepField].IsGiven ? m.ToIndex(m.Heap[slice, StepField]) : 1;
         if (step == 0)
         {
             throw m.ValueError("slice step cannot be zero");
@@ -140,8 +145,8 @@ internal static class Slices
             return Math.Clamp(index < 0 ? index + length : index, lowest, highest);
         }
 
-        var start = ResolveBound(m.Heap[slice, 0], step > 0 ? lowest : highest);
-        var stop = ResolveBound(m.Heap[slice, 1], step > 0 ? highest : lowest);
+        var start = ResolveBound(m.Heap[slice, StartField], step > 0 ? lowest : highest);
+        var stop = ResolveBound(m.Heap[slice, StopField], step > 0 ? highest : lowest);
         return (start, Count(start, stop, step), step);
     }
 }

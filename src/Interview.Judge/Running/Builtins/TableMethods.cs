@@ -42,8 +42,9 @@ internal static class TableMethods
     private static void DefineSets(Machine machine)
     {
         var set = new Natives(machine, machine.Types.Set);
-        var both = new Natives(machine, machine.Types.Set, machine.Types.FrozenSet);
-        both.AddCommand("__init__([items]=)", (m, a) => m.Refill(a[0], a[1].IsSet ? m.Materialize(a[1]) : []))
+        var setAndFrozenSet = new Natives(machine, machine.Types.Set, machine.Types.FrozenSet);
+        setAndFrozenSet
+            .AddCommand("__init__([items]=)", (m, a) => m.Refill(a[0], a[1].IsSet ? m.Materialize(a[1]) : []))
             .Add("issubset([other])", (m, a) => m.ApplySetOperator(Operator.Subtract, a[0], a[1]).Length == 0)
             .Add("issuperset([other])", (m, a) => m.IsSubset(a[1], a[0]))
             .Add("isdisjoint([other])", (m, a) => m.ApplySetOperator(Operator.And, a[0], a[1]).Length == 0);
@@ -59,7 +60,8 @@ internal static class TableMethods
         foreach (var (name, op) in operations)
         {
             var parameters = op == Operator.Xor ? "([other])" : "([other]=, *more)";
-            both.Add(name + parameters, (m, a) => Apply(m, op, m.NewSet(m.GetClass(a[0]), m.Materialize(a[0])), a));
+            setAndFrozenSet.Add(
+                name + parameters, (m, a) => Apply(m, op, m.NewSet(m.GetClass(a[0]), m.Materialize(a[0])), a));
             var update = op == Operator.Or ? "update" : name + "_update";
             set.AddCommand(update + parameters, (m, a) => Apply(m, op, a[0], a));
         }
@@ -91,6 +93,7 @@ internal static class TableMethods
     /// <summary>Changes a set by applying an operator with each of a method's arguments in turn.</summary>
     private static Value Apply(Machine m, Operator op, Value set, Value[] a)
     {
+        // a[1] is the optional first argument. If the method takes *more, a[2] is the tuple of the others.
         var others = a[2..].SelectMany(m.Materialize).Prepend(a[1]).Where(other => other.IsSet);
         foreach (var other in others)
         {

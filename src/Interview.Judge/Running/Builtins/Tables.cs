@@ -78,7 +78,7 @@ internal static class Tables
         foreach (var item in items.Where(item => !m.Has(set, item)))
         {
             var at = m.SetOrder.InsertsAtFront(item) ? 0 : m.GetItems(set).Length;
-            while (at > 0 && m.Rank(item, m.GetItems(set)[at - 1]) < 0)
+            while (at > 0 && m.CompareForSetOrder(item, m.GetItems(set)[at - 1]) < 0)
             {
                 at--;
             }
@@ -143,12 +143,12 @@ internal static class Tables
         return -1;
     }
 
-    private static int Rank(this Machine m, Value left, Value right)
+    private static int CompareForSetOrder(this Machine m, Value left, Value right)
     {
         using var nested = m.Nest();
         if (m.Heap.GetKind(left) == Kind.Tuple && m.Heap.GetKind(right) == Kind.Tuple)
         {
-            var ranks = m.Materialize(left).Zip(m.Materialize(right), m.Rank);
+            var ranks = m.Materialize(left).Zip(m.Materialize(right), m.CompareForSetOrder);
             return ranks.FirstOrDefault(rank => rank != 0, m.GetLength(left).CompareTo(m.GetLength(right)));
         }
 

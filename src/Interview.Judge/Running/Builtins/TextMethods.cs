@@ -15,9 +15,9 @@ internal static class TextMethods
         .Add("rstrip(chars=)", (m, a) => Strip(m, a, (text, chars) => text.TrimEnd(chars)))
         .Add("strip(chars=)", (m, a) => Strip(m, a, (text, chars) => text.Trim(chars)))
         .Add("startswith(prefix, start=, end=)", (m, a) =>
-            Any(m, a, (text, part) => text.StartsWith(part, StringComparison.Ordinal)))
+            MatchesAnyAffix(m, a, (text, part) => text.StartsWith(part, StringComparison.Ordinal)))
         .Add("endswith(suffix, start=, end=)", (m, a) =>
-            Any(m, a, (text, part) => text.EndsWith(part, StringComparison.Ordinal)))
+            MatchesAnyAffix(m, a, (text, part) => text.EndsWith(part, StringComparison.Ordinal)))
         .Add("find(part, start=, end=)", Find)
         .Add("isdigit()", (m, a) => All(m, a, char.IsDigit))
         .Add("isalpha()", (m, a) => All(m, a, char.IsLetter))
@@ -81,18 +81,18 @@ internal static class TextMethods
         return chars is [] ? a[0] : m.Pool.Text(trim(text, chars));
     }
 
-    private static bool Any(Machine m, Value[] a, Func<string, string, bool> fits)
+    private static bool MatchesAnyAffix(Machine m, Value[] a, Func<string, string, bool> predicate)
     {
         var parts = m.Heap.GetKind(a[1]) == Kind.Tuple ? m.Materialize(a[1]) : [a[1]];
         m.Budget.Spend(parts.Length * (2L + (m.ToText(a[0]).Length / 64)));
         var text = a[2].IsSet ? Slice(m, a[0], a[2], a[3]) : m.ToText(a[0]);
-        return Array.Exists(parts, part => fits(text, m.ToText(part)));
+        return Array.Exists(parts, part => predicate(text, m.ToText(part)));
     }
 
-    private static bool All(Machine m, Value[] a, Func<char, bool> fits)
+    private static bool All(Machine m, Value[] a, Func<char, bool> predicate)
     {
         m.Budget.Spend(m.ToText(a[0]).Length);
         var text = m.ToText(a[0]);
-        return text.Length > 0 && text.All(fits);
+        return text.Length > 0 && text.All(predicate);
     }
 }

@@ -116,7 +116,8 @@ internal sealed partial class Compiler
         MarkLabel(end);
     }
 
-    /// <summary>Python unbinds the name afterward. That can be a step, so only the judged code pays for it.</summary>
+    /// <summary>Returns a handler's body, preceded by the assignment of the exception to its <c>as</c> name.</summary>
+    /// <remarks>Python deletes the name afterward. That can add a step, so it's done only in the judged code.</remarks>
     private List<Node> BuildHandlerBody(Handler handler, Name error)
     {
         if (handler.Target is not { } target)
@@ -165,9 +166,9 @@ internal sealed partial class Compiler
         var site = _site;
         void CleanUpHere()
         {
-            var before = Visit(site);
+            var previousSite = Visit(site);
             cleanup();
-            _site = before;
+            _site = previousSite;
         }
 
         CompileWithin(new(_block, _handler) { Cleanup = CleanUpHere }, failed, body);

@@ -9,7 +9,7 @@ internal sealed partial class Compiler
 {
     private void Compile(Expression expression)
     {
-        var before = Visit(expression);
+        var previousSite = Visit(expression);
         switch (expression)
         {
             case Literal(var value): Emit(Op.Constant, Constant(value)); break;
@@ -23,7 +23,7 @@ internal sealed partial class Compiler
             default: CompileWithFlow(expression); break;
         }
 
-        _site = before;
+        _site = previousSite;
     }
 
     /// <summary>Compiles an expression that branches, binds a name, or opens a scope.</summary>
@@ -55,6 +55,7 @@ internal sealed partial class Compiler
         _ => Value.None,
     };
 
+    /// <summary>Compiles the operands, and then emits an instruction with the given argument.</summary>
     private void Apply(Op op, int argument, List<Expression> operands, int extra = 0)
     {
         operands.ForEach(Compile);
@@ -104,7 +105,8 @@ internal sealed partial class Compiler
             case "vm_set" or "vm_put": SetComputed(call.Arguments, bypassesHook: intrinsicName == "vm_put"); return;
         }
 
-        if (call is (Name("super"), [], _) && Class is { } owner && routine.Parameters is [var self, ..])
+        var isSuperWithoutArguments = call is (Name("super"), [], _);
+        if (isSuperWithoutArguments && Class is { } owner && routine.Parameters is [var self, ..])
         {
             Compile(new Intrinsic("vm_super"));
             Emit(Op.Constant, owner.Value);
@@ -148,7 +150,7 @@ internal sealed partial class Compiler
     /// <summary>Emits a jump that's taken if a test has the given outcome. No value is tested twice.</summary>
     private void EmitBranch(Expression test, bool outcome, int label, TestNarration narration)
     {
-        var before = narration == TestNarration.Negated ? _site : Visit(test);
+        var previousSite = narration == TestNarration.Negated ? _site : Visit(test);
         if (test is Not(var operand))
         {
             var isSimple = narration == TestNarration.AsItIs && operand is not (Not or Logical);
@@ -157,7 +159,9 @@ internal sealed partial class Compiler
         else if (test is Logical(var isOr, var left, var right))
         {
             var after = NewLabel();
-            EmitBranch(left, isOr, isOr == outcome ? label : after, narration);
+
+            // The left operand alone decides an "or" if it's true, and an "and" if it's false.
+            EmitBranch(left, outcome: isOr, isOr == outcome ? label : after, narration);
             EmitBranch(right, outcome, label, narration);
             MarkLabel(after);
         }
@@ -167,16 +171,16 @@ internal sealed partial class Compiler
             Apply(outcome ? Op.JumpIfTrue : Op.JumpIfFalse, label, [test], (int)testNarration);
         }
 
-        _site = before;
+        _site = previousSite;
     }
 
     private void CompileConditional(Expression test, Expression then, Expression otherwise, TestNarration narration)
     {
-        var second = NewLabel();
+        var elseLabel = NewLabel();
         var end = NewLabel();
-        EmitBranch(test, outcome: false, second, narration);
+        EmitBranch(test, outcome: false, elseLabel, narration);
         Apply(Op.Jump, end, [then]);
-        MarkLabel(second);
+        MarkLabel(elseLabel);
         Compile(otherwise);
         MarkLabel(end);
     }

@@ -10,9 +10,9 @@ internal sealed partial class Compiler
     {
         foreach (var statement in statements)
         {
-            var before = Visit(statement);
+            var previousSite = Visit(statement);
             CompileStatement(statement);
-            _site = before;
+            _site = previousSite;
         }
     }
 
@@ -48,7 +48,7 @@ internal sealed partial class Compiler
 
     private void Store(Expression target)
     {
-        var before = Visit(target);
+        var previousSite = Visit(target);
         switch (target)
         {
             case Name(var id): Store(routine.Kind == RoutineKind.Class ? Mangle(id) : id); break;
@@ -62,7 +62,7 @@ internal sealed partial class Compiler
             default: throw Refuse("Only a name, an attribute, or an item can be assigned to.");
         }
 
-        _site = before;
+        _site = previousSite;
     }
 
     private void StoreAttribute(string name)
@@ -98,6 +98,8 @@ internal sealed partial class Compiler
                 break;
             default:
                 Apply(Op.Binary, (int)op, [target, value], extra: 1);
+
+                // Only a name is a valid target here. Store refuses a literal, which reports any other target.
                 Store(target is Name ? target : new Literal(null));
                 break;
         }
@@ -117,8 +119,8 @@ internal sealed partial class Compiler
 
     private void Declare(string name, bool isGlobal)
     {
-        var isInTime = _scope.Declare(name, isGlobal);
-        if (!isInTime)
+        var isBeforeAssignment = _scope.Declare(name, isGlobal);
+        if (!isBeforeAssignment)
         {
             throw Refuse($"`{name}` is assigned before this line. Declare it at the top of the function.");
         }
@@ -126,47 +128,47 @@ internal sealed partial class Compiler
 
     private void CompileIf(Expression test, List<Node> then, List<Node> otherwise)
     {
-        var second = NewLabel();
+        var elseLabel = NewLabel();
         var end = NewLabel();
-        EmitBranch(test, outcome: false, second, TestNarration.AsItIs);
+        EmitBranch(test, outcome: false, elseLabel, TestNarration.AsItIs);
         Compile(then);
         if (otherwise.Count > 0)
         {
             Emit(Op.Jump, end);
         }
 
-        MarkLabel(second);
+        MarkLabel(elseLabel);
         Compile(otherwise);
         MarkLabel(end);
     }
 
     private void CompileWhile(While loop)
     {
-        var turn = NewLabel();
+        var loopStart = NewLabel();
         var done = NewLabel();
-        MarkLabel(turn);
+        MarkLabel(loopStart);
         EmitBranch(loop.Test, outcome: false, done, TestNarration.AsItIs);
-        CompileLoop(turn, loop.Body, done, loop.Otherwise);
+        CompileLoop(loopStart, loop.Body, done, loop.Otherwise);
     }
 
     private void CompileFor(For loop)
     {
-        var turn = NewLabel();
+        var loopStart = NewLabel();
         var done = NewLabel();
         Apply(Op.Iterate, 0, [loop.Items]);
         var iterator = StoreTemporary();
-        MarkLabel(turn);
+        MarkLabel(loopStart);
         Load(iterator);
         Emit(Op.Next, done);
         Store(loop.Target);
-        CompileLoop(turn, loop.Body, done, loop.Otherwise);
+        CompileLoop(loopStart, loop.Body, done, loop.Otherwise);
     }
 
-    private void CompileLoop(int turn, List<Node> body, int done, List<Node> otherwise)
+    private void CompileLoop(int loopStart, List<Node> body, int done, List<Node> otherwise)
     {
         var end = NewLabel();
-        CompileWithin(new(_block, _handler) { Loop = (turn, end) }, _handler, body);
-        Emit(Op.Jump, turn);
+        CompileWithin(new(_block, _handler) { Loop = (loopStart, end) }, _handler, body);
+        Emit(Op.Jump, loopStart);
         MarkLabel(done);
         Compile(otherwise);
         MarkLabel(end);

@@ -3,7 +3,8 @@ using Interview.Judge.Running.Values;
 
 namespace Interview.Judge.Running.Compiling;
 
-/// <summary>Compiles one routine. The stack is empty between statements: what lives longer gets a variable.</summary>
+/// <summary>Compiles one routine.</summary>
+/// <remarks>The operand stack is empty between statements, so a value that lives longer gets a variable.</remarks>
 internal sealed partial class Compiler(Compilation compilation, Routine routine, Compiler? outer)
 {
     private readonly Pool _pool = compilation.Pool;
@@ -149,13 +150,13 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
             compilation.ReadsHandledError |= node is Name("exc_info") or Member(_, "exc_info") or Literal("exc_info");
         }
 
-        var before = _site;
+        var previousSite = _site;
         if (node.At.Line > 0)
         {
             _site = node;
         }
 
-        return before;
+        return previousSite;
     }
 
     private void Load(string name) => Emit(Op.LoadGlobal, _pool.Text(name));

@@ -12,9 +12,9 @@ internal static class FlowAnalysis
     public static int MaxStackDepth(Instruction[] instructions)
     {
         var seen = new bool[instructions.Length];
-        var open = new Stack<(int At, int Operands)>([(0, 0)]);
+        var pending = new Stack<(int At, int Operands)>([(0, 0)]);
         var maxDepth = 0;
-        while (open.TryPop(out var next))
+        while (pending.TryPop(out var next))
         {
             if (seen[next.At])
             {
@@ -28,17 +28,18 @@ internal static class FlowAnalysis
             if (instruction.Handler >= 0)
             {
                 // A handler starts with the exception as its only operand.
-                open.Push((instruction.Handler, 1));
+                pending.Push((instruction.Handler, 1));
             }
 
             if (instruction.Jumps)
             {
-                open.Push((instruction.Argument, instruction.Op == Op.Next ? after - 1 : after));
+                // When Next jumps, it drops the iterator and pushes no item.
+                pending.Push((instruction.Argument, instruction.Op == Op.Next ? after - 1 : after));
             }
 
             if (instruction.Continues)
             {
-                open.Push((next.At + 1, after));
+                pending.Push((next.At + 1, after));
             }
         }
 

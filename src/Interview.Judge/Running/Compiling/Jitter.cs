@@ -29,7 +29,7 @@ internal sealed partial class Jitter
             case AugmentedAssign(var target, _, var value): _flows.Add((GetName(target), value)); break;
             case Return(var value): _flows.Add((function, value)); break;
 
-            // A coin flip, such as random() < 0.5, is no token either.
+            // A call in a comparison, such as random() < 0.5, isn't used as a token, so it gets a fixed value too.
             case Binary(var op, Call draw, _)
                 when op is Operator.Less or Operator.LessOrEqual or Operator.Greater or Operator.GreaterOrEqual:
                 _calls.Add(draw);
@@ -70,7 +70,10 @@ internal sealed partial class Jitter
     private void FollowDelays()
     {
         var values = _flows.ToLookup(flow => flow.Name, flow => flow.Value, StringComparer.Ordinal);
-        var pending = new Stack<Expression>(values.Where(flow => DelayName.IsMatch(flow.Key)).SelectMany(flow => flow));
+        var delays = values.Where(flow => DelayName.IsMatch(flow.Key)).SelectMany(flow => flow);
+        var pending = new Stack<Expression>(delays);
+
+        // Never follow the empty name of unnamed expressions. This entry also tells Includes that the search has run.
         _followed.Add("");
         while (pending.TryPop(out var expression))
         {

@@ -7,9 +7,9 @@ namespace Interview.Judge.Running.Compiling;
 /// <summary>Matches the arguments of a call to the parameters of a function.</summary>
 internal sealed class Signature(List<Parameter> parameters)
 {
-    private readonly int _positional = parameters.Count(each => each.Kind == ParameterKind.Positional);
-    private readonly int _rest = parameters.FindIndex(each => each.Kind == ParameterKind.Rest);
-    private readonly int _keywords = parameters.FindIndex(each => each.Kind == ParameterKind.Keywords);
+    private readonly int _positionalCount = parameters.Count(each => each.Kind == ParameterKind.Positional);
+    private readonly int _restIndex = parameters.FindIndex(each => each.Kind == ParameterKind.Rest);
+    private readonly int _keywordsIndex = parameters.FindIndex(each => each.Kind == ParameterKind.Keywords);
 
     public int Count { get; } = parameters.Count;
 
@@ -17,31 +17,31 @@ internal sealed class Signature(List<Parameter> parameters)
     public void Bind(Machine machine, Definition function, in Arguments arguments, Span<Value> slots)
     {
         var given = arguments.Count;
-        for (var i = 0; i < given && i < _positional; i++)
+        for (var i = 0; i < given && i < _positionalCount; i++)
         {
             slots[i] = arguments[i];
         }
 
-        if (_rest >= 0)
+        if (_restIndex >= 0)
         {
-            slots[_rest] = machine.Heap.Allocate(Kind.Tuple, Math.Max(0, given - _positional));
-            for (var i = _positional; i < given; i++)
+            slots[_restIndex] = machine.Heap.Allocate(Kind.Tuple, Math.Max(0, given - _positionalCount));
+            for (var i = _positionalCount; i < given; i++)
             {
-                machine.Heap[slots[_rest], i - _positional] = arguments[i];
+                machine.Heap[slots[_restIndex], i - _positionalCount] = arguments[i];
             }
         }
-        else if (given > _positional)
+        else if (given > _positionalCount)
         {
             RefuseMissing(function, machine.ListMissingParameters(function, arguments[0]).FirstOrDefault());
-            var noun = _positional == 1 ? "argument" : "arguments";
+            var noun = _positionalCount == 1 ? "argument" : "arguments";
             var verb = given == 1 ? "was" : "were";
             throw machine.TypeError(
-                $"{function.Name}() takes {_positional} positional {noun} but {given} {verb} given");
+                $"{function.Name}() takes {_positionalCount} positional {noun} but {given} {verb} given");
         }
 
-        if (_keywords >= 0)
+        if (_keywordsIndex >= 0)
         {
-            slots[_keywords] = machine.NewDict();
+            slots[_keywordsIndex] = machine.NewDict();
         }
 
         for (var i = 0; i < arguments.Keywords.Length; i++)
@@ -78,9 +78,9 @@ internal sealed class Signature(List<Parameter> parameters)
 
             slots[at] = argument;
         }
-        else if (_keywords >= 0)
+        else if (_keywordsIndex >= 0)
         {
-            machine.Put(slots[_keywords], arguments.Keywords[index], argument);
+            machine.Put(slots[_keywordsIndex], arguments.Keywords[index], argument);
         }
         else
         {

@@ -21,7 +21,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
     private const int MaxModeledRequests = 5;
 
     public override ExpiryState Initial { get; } = new(
-        IsExpired: false, 0, 0, HasOthers: false, IsFresh: false);
+        IsExpired: false, Requests: 0, Computing: 0, HasOthers: false, IsFresh: false);
 
     public override ImmutableArray<Promise<ExpiryState>> Promises
     {

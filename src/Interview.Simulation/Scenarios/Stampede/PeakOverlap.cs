@@ -28,9 +28,9 @@ internal static class PeakOverlap
 
         var others = keys - 1;
         var chances = new List<double>();
-        var min = (int)(others * chance);
-        var chanceOfCount = Binomial.Exactly(others, min, chance);
-        for (var count = min; count <= others && chanceOfCount > Negligible; count++)
+        var minCount = (int)(others * chance);
+        var chanceOfCount = Binomial.Exactly(others, minCount, chance);
+        for (var count = minCount; count <= others && chanceOfCount > Negligible; count++)
         {
             chances.Add(chanceOfCount);
             chanceOfCount *= (others - count) * chance / ((count + 1) * (1 - chance));
@@ -45,6 +45,6 @@ internal static class PeakOverlap
             tailChance += chances[remaining];
         }
 
-        return min + remaining;
+        return minCount + remaining;
     }
 }

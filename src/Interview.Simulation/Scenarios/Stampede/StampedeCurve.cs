@@ -31,7 +31,8 @@ public sealed record StampedeCurve(
     public static StampedeCurve Of(Settings settings, ulong seed)
     {
         var model = new StampedeModel(settings);
-        var refreshes = model.DrawRefreshes(new Xoshiro256(seed)).Select(left => -left).Order().ToArray();
+        var secondsBeforeExpiry = model.DrawRefreshes(new Xoshiro256(seed));
+        var refreshes = secondsBeforeExpiry.Select(seconds => -seconds).Order().ToArray();
         var times = ListChartTimes(model, refreshes);
         return new(
             model.Refreshes.Rule,

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Simulation.Formulas;
 using Interview.Simulation.Formulas.Caching;
 using Interview.Simulation.Kernel;
-using Missing = Interview.Simulation.Formulas.Caching.Stampede;
+using StampedeFormulas = Interview.Simulation.Formulas.Caching.Stampede;
 
 namespace Interview.Simulation.Scenarios.Stampede;
 
@@ -16,7 +16,7 @@ internal sealed class StampedeModel
 
     private readonly double _remainingSeconds;
     private readonly ExpirySpread _spread;
-    private readonly (double Mean, double EarlyShare) _early;
+    private readonly (double Mean, double EarlyShare) _expectedRefreshes;
 
     public StampedeModel(Settings settings)
     {
@@ -30,8 +30,8 @@ internal sealed class StampedeModel
         _spread = new ExpirySpread(Keys, ttlSeconds, settings.Whole(StampedeScenario.Jitter) / 100.0);
         Refreshes = new EarlyRefreshes(
             new EarlyRefresh(RecomputeMs / 1000.0, (double)settings.Number(StampedeScenario.Beta)), Rate, ttlSeconds);
-        _early = Refreshes.Expected;
-        Misses = Missing.Misses(Rate, RecomputeMs);
+        _expectedRefreshes = Refreshes.Expected;
+        Misses = StampedeFormulas.Misses(Rate, RecomputeMs);
     }
 
     public int Rate { get; }
@@ -53,7 +53,7 @@ internal sealed class StampedeModel
     public double Recomputes => Policy switch
     {
         StampedeScenario.None => Misses.Value,
-        StampedeScenario.XFetch => _early.Mean,
+        StampedeScenario.XFetch => _expectedRefreshes.Mean,
         _ => 1,
     };
 
@@ -82,11 +82,11 @@ internal sealed class StampedeModel
             Refreshes.Rule.SampleChance(_remainingSeconds, Trials, new Xoshiro256(seed)));
         run.Fact(
             StampedeScenario.EarlyShare,
-            new DecimalValue(_early.EarlyShare, 4),
+            new DecimalValue(_expectedRefreshes.EarlyShare, 4),
             new FormulaStep(
                 "At least one request refreshes the value before it expires.",
                 "1 - product of (1 - exp(-t / (beta x delta))) over the requests = "
-                + $"{Figure.Format(_early.EarlyShare)}"));
+                + $"{Figure.Format(_expectedRefreshes.EarlyShare)}"));
         run.Fact(StampedeScenario.Spread, Number.ToFactValue(_spread.Seconds.Value, 2), _spread.Seconds.Steps);
         run.Fact(
             StampedeScenario.Expiries,
@@ -125,7 +125,7 @@ internal sealed class StampedeModel
     private FactValue Waiting() => Policy switch
     {
         StampedeScenario.StaleWhileRefresh => Number.ToFactValue(0),
-        StampedeScenario.XFetch => new DecimalValue((1 - _early.EarlyShare) * Misses.Value, 2),
+        StampedeScenario.XFetch => new DecimalValue((1 - _expectedRefreshes.EarlyShare) * Misses.Value, 2),
         _ => Number.ToFactValue(Misses.Value),
     };
 
@@ -136,7 +136,7 @@ internal sealed class StampedeModel
         [
             .. Misses.Steps,
             new("They wait only if no request has refreshed in time, at most until the expired value is computed.",
-                $"at most (1 - {Figure.Format(_early.EarlyShare)}) x {Misses.Value}"),
+                $"at most (1 - {Figure.Format(_expectedRefreshes.EarlyShare)}) x {Misses.Value}"),
         ],
         _ => [.. Misses.Steps, new("Each of them waits until the value is cached.", $"{Misses.Value}")],
     };
@@ -155,23 +155,23 @@ internal sealed class StampedeModel
     /// <summary>The formatted number of requests that arrive during a recomputation.</summary>
     private string MissesText => ProseNumber.Of(Misses.Value);
 
-    private string Milliseconds => $"{ProseNumber.Of(RecomputeMs)} ms";
+    private string RecomputeTimeText => $"{ProseNumber.Of(RecomputeMs)} ms";
 
     private string ExplainRecomputes() => Policy switch
     {
         StampedeScenario.None when !IsComputedOnce =>
-            $"The value takes {Milliseconds} to compute, and all {MissesText} requests that come meanwhile compute "
-            + "it too.",
+            $"The value takes {RecomputeTimeText} to compute, and all {MissesText} requests that come meanwhile "
+            + "compute it too.",
         StampedeScenario.XFetch when !IsComputedOnce =>
             $"Early refresh needs no lock, so while one request refreshes others decide to as well: "
             + $"{FormatCount(Recomputes)} recomputations on average instead of {MissesText}.",
         StampedeScenario.SingleFlight =>
-            $"One request computes the value, and in these {Milliseconds}, "
+            $"One request computes the value, and in these {RecomputeTimeText}, "
             + $"{ProseNumber.Count(Misses.Value - 1, "other request")} must wait for it.",
         StampedeScenario.StaleWhileRefresh =>
-            $"One request refreshes the value, and in these {Milliseconds}, "
+            $"One request refreshes the value, and in these {RecomputeTimeText}, "
             + $"{ProseNumber.Count(Misses.Value, "request")} can use the stale one.",
-        _ => $"No second request comes in the {Milliseconds} that the value takes to compute.",
+        _ => $"No second request comes in the {RecomputeTimeText} that the value takes to compute.",
     };
 
     private string ExplainStoreLoad()

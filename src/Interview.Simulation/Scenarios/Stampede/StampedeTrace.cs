@@ -11,7 +11,7 @@ internal sealed class StampedeTrace
     private const int Cache = 1;
     private const int Store = 2;
     private const int MaxShown = 5;
-    private const long Millisecond = 1000;
+    private const long MicrosecondsPerMillisecond = 1000;
 
     private readonly StampedeModel _model;
     private readonly TraceBuilder _trace = new(
@@ -57,7 +57,7 @@ internal sealed class StampedeTrace
         }
 
         AddOtherRequests(computing);
-        _trace.AtMicroseconds = _model.RecomputeMs * Millisecond;
+        _trace.AtMicroseconds = _model.RecomputeMs * MicrosecondsPerMillisecond;
         if (!_model.IsComputedOnce)
         {
             _trace.Add(
@@ -95,11 +95,11 @@ internal sealed class StampedeTrace
     {
         var refreshes = _model.DrawRefreshes(random);
         var first = refreshes[0];
-        foreach (var left in refreshes.Take(MaxShown))
+        foreach (var secondsLeft in refreshes.Take(MaxShown))
         {
-            _trace.AtMicroseconds = (long)Math.Round((first - left) * 1_000_000);
-            var why = left > 0
-                ? $"refreshes {ProseNumber.Rounded(left)} s before the expiry"
+            _trace.AtMicroseconds = (long)Math.Round((first - secondsLeft) * 1_000_000);
+            var why = secondsLeft > 0
+                ? $"refreshes {ProseNumber.Rounded(secondsLeft)} s before the expiry"
                 : "finds the value expired";
             Compute("A request", why);
         }
@@ -112,7 +112,7 @@ internal sealed class StampedeTrace
                 $"The store computes it for {ProseNumber.Count(hidden, "more request")} meanwhile.");
         }
 
-        _trace.AtMicroseconds = _model.RecomputeMs * Millisecond;
+        _trace.AtMicroseconds = _model.RecomputeMs * MicrosecondsPerMillisecond;
         if (!_model.IsComputedOnce)
         {
             _trace.Add(

@@ -14,8 +14,9 @@ internal sealed class CommitRun
     private const long StepMicroseconds = 10_000;
     private const long WaitMicroseconds = 500_000;
     private const int Replicas = 3;
+    private const ulong FirstVoteMask = 1;
 
-    private readonly string _point;
+    private readonly string _crashPoint;
     private readonly long _crashedAt;
     private readonly Trace _trace;
     private readonly ImmutableArray<int> _waiting;
@@ -23,7 +24,7 @@ internal sealed class CommitRun
     public CommitRun(Settings settings, ulong seed)
     {
         Options = ReadOptions(settings);
-        _point = settings.Text(TwoPhaseCommitScenario.Crash);
+        _crashPoint = settings.Text(TwoPhaseCommitScenario.Crash);
         var run = new TimedRun<CommitProcess, CommitMessage>(
             new CommitNode(Options), new TimedOptions(Options.Processes), seed, TimedRecordings.Trace);
         while (!IsAtPoint((Coordinator)run.States[0]) && run.Step())
@@ -52,7 +53,7 @@ internal sealed class CommitRun
 
     public CommitOptions Options { get; }
 
-    public bool HasCrash => _point != TwoPhaseCommitScenario.NoCrash;
+    public bool HasCrash => _crashPoint != TwoPhaseCommitScenario.NoCrash;
 
     /// <summary>How many participants have voted yes when the coordinator crashes.</summary>
     public int Voted { get; }
@@ -166,13 +167,13 @@ internal sealed class CommitRun
         return (waiting, blocked);
     }
 
-    private bool IsAtPoint(Coordinator coordinator) => _point switch
+    private bool IsAtPoint(Coordinator coordinator) => _crashPoint switch
     {
-        "p0" => true,
-        "p1" => coordinator.Votes == 1,
-        "p2" => coordinator.Votes == AllVotesMask,
-        "p3" => coordinator.Outcome == CommitDecision.Commit,
-        "p4" => coordinator.Told == 1,
+        TwoPhaseCommitScenario.BeforeVotes => true,
+        TwoPhaseCommitScenario.AfterFirstVote => coordinator.Votes == FirstVoteMask,
+        TwoPhaseCommitScenario.AfterLastVote => coordinator.Votes == AllVotesMask,
+        TwoPhaseCommitScenario.AfterLogging => coordinator.Outcome == CommitDecision.Commit,
+        TwoPhaseCommitScenario.AfterTellingOne => coordinator.Told == 1,
         _ => coordinator.Told == Options.Participants,
     };
 

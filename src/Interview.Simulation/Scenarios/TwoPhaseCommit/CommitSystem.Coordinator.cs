@@ -41,22 +41,24 @@ internal sealed partial class CommitSystem
 
     private string PointInWords => _crashPoint switch
     {
-        "p0" => "before it asks for votes",
-        "p1" => "after the first vote",
-        "p2" => "after the last vote",
-        "p3" => "after it has logged the decision",
-        "p4" => "after one participant has heard the decision",
+        TwoPhaseCommitScenario.BeforeVotes => "before it asks for votes",
+        TwoPhaseCommitScenario.AfterFirstVote => "after the first vote",
+        TwoPhaseCommitScenario.AfterLastVote => "after the last vote",
+        TwoPhaseCommitScenario.AfterLogging => "after it has logged the decision",
+        TwoPhaseCommitScenario.AfterTellingOne => "after one participant has heard the decision",
         _ => "after all participants have heard the decision",
     };
 
     private bool IsAtPoint(CommitState state) => _crashPoint switch
     {
-        "p0" => state.Mail.All(mail => mail == CommitMail.None),
-        "p1" => state.Mail.Count(mail => mail != CommitMail.None) == 1 && state.Votes != 0,
-        "p2" => state.Votes == AllParticipantsMask && state.Decision == CommitPart.Working,
-        "p3" => state is { Decision: CommitPart.Committed, Told: 0 },
-        "p4" => BitOperations.PopCount((uint)state.Told) == 1,
-        "p5" => state.Told == AllParticipantsMask,
+        TwoPhaseCommitScenario.BeforeVotes => state.Mail.All(mail => mail == CommitMail.None),
+        TwoPhaseCommitScenario.AfterFirstVote =>
+            state.Mail.Count(mail => mail != CommitMail.None) == 1 && state.Votes != 0,
+        TwoPhaseCommitScenario.AfterLastVote =>
+            state.Votes == AllParticipantsMask && state.Decision == CommitPart.Working,
+        TwoPhaseCommitScenario.AfterLogging => state is { Decision: CommitPart.Committed, Told: 0 },
+        TwoPhaseCommitScenario.AfterTellingOne => BitOperations.PopCount((uint)state.Told) == 1,
+        TwoPhaseCommitScenario.AfterTellingAll => state.Told == AllParticipantsMask,
         _ => false,
     };
 
@@ -64,10 +66,10 @@ internal sealed partial class CommitSystem
     private GuardedCommand<CommitState> Recover(CommitState state)
     {
         var decision = state.Decision == CommitPart.Committed ? CommitPart.Committed : CommitPart.Aborted;
-        var notified = state.Parts.Index()
+        var notifiedMask = state.Parts.Index()
             .Where(item => IsDecided(item.Item) || state.Mail[item.Index] == CommitMail.Decision)
             .Sum(item => BitOf(item.Index));
-        var next = state with { IsDown = false, Decision = decision, Told = notified };
+        var next = state with { IsDown = false, Decision = decision, Told = notifiedMask };
         var who = _isReplicated ? "another coordinator takes over" : "C starts again";
         var log = state.Decision == CommitPart.Committed
             ? "finds the decision to commit"
@@ -77,6 +79,6 @@ internal sealed partial class CommitSystem
 
     private static GuardedCommand<CommitState> SendDecision(CommitState state, int i) => Can(
         $"C tells {Name(i)} the decision",
-        With(state, i, CommitMail.Decision) with { Told = state.Told | BitOf(i) },
+        WithMail(state, i, CommitMail.Decision) with { Told = state.Told | BitOf(i) },
         writer => writer.Send(Coordinator, Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}."));
 }

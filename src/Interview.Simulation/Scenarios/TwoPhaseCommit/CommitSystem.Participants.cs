@@ -12,27 +12,27 @@ internal sealed partial class CommitSystem
         switch (state.Mail[i])
         {
             case CommitMail.None when state is { IsDown: false, Decision: CommitPart.Working }:
-                yield return Can($"C asks {name} for its vote", With(state, i, CommitMail.Question), writer =>
+                yield return Can($"C asks {name} for its vote", WithMail(state, i, CommitMail.Question), writer =>
                     writer.Send(Coordinator, name, $"C asks {name} for its vote."));
                 break;
             case CommitMail.Question:
                 yield return Can(
                     $"{name} votes yes",
-                    With(state, i, CommitMail.Vote) with { Parts = state.Parts.With(i, CommitPart.InDoubt) },
+                    WithMail(state, i, CommitMail.Vote) with { Parts = state.Parts.With(i, CommitPart.InDoubt) },
                     writer =>
                     {
-                        writer.Receive(i + 1, name, $"{name} is asked, and keeps its locks.");
-                        writer.Send(i + 1, name, $"{name} votes yes.");
+                        writer.Receive(LaneOf(i), name, $"{name} is asked, and keeps its locks.");
+                        writer.Send(LaneOf(i), name, $"{name} votes yes.");
                     });
                 break;
             case CommitMail.Vote:
-                yield return Arrive(state, i);
+                yield return DeliverVote(state, i);
                 break;
             case CommitMail.Decision:
                 yield return Can(
                     $"{name} learns the decision",
-                    With(state, i, CommitMail.Answered) with { Parts = state.Parts.With(i, state.Decision) },
-                    writer => writer.Receive(i + 1, name, $"{name} learns the decision: {Word(state.Decision)}."));
+                    WithMail(state, i, CommitMail.Answered) with { Parts = state.Parts.With(i, state.Decision) },
+                    writer => writer.Receive(LaneOf(i), name, $"{name} learns the decision: {Word(state.Decision)}."));
                 break;
         }
 
@@ -48,28 +48,28 @@ internal sealed partial class CommitSystem
         }
     }
 
-    private static GuardedCommand<CommitState> Arrive(CommitState state, int i)
+    private static GuardedCommand<CommitState> DeliverVote(CommitState state, int i)
     {
         var name = Name(i);
         if (state.IsDown)
         {
-            return Can($"the vote of {name} finds C down", With(state, i, CommitMail.Answered), writer =>
+            return Can($"the vote of {name} finds C down", WithMail(state, i, CommitMail.Answered), writer =>
                 writer.Drop(Coordinator, name, $"The vote of {name} finds C down."));
         }
 
         return Can(
             $"C receives the vote of {name}",
-            With(state, i, CommitMail.Answered) with { Votes = state.Votes | BitOf(i) },
+            WithMail(state, i, CommitMail.Answered) with { Votes = state.Votes | BitOf(i) },
             writer => writer.Receive(Coordinator, name, $"C receives the vote of {name}."));
     }
 
-    private static CommitState With(CommitState state, int i, CommitMail mail) =>
+    private static CommitState WithMail(CommitState state, int i, CommitMail mail) =>
         state with { Mail = state.Mail.With(i, mail) };
 
     /// <summary>Returns a participant's options while the coordinator is down.</summary>
     private IEnumerable<GuardedCommand<CommitState>> GetOutageCommands(CommitState state, int i)
     {
-        var aborts = $"{Name(i)} aborts on its own";
+        var abortName = $"{Name(i)} aborts on its own";
         if (!state.IsDown || state.Mail[i] is not (CommitMail.None or CommitMail.Answered))
         {
             yield break;
@@ -78,11 +78,12 @@ internal sealed partial class CommitSystem
         if (state.Parts[i] == CommitPart.Working)
         {
             yield return Can(
-                aborts, state with { Parts = state.Parts.With(i, CommitPart.Aborted) }, i + 1, TraceEventKind.Timer);
+                abortName, state with { Parts = state.Parts.With(i, CommitPart.Aborted) }, LaneOf(i),
+                TraceEventKind.Timer);
         }
         else if (state.Parts[i] == CommitPart.InDoubt)
         {
-            yield return Cannot(aborts, state, "It has voted yes: only the decision can free its locks.");
+            yield return Cannot(abortName, state, "It has voted yes: only the decision can free its locks.");
             yield return AskPeers(state, i);
         }
     }
@@ -95,7 +96,9 @@ internal sealed partial class CommitSystem
             return Cannot(name, state, "With these settings, participants can't contact each other.");
         }
 
-        var peers = Enumerable.Range(0, _count).Where(other => state.Parts[other] != CommitPart.InDoubt).ToArray();
+        var peers = Enumerable.Range(0, _participantCount)
+            .Where(other => state.Parts[other] != CommitPart.InDoubt)
+            .ToArray();
         if (peers.Length == 0)
         {
             return Cannot(name, state, "All are in doubt, so no participant can help.");
@@ -109,9 +112,10 @@ internal sealed partial class CommitSystem
             var reaction = state.Parts[peer] == CommitPart.Working
                 ? $"{Name(peer)} has not voted, and aborts."
                 : $"{Name(peer)} knows the decision.";
-            writer.Exchange(i + 1, peer + 1, $"{Name(i)} asks {Name(peer)}.", reaction);
+            writer.Exchange(LaneOf(i), LaneOf(peer), $"{Name(i)} asks {Name(peer)}.", reaction);
             writer.Exchange(
-                peer + 1, i + 1, $"{Name(peer)} answers: {Word(outcome)}.", $"{Name(i)} has {Word(outcome)} too.");
+                LaneOf(peer), LaneOf(i), $"{Name(peer)} answers: {Word(outcome)}.",
+                $"{Name(i)} has {Word(outcome)} too.");
         });
     }
 }

@@ -14,7 +14,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
 {
     private const int Coordinator = 0;
 
-    private readonly int _count;
+    private readonly int _participantCount;
     private readonly string _crashPoint;
     private readonly bool _peersTalk;
     private readonly bool _isReplicated;
@@ -27,12 +27,12 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
                     .Select(i => new Lane($"P{i}", "participant")),
             ])
     {
-        _count = Lanes.Length - 1;
+        _participantCount = Lanes.Length - 1;
         _crashPoint = settings.Text(TwoPhaseCommitScenario.Crash);
         _peersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers);
         _isReplicated = settings.IsOn(TwoPhaseCommitScenario.Replicated);
         Initial = new(
-            Sequence.Repeat(_count, CommitPart.Working), Sequence.Repeat(_count, CommitMail.None),
+            Sequence.Repeat(_participantCount, CommitPart.Working), Sequence.Repeat(_participantCount, CommitMail.None),
             Votes: 0, Told: 0, Decision: CommitPart.Working, IsDown: false, HasCrashed: false);
     }
 
@@ -51,7 +51,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
                 + "abort, and the locks stay."),
     ];
 
-    private int AllParticipantsMask => (1 << _count) - 1;
+    private int AllParticipantsMask => (1 << _participantCount) - 1;
 
     public override IEnumerable<StateChange> Shown(CommitState state, int lane)
     {
@@ -70,7 +70,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
 
     public override IEnumerable<GuardedCommand<CommitState>> Commands(CommitState state) =>
     [
-        .. Enumerable.Range(0, _count).SelectMany(i => GetParticipantCommands(state, i)),
+        .. Enumerable.Range(0, _participantCount).SelectMany(i => GetParticipantCommands(state, i)),
         .. Decide(state),
         state.IsDown ? Recover(state) : Crash(state),
     ];
@@ -81,6 +81,8 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
         state.Parts.IndexOf(CommitPart.Committed) >= 0 && state.Parts.IndexOf(CommitPart.Aborted) >= 0;
 
     private static int BitOf(int participant) => 1 << participant;
+
+    private static int LaneOf(int participant) => participant + 1;
 
     private static string Word(CommitPart part) => part switch
     {

@@ -10,13 +10,17 @@ namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 internal static class ThreePhaseOutcome
 {
     private const long SettleMicroseconds = 5_000_000;
+    private const int Coordinator = 0;
+    private const int FirstParticipant = 1;
 
     /// <summary>Returns the outcome if the coordinator crashes permanently.</summary>
-    public static string RunCrash(Settings settings) => Compute(settings, (at, _) => ScheduledFault.Crash(at, 0));
+    public static string RunCrash(Settings settings) =>
+        Compute(settings, (at, _) => ScheduledFault.Crash(at, Coordinator));
 
     /// <summary>Returns the outcome if the coordinator and first participant are partitioned from the rest.</summary>
     public static string RunPartition(Settings settings) => Compute(
-        settings, (at, processes) => ScheduledFault.Partition(at, Partitions.Split(processes, 0, 1)));
+        settings,
+        (at, processes) => ScheduledFault.Partition(at, Partitions.Split(processes, Coordinator, FirstParticipant)));
 
     private static string Compute(Settings settings, Func<long, int, ScheduledFault> fault)
     {
@@ -24,7 +28,7 @@ internal static class ThreePhaseOutcome
         var point = settings.Text(TwoPhaseCommitScenario.Crash);
         var run = new TimedRun<ThreePhaseProcess, ThreePhaseMessage>(
             new ThreePhaseNode(participants), new TimedOptions(participants + 1), seed: 1);
-        while (!IsAt(point, run.States[0], participants) && run.Step())
+        while (!IsAt(point, run.States[Coordinator], participants) && run.Step())
         {
         }
 
@@ -39,16 +43,17 @@ internal static class ThreePhaseOutcome
             return "some commit and some abort";
         }
 
-        return run.States[1].Phase == ThreePhase.Committed ? "commit" : "abort";
+        return run.States[FirstParticipant].Phase == ThreePhase.Committed ? "commit" : "abort";
     }
 
     private static bool IsAt(string point, ThreePhaseProcess coordinator, int participants) => point switch
     {
-        "p1" => BitOperations.PopCount(coordinator.Answers) == 1,
-        "p2" => coordinator.Phase == ThreePhase.PreCommitted,
-        "p3" => coordinator.Phase == ThreePhase.Committed,
-        "p4" => coordinator is { Phase: ThreePhase.Committed, Sent: 1 },
-        "p5" => coordinator.Phase == ThreePhase.Committed && coordinator.Sent == participants,
+        TwoPhaseCommitScenario.AfterFirstVote => BitOperations.PopCount(coordinator.Answers) == 1,
+        TwoPhaseCommitScenario.AfterLastVote => coordinator.Phase == ThreePhase.PreCommitted,
+        TwoPhaseCommitScenario.AfterLogging => coordinator.Phase == ThreePhase.Committed,
+        TwoPhaseCommitScenario.AfterTellingOne => coordinator is { Phase: ThreePhase.Committed, Sent: 1 },
+        TwoPhaseCommitScenario.AfterTellingAll =>
+            coordinator.Phase == ThreePhase.Committed && coordinator.Sent == participants,
         _ => true,
     };
 }

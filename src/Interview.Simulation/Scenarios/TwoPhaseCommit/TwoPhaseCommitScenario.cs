@@ -13,6 +13,14 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
     internal const string Replicated = "replicated";
     internal const string NoCrash = "none";
 
+    // The points at which the coordinator can crash.
+    internal const string BeforeVotes = "p0";
+    internal const string AfterFirstVote = "p1";
+    internal const string AfterLastVote = "p2";
+    internal const string AfterLogging = "p3";
+    internal const string AfterTellingOne = "p4";
+    internal const string AfterTellingAll = "p5";
+
     /// <inheritdoc/>
     public string Id => "two-phase-commit";
 
@@ -31,7 +39,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
         new OneOf(
             Crash, "Coordinator crash",
             "It logs its decision after the last vote, and before it tells any participant. It's back 5 s later.",
-            ["p3", "p0", "p1", "p2", "p4", "p5", NoCrash]),
+            [AfterLogging, BeforeVotes, AfterFirstVote, AfterLastVote, AfterTellingOne, AfterTellingAll, NoCrash]),
         new Switch(
             Peers, "Peers may talk", "A participant in doubt also asks the other participants.", false),
         new Switch(
@@ -60,7 +68,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
             "A participant that knows the decision can share it, and one that has not voted can abort. It does not "
             + "help if all have voted and none knows the decision. Each participant also has to know the others.",
             $"{Peers}={Switch.On}",
-            $"{Crash}=p4"),
+            $"{Crash}={AfterTellingOne}"),
         new(
             "Three-phase commit",
             "A pre-commit round tells all participants that all have voted yes, so that survivors can decide "

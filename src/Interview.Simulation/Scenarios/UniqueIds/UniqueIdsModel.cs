@@ -52,7 +52,7 @@ internal sealed class UniqueIdsModel
     {
         UniqueIdsScenario.Clock => Rate * SetBackMs,
         UniqueIdsScenario.SameNumber => Rate * RunMs,
-        UniqueIdsScenario.Random => Ids * (Ids - 1.0) / 2 * Share,
+        UniqueIdsScenario.Random => Ids * (Ids - 1.0) / 2 * ChancePerId,
         UniqueIdsScenario.RegionCounter => Ids - LargestCount,
         _ => 0,
     };
@@ -92,7 +92,7 @@ internal sealed class UniqueIdsModel
     private int LargestCount => (Ids + Servers - 1) / Servers;
 
     /// <summary>The probability of one particular random ID. A power of two, so exact as a double.</summary>
-    private double Share => Math.ScaleB(1, -Bits);
+    private double ChancePerId => Math.ScaleB(1, -Bits);
 
     /// <summary>Formats a count with thousands separators, such as <c>1,000</c>.</summary>
     public static string Text(double count) => Figure.Grouped(count, 0);
@@ -146,10 +146,10 @@ internal sealed class UniqueIdsModel
     private double OddsOfEqualPair()
     {
         var odds = 0.0;
-        var share = Share;
-        for (var before = 1; before < Ids; before++)
+        var chancePerId = ChancePerId;
+        for (var earlierIds = 1; earlierIds < Ids; earlierIds++)
         {
-            odds += (1 - odds) * Math.Min(1, before * share);
+            odds += (1 - odds) * Math.Min(1, earlierIds * chancePerId);
         }
 
         return odds;

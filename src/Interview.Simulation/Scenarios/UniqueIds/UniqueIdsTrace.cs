@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.UniqueIds;
 internal static class UniqueIdsTrace
 {
     private const int Database = 0;
-    private const int First = 1;
+    private const int FirstServer = 1;
 
     public static Trace Build(UniqueIdsModel model)
     {
@@ -32,12 +32,14 @@ internal static class UniqueIdsTrace
         {
             AtMicroseconds = 0,
         };
-        Save(trace, First, "Server A saves an order with the ID 0-1-0.", "The database stores it.", 0);
         Save(
-            trace, First + 1, "Server B saves an order with the ID 0-1-0.", "Another order already has this ID.", 1);
+            trace, FirstServer, "Server A saves an order with the ID 0-1-0.", "The database stores it.", duplicates: 0);
+        Save(
+            trace, FirstServer + 1, "Server B saves an order with the ID 0-1-0.", "Another order already has this ID.",
+            duplicates: 1);
         trace.AtMicroseconds = (UniqueIdsModel.RunMs - 1) * 1000;
         Save(
-            trace, First + 1,
+            trace, FirstServer + 1,
             $"Server B continues with the IDs of server A, up to {UniqueIdsModel.RunMs - 1}-1-{model.Rate - 1}.",
             "Other orders already have these IDs.",
             model.Duplicates);
@@ -48,12 +50,12 @@ internal static class UniqueIdsTrace
     {
         var trace = new TraceBuilder([new Lane("database", "database"), new Lane("server", "server")]);
         Save(
-            trace, First, $"The server saves an order with an ID of {model.Bits} random bits.",
-            "The database stores it.", 0);
+            trace, FirstServer, $"The server saves an order with an ID of {model.Bits} random bits.",
+            "The database stores it.", duplicates: 0);
         if (model.Ids > 1)
         {
             trace.Deliver(
-                First, Database,
+                FirstServer, Database,
                 $"It draws an ID for each of the others. In total, that's {UniqueIdsModel.Text(model.Ids)}.",
                 "Any two of them can be the same.");
         }
@@ -77,13 +79,13 @@ internal static class UniqueIdsTrace
             var id = isBlocks ? (index * model.Block) + 1 : 1;
             if (isBlocks)
             {
-                Grant(trace, First + index, who, id, model.Block);
+                Grant(trace, FirstServer + index, who, id, model.Block);
             }
 
             var isTaken = index > 0 && !isBlocks;
             var sending = $"{who} saves an order with the ID {UniqueIdsModel.Text(id)}.";
             var receipt = isTaken ? "Another order already has this ID." : "The database stores it.";
-            Save(trace, First + index, sending, receipt, duplicates: isTaken ? index : 0);
+            Save(trace, FirstServer + index, sending, receipt, duplicates: isTaken ? index : 0);
         }
 
         if (model.Ids > model.Servers)
@@ -100,7 +102,7 @@ internal static class UniqueIdsTrace
         var receipt = isBlocks
             ? $"{UniqueIdsModel.Text(model.OutOfOrder)} of them got a smaller ID than an earlier order."
             : $"For {UniqueIdsModel.Text(model.Duplicates)} of them, another order already has the ID.";
-        Save(trace, First, sending, receipt, model.Duplicates);
+        Save(trace, FirstServer, sending, receipt, model.Duplicates);
     }
 
     private static void Grant(TraceBuilder trace, int lane, string who, int first, int block)

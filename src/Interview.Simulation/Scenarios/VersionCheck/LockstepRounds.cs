@@ -9,6 +9,8 @@ namespace Interview.Simulation.Scenarios.VersionCheck;
 /// <param name="ReadsAgain">Whether a retry reads the new version; a blind one keeps sending the old version.</param>
 internal sealed record LockstepRounds(int Writers, int? Retries, bool ReadsAgain)
 {
+    private const int MaxTermsWrittenOut = 5;
+
     /// <summary>The number of writers that succeed, at most one per round.</summary>
     public int Successes => ReadsAgain ? Math.Min(Writers, (Retries ?? Writers) + 1) : 1;
 
@@ -42,7 +44,7 @@ internal sealed record LockstepRounds(int Writers, int? Retries, bool ReadsAgain
 
             var perRound = Enumerable.Range(0, rounds).Select(Unfinished).ToImmutableArray();
             var sum = perRound.Sum();
-            var formula = perRound.Length <= 5
+            var formula = perRound.Length <= MaxTermsWrittenOut
                 ? string.Join(" + ", perRound.Select(Text))
                 : $"{Text(perRound[0])} + {Text(perRound[1])} + ... + {Text(perRound[^1])}";
             var explanation = ReadsAgain

@@ -7,6 +7,12 @@ namespace Interview.Simulation.Scenarios.VersionCheck;
 /// <summary>The facts of the scenario <c>version-check</c>: over all schedules, and in lockstep.</summary>
 internal static class VersionCheckFacts
 {
+    /// <summary>Each writer takes two steps: a read and a conditional write.</summary>
+    private const int StepsPerWriter = 2;
+
+    /// <summary>The index of the program's <c>stored</c> counter, which counts the successful writes.</summary>
+    private const int StoredCounter = 0;
+
     public static readonly ImmutableArray<FactDefinition> Definitions =
     [
         new("schedules", "Interleavings", "How many ways the reads and writes can interleave.", string.Empty),
@@ -34,7 +40,9 @@ internal static class VersionCheckFacts
         else
         {
             builder.Fact(
-                "schedules", new WholeValue((int)space.Total), Interleavings.Count(rounds.Writers, 2).Steps);
+                "schedules",
+                new WholeValue((int)space.Total),
+                Interleavings.Count(rounds.Writers, StepsPerWriter).Steps);
         }
 
         builder.Fact("all-succeed", Succeeding(space, rounds.Writers), ExplainCount(space, rounds.Writers));
@@ -77,7 +85,7 @@ internal static class VersionCheckFacts
 
     private static FactValue Succeeding(ScheduleSpace? space, int count) => space is null
         ? TooMany
-        : new WholeValue((int)space.CountWhere(state => state.Counters[0] == count));
+        : new WholeValue((int)space.CountWhere(state => state.Counters[StoredCounter] == count));
 
     private static ImmutableArray<FormulaStep> ExplainCount(ScheduleSpace? space, int count)
     {

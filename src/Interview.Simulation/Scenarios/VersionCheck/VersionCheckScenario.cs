@@ -19,6 +19,10 @@ public sealed class VersionCheckScenario : IPlayableScenario
     internal const string Unlimited = "unlimited";
     internal const int MaxScheduledWriters = 4;
 
+    // The indexes of the shared variable and the counter that BuildSystem declares.
+    private const int VersionVariable = 0;
+    private const int StoredCounter = 0;
+
     /// <inheritdoc/>
     public string Id => "version-check";
 
@@ -102,8 +106,8 @@ public sealed class VersionCheckScenario : IPlayableScenario
         var triesAgain = settings.Text(Arrival) == Lockstep && rounds.Successes == rounds.Writers;
         var system = BuildSystem(writers, triesAgain);
         return system.ToModel(
-            system.InTheEnd("based-on-newest", state => state.Values[0] == state.Counters[0]),
-            system.InTheEnd("all-stored", state => state.Counters[0] == writers));
+            system.InTheEnd("based-on-newest", state => state.Values[VersionVariable] == state.Counters[StoredCounter]),
+            system.InTheEnd("all-stored", state => state.Counters[StoredCounter] == writers));
     }
 
     /// <inheritdoc/>

@@ -30,19 +30,19 @@ internal static class VersionCheckTrace
         var shownRounds = Math.Min(shown, rounds.Rounds ?? shown);
         for (var round = 0; round < shownRounds; round++)
         {
-            var first = Math.Min(round, rounds.Successes);
+            var firstUnfinished = Math.Min(round, rounds.Successes);
             var readsVersion = rounds.ReadsAgain || round == 0;
             trace.AtMicroseconds = round * thinkMs * 1000L;
-            for (var writer = first; readsVersion && writer < shown; writer++)
+            for (var writer = firstUnfinished; readsVersion && writer < shown; writer++)
             {
                 Read(trace, writer, round);
             }
 
             trace.AtMicroseconds = (round + 1) * thinkMs * 1000L;
             var version = rounds.ReadsAgain ? round : 0;
-            for (var writer = first; writer < shown; writer++)
+            for (var writer = firstUnfinished; writer < shown; writer++)
             {
-                Attempt(trace, store, writer, version, matches: readsVersion && writer == first);
+                Attempt(trace, store, writer, version, matches: readsVersion && writer == firstUnfinished);
             }
         }
 
@@ -63,17 +63,18 @@ internal static class VersionCheckTrace
     private static void Attempt(TraceBuilder trace, int store, int writer, int version, bool matches)
     {
         var name = GetWriterName(writer + 1);
-        var old = version.ToString(CultureInfo.InvariantCulture);
+        var expected = version.ToString(CultureInfo.InvariantCulture);
         var next = (version + 1).ToString(CultureInfo.InvariantCulture);
-        var sent = trace.Add(writer, TraceEventKind.Send, $"{name} writes where the version is {old}.");
+        var sent = trace.Add(writer, TraceEventKind.Send, $"{name} writes where the version is {expected}.");
         if (matches)
         {
             trace.Receive(
-                store, sent, $"Version {old} matches: {name}'s value is stored.", new StateChange("version", next));
+                store, sent, $"Version {expected} matches: {name}'s value is stored.",
+                new StateChange("version", next));
         }
         else
         {
-            trace.Receive(store, sent, $"The version is past {old}: {name} changes 0 rows.");
+            trace.Receive(store, sent, $"The version is past {expected}: {name} changes 0 rows.");
         }
     }
 

@@ -18,6 +18,7 @@ public sealed class WriteSkewScenario : IPlayableScenario
     internal const string CounterRow = "counter-row";
 
     private const int Trials = 5_000;
+    private const int StepsPerDoctor = 2;
 
     /// <inheritdoc/>
     public string Id => "write-skew";
@@ -113,7 +114,10 @@ public sealed class WriteSkewScenario : IPlayableScenario
             ? ProgramRun.Of(system, wrong.Turns)
             : ProgramRun.InTurn(system);
         return new RunBuilder(this, settings, seed)
-            .Fact("schedules", new WholeValue((int)space.Total), Interleavings.Count(settings.Whole(Doctors), 2).Steps)
+            .Fact(
+                "schedules",
+                new WholeValue((int)space.Total),
+                Interleavings.Count(settings.Whole(Doctors), StepsPerDoctor).Steps)
             .Fact("violations", new WholeValue((int)space.Wrong), ExplainCount("on call = 0", $"{space.Wrong}"))
             .Fact(
                 "violation-share",
