@@ -54,12 +54,18 @@ public static class Exporting
 public sealed record Export(string Format, int Written, ImmutableArray<Loss> Losses)
 {
     /// <summary>The warnings: one per skipped question, and one per unsupported feature.</summary>
-    public IEnumerable<string> Sentences =>
-        Losses.Where(loss => loss.IsLeftOut)
-            .Select(loss => $"{Format}: {loss.Question} {loss.What} and was skipped.")
-            .Concat(Losses.Where(loss => !loss.IsLeftOut)
-                .GroupBy(loss => loss.What, StringComparer.Ordinal)
-                .Select(group => DescribeLoss(group.Key, [.. group.Select(loss => loss.Question)])));
+    public IEnumerable<string> Sentences
+    {
+        get
+        {
+            var skippedQuestions = Losses.Where(loss => loss.IsLeftOut)
+                .Select(loss => $"{Format}: {loss.Question} {loss.What} and was skipped.");
+            var lostFeatures = Losses.Where(loss => !loss.IsLeftOut)
+                .GroupBy(loss => loss.What, loss => loss.Question, StringComparer.Ordinal)
+                .Select(questions => DescribeLoss(questions.Key, [.. questions]));
+            return skippedQuestions.Concat(lostFeatures);
+        }
+    }
 
     private string DescribeLoss(string what, ImmutableArray<string> questions) => questions is [var only]
         ? $"{Format} doesn't support {what}: {only} is affected."

@@ -84,7 +84,7 @@ internal static partial class FormatDetector
             return "csv";
         }
 
-        if (MarkdownOnlyRegex().Count(text) > GiftRegex().Count(text) && !HasTabs(text))
+        if (MarkdownOnlyRegex().Count(text) > GiftRegex().Count(text) && !MostLinesHaveTabs(text))
         {
             return "markdown";
         }
@@ -94,7 +94,7 @@ internal static partial class FormatDetector
             return "aiken";
         }
 
-        if (HasTabs(text) && GiftRegex().Count(text) * 2 <= text.AsSpan().Count('\n'))
+        if (MostLinesHaveTabs(text) && !IsMostlyGift(text))
         {
             return "csv";
         }
@@ -107,7 +107,9 @@ internal static partial class FormatDetector
         return MarkdownList.Detect(text, new ImportCollector()) is null ? "csv" : "markdown";
     }
 
-    private static bool HasTabs(string text)
+    private static bool IsMostlyGift(string text) => GiftRegex().Count(text) * 2 > text.AsSpan().Count('\n');
+
+    private static bool MostLinesHaveTabs(string text)
     {
         var lines = text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         return lines.Count(line => line.Contains('\t', StringComparison.Ordinal)) * 2 > lines.Length;

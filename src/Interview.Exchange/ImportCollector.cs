@@ -17,7 +17,7 @@ internal sealed class ImportCollector(
     private const int MaxNameLength = 60;
 
     private readonly List<Note> _notes = [];
-    private readonly HashSet<Note> _known = [];
+    private readonly HashSet<Note> _seenNotes = [];
     private readonly List<UnusedText> _unused = [];
     private int _attempts;
 
@@ -164,7 +164,7 @@ internal sealed class ImportCollector(
     public void Note(int line, string what)
     {
         var note = new Note(line, _notes.Count < MaxNotes ? what : "From here on, there are too many notes to list.");
-        if (_notes.Count <= MaxNotes && _known.Add(note))
+        if (_notes.Count <= MaxNotes && _seenNotes.Add(note))
         {
             _notes.Add(note);
         }

@@ -31,7 +31,7 @@ public static class Importing
         var reader = new ImportReader(module, defaults, progress) { Format = ExchangeFormats.Find(format).Name };
         var import = reader.Read(input, "");
 
-        // Notes are all that the caller sees, so a loss that no note covers gets one.
+        // The caller sees only the notes, so add a note for any unused text that doesn't have one.
         var notedLines = import.Notes.Select(note => note.Line).ToHashSet();
         var losses = import.Unused
             .Where(text => !text.Reason.IsExpected && !IsNoted(text))

@@ -22,7 +22,8 @@ internal static partial class QuestionSource
     /// <summary>Sets a front matter value. A null or empty value removes the key.</summary>
     public static string SetField(string source, string key, string? value)
     {
-        if (FrontMatter.Split(source) is not ({ } keys, var body))
+        var (keys, body) = FrontMatter.Split(source);
+        if (keys is null)
         {
             return source;
         }

@@ -30,7 +30,7 @@ internal sealed partial class AikenReader(ImportCollector collector)
                 FinishQuestion(key, number, remarks);
                 place += remarks.Length;
             }
-            else if (_prompt.Count > 0 && OptionRegex().Match(line) is { Success: true } option && IsNext(option))
+            else if (_prompt.Count > 0 && OptionRegex().Match(line) is { Success: true } option && IsOption(option))
             {
                 _options.Add((char.ToUpperInvariant(line[0]), option.Groups["text"].Value));
                 _source.Add(new SourceText(number, line));
@@ -48,12 +48,12 @@ internal sealed partial class AikenReader(ImportCollector collector)
         }
     }
 
-    // A question may begin with "Answer:" as well.
+    // A prompt may also begin with "Answer:", so before any option, only the uppercase form is an answer line.
     private bool IsAnswer(string line) =>
         _options.Count > 0 || line.StartsWith(AikenFormat.Answer, StringComparison.Ordinal);
 
     // "U.S." or a lowercase letter starts an option only if it's the next letter in sequence.
-    private bool IsNext(Match option) =>
+    private bool IsOption(Match option) =>
         (option.Groups["blank"].Length > 0 && char.IsUpper(option.Value[0]))
         || char.ToUpperInvariant(option.Value[0]) == AikenFormat.Letter(_options.Count);
 
@@ -109,7 +109,7 @@ internal sealed partial class AikenReader(ImportCollector collector)
     // "A, C" and "AC" are two letters. In "B. 2" the first letter counts.
     private static IEnumerable<char> ParseLetters(string answer)
     {
-        if (ListedRegex().IsMatch(answer) || IsAscendingCapitals(answer))
+        if (LetterListRegex().IsMatch(answer) || IsAscendingCapitals(answer))
         {
             return answer.ToUpperInvariant().Replace("AND", "", StringComparison.Ordinal).Where(char.IsAsciiLetter);
         }
@@ -134,7 +134,7 @@ internal sealed partial class AikenReader(ImportCollector collector)
     [GeneratedRegex(
         @"^[A-Za-z]([\s,;/&+]+((?i:and)\s+)?[A-Za-z])+\.?$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex ListedRegex();
+    private static partial Regex LetterListRegex();
 
     [GeneratedRegex(
         @"^[A-Za-z][.)](?<blank>\s*)(?<text>\S.*)$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]

@@ -5,18 +5,18 @@ namespace Interview.Exchange.Anki;
 /// <summary>The fields that a note type's cards show (Anki manual, "Field Replacements").</summary>
 internal sealed partial class AnkiCards
 {
-    private readonly HashSet<string> _asked;
-    private readonly HashSet<string> _shown;
-    private readonly HashSet<string> _named;
+    private readonly HashSet<string> _frontFields;
+    private readonly HashSet<string> _shownFields;
+    private readonly HashSet<string> _referencedFields;
 
     private AnkiCards(IReadOnlyList<(string Front, string Back)> templates)
     {
         var all = templates.SelectMany(card => FieldRegex().Matches($"{card.Front}\n{card.Back}")).ToList();
-        _named = Names(all);
-        _shown = Names(all.Where(field => !field.Groups["switch"].Success));
+        _referencedFields = Names(all);
+        _shownFields = Names(all.Where(field => !field.Groups["switch"].Success));
 
         var firstFront = ScriptRegex().Replace(templates[0].Front, "");
-        _asked = Names(FieldRegex().Matches(firstFront).Where(field =>
+        _frontFields = Names(FieldRegex().Matches(firstFront).Where(field =>
             !field.Groups["switch"].Success && !HiddenRegex().IsMatch(field.Groups["filters"].Value)));
     }
 
@@ -31,15 +31,17 @@ internal sealed partial class AnkiCards
         IEnumerable<(string Name, string Html)> fields, Action<string> lose)
     {
         var all = fields.ToList();
-        foreach (var field in all.Where(field => !_named.Contains(field.Name) && field.Html.Trim().Length > 0))
+        var unreferenced = all.Where(field => !_referencedFields.Contains(field.Name) && field.Html.Trim().Length > 0);
+        foreach (var field in unreferenced)
         {
             lose($"The field \"{field.Name}\" isn't on any card and was skipped.");
         }
 
         // Some cards have their answer on the front, too, and hide it there.
-        var shown = all.FindAll(field => _shown.Contains(field.Name));
-        var asked = shown.FindAll(field => _asked.Contains(field.Name));
-        var front = asked.Count > 0 && asked.Count < shown.Count ? asked : [.. shown.Take(1)];
+        var shown = all.FindAll(field => _shownFields.Contains(field.Name));
+        var asked = shown.FindAll(field => _frontFields.Contains(field.Name));
+        var hasBothSides = asked.Count > 0 && asked.Count < shown.Count;
+        var front = hasBothSides ? asked : [.. shown.Take(1)];
         return (
             string.Concat(front.Select(field => $"<div>{field.Html}</div>")),
             shown.Except(front).Select(field => field.Html));

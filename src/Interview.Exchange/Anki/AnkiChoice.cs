@@ -62,13 +62,14 @@ internal static partial class AnkiChoice
     // Accepts "1 0 1", "A, C", "1, 3", or an option's text. Empty if unrecognized or ambiguous.
     private static HashSet<int> ParseCorrect(string key, List<(string Name, string Html)> options)
     {
-        var signs = key.Where(sign => !char.IsWhiteSpace(sign) && sign is not (',' or ';')).ToList();
-        if (signs.Count > 1 && signs.TrueForAll(sign => sign is '0' or '1'))
+        var symbols = key.Where(symbol => !char.IsWhiteSpace(symbol) && symbol is not (',' or ';')).ToList();
+        var isBitMask = symbols.Count > 1 && symbols.TrueForAll(symbol => symbol is '0' or '1');
+        if (isBitMask)
         {
-            return [.. signs.Index().Where(sign => sign.Item == '1').Select(sign => sign.Index)];
+            return [.. symbols.Index().Where(symbol => symbol.Item == '1').Select(symbol => symbol.Index)];
         }
 
-        var places = FindOptions(signs, options);
+        var places = FindOptions(symbols, options);
         var placeByText = key.Length == 0 ? -1 : options.FindIndex(option => Markdown.WithoutTags(option.Html) == key);
         if (placeByText < 0)
         {
@@ -79,17 +80,17 @@ internal static partial class AnkiChoice
         return isUnambiguous ? [placeByText] : [];
     }
 
-    // A sign is either the last character of a field's name or the letter of an option's position.
-    private static HashSet<int> FindOptions(List<char> signs, List<(string Name, string Html)> options)
+    // A symbol is either the last character of a field's name or the letter of an option's position.
+    private static HashSet<int> FindOptions(List<char> symbols, List<(string Name, string Html)> options)
     {
-        var named = signs.Select(sign => options.FindIndex(option => option.Name[^1] == sign)).ToHashSet();
-        if (!named.Contains(-1))
+        var byFieldName = symbols.Select(symbol => options.FindIndex(option => option.Name[^1] == symbol)).ToHashSet();
+        if (!byFieldName.Contains(-1))
         {
-            return named;
+            return byFieldName;
         }
 
-        var lettered = signs.Select(sign => sign - 'A').ToHashSet();
-        return lettered.All(place => place >= 0 && place < options.Count) ? lettered : [];
+        var byLetter = symbols.Select(symbol => symbol - 'A').ToHashSet();
+        return byLetter.All(place => place >= 0 && place < options.Count) ? byLetter : [];
     }
 
     [GeneratedRegex(

@@ -25,7 +25,7 @@ internal static partial class AnkiCloze
             return [];
         }
 
-        return HiddenRegex().Matches(field).SelectMany(GetCards).Distinct(StringComparer.Ordinal).Take(MaxCards);
+        return DeletionRegex().Matches(field).SelectMany(GetCards).Distinct(StringComparer.Ordinal).Take(MaxCards);
     }
 
     /// <summary>Reads one card as HTML. If its gaps can't be typed, it has blanks and a model answer instead.</summary>
@@ -39,17 +39,18 @@ internal static partial class AnkiCloze
             throw new UnreadableException("It hides parts of a picture.");
         }
 
-        if (!HiddenRegex().IsMatch(field))
+        if (!DeletionRegex().IsMatch(field))
         {
             throw new UnreadableException("It has no cloze deletions.");
         }
 
-        if (HiddenRegex().Matches(field).Any(gap => HasDeletions(GetAnswer(gap) + "}}")))
+        // The match of an outer gap ends at the inner gap's closing braces, so its answer lacks them.
+        if (DeletionRegex().Matches(field).Any(gap => HasDeletions(GetAnswer(gap) + "}}")))
         {
             throw new UnreadableException("It has a gap inside another gap.");
         }
 
-        var gaps = HiddenRegex().Matches(field).Where(IsOnCard).ToList();
+        var gaps = DeletionRegex().Matches(field).Where(IsOnCard).ToList();
         if (gaps.Exists(gap => gap.Groups["hint"].Success))
         {
             lose("A gap's hint was skipped.");
@@ -69,14 +70,14 @@ internal static partial class AnkiCloze
         string GetWords(Match gap) => Markdown.ToPlain(Markdown.FromHtml(GetAnswer(gap), lose));
 
         string Hide(MatchEvaluator hide) =>
-            HiddenRegex().Replace(field, gap => IsOnCard(gap) ? hide(gap) : GetAnswer(gap));
+            DeletionRegex().Replace(field, gap => IsOnCard(gap) ? hide(gap) : GetAnswer(gap));
     }
 
     /// <summary>Determines whether a field has a cloze deletion.</summary>
-    public static bool HasDeletions(string field) => HiddenRegex().IsMatch(field);
+    public static bool HasDeletions(string field) => DeletionRegex().IsMatch(field);
 
     /// <summary>Replaces each cloze deletion with an ellipsis.</summary>
-    public static string MaskDeletions(string field) => HiddenRegex().Replace(field, "…");
+    public static string MaskDeletions(string field) => DeletionRegex().Replace(field, "…");
 
     private static string GetAnswer(Match gap) => gap.Groups["answer"].Value;
 
@@ -85,5 +86,5 @@ internal static partial class AnkiCloze
     [GeneratedRegex(
         @"\{\{c(?<cards>[0-9,]+)::(?<answer>.*?)(::(?<hint>.*?))?\}\}",
         RegexOptions.Singleline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex HiddenRegex();
+    private static partial Regex DeletionRegex();
 }

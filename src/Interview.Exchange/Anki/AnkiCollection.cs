@@ -17,7 +17,7 @@ internal static partial class AnkiCollection
     private const char FieldSeparator = '\u001f';
 
     /// <summary>The bytes of a database with some notes, each with one new card.</summary>
-    public static byte[] Write(ImmutableArray<AnkiNote> notes, DateTimeOffset now) => InFile([], file =>
+    public static byte[] Write(ImmutableArray<AnkiNote> notes, DateTimeOffset now) => WithTempFile([], file =>
     {
         using (var database = Open(file, SqliteOpenMode.ReadWriteCreate))
         {
@@ -37,7 +37,7 @@ internal static partial class AnkiCollection
 
     /// <summary>Reads the notes from an untrusted database.</summary>
     /// <exception cref="UnreadableException">The data isn't an Anki database.</exception>
-    public static ImmutableArray<AnkiNote> Read(byte[] bytes) => InFile<ImmutableArray<AnkiNote>>(bytes, file =>
+    public static ImmutableArray<AnkiNote> Read(byte[] bytes) => WithTempFile<ImmutableArray<AnkiNote>>(bytes, file =>
     {
         try
         {
@@ -56,20 +56,8 @@ internal static partial class AnkiCollection
             var types = tables.Contains("notetypes") && tables.Contains("fields")
                 ? ReadTypeTables(database, tables)
                 : ReadTypes(ReadRows(database, "SELECT models FROM col")[0][0]);
-            return
-            [
-                .. from row in ReadRows(database, "SELECT flds, mid, tags FROM notes ORDER BY id")
-                   let type = types.GetValueOrDefault(row[1], new NoteType([], IsCloze: false, Cards: null))
-                   select new AnkiNote(
-                       [.. SoundRegex().Replace(row[0], "").Split(FieldSeparator)],
-                       type.Names,
-                       AnkiNote.ParseTags(row[2]),
-                       type.IsCloze)
-                   {
-                       HasSound = SoundRegex().IsMatch(row[0]),
-                       Cards = type.Cards,
-                   },
-            ];
+            var rows = ReadRows(database, "SELECT flds, mid, tags FROM notes ORDER BY id");
+            return [.. rows.Select(row => ToNote(fields: row[0], typeId: row[1], tags: row[2], types))];
         }
         catch (Exception e) when (
             e is SqliteException or JsonException or KeyNotFoundException or InvalidOperationException)
@@ -77,6 +65,20 @@ internal static partial class AnkiCollection
             throw new UnreadableException("This deck's database is damaged or isn't from Anki.");
         }
     });
+
+    private static AnkiNote ToNote(string fields, string typeId, string tags, Dictionary<string, NoteType> types)
+    {
+        var type = types.GetValueOrDefault(typeId, new NoteType([], IsCloze: false, Cards: null));
+        return new AnkiNote(
+            [.. SoundRegex().Replace(fields, "").Split(FieldSeparator)],
+            type.Names,
+            AnkiNote.ParseTags(tags),
+            type.IsCloze)
+        {
+            HasSound = SoundRegex().IsMatch(fields),
+            Cards = type.Cards,
+        };
+    }
 
     [SuppressMessage("Security", "CA5350", Justification = "Anki finds equal notes by this sum; it protects nothing.")]
     private static void Add(SqliteConnection database, AnkiNote note, int place, DateTimeOffset now)
@@ -140,14 +142,16 @@ internal static partial class AnkiCollection
         const int Cloze = 1;
         var templates = tables.Contains("templates") ? ReadRows(database, Templates) : [];
         var cards = templates.ToLookup(row => row[0], row => Sides(row[1]), StringComparer.Ordinal);
-        return ReadRows(database, Fields).GroupBy(row => row[0], StringComparer.Ordinal).ToDictionary(
-            type => type.Key,
-            type => new NoteType(
-                [.. type.Select(row => row[2])],
-                Protobuf.ReadFields(Convert.FromHexString(type.First()[1]))
-                    .Any(field => field is { Name: Kind, Value: Cloze }),
-                AnkiCards.Of([.. cards[type.Key]])),
-            StringComparer.Ordinal);
+        var types = new Dictionary<string, NoteType>(StringComparer.Ordinal);
+        foreach (var typeRows in ReadRows(database, Fields).GroupBy(row => row[0], StringComparer.Ordinal))
+        {
+            var names = typeRows.Select(row => row[2]).ToImmutableArray();
+            var config = Protobuf.ReadFields(Convert.FromHexString(typeRows.First()[1]));
+            var isCloze = config.Any(field => field is { Name: Kind, Value: Cloze });
+            types.Add(typeRows.Key, new NoteType(names, isCloze, AnkiCards.Of([.. cards[typeRows.Key]])));
+        }
+
+        return types;
     }
 
     private static (string Front, string Back) Sides(string template)
@@ -200,7 +204,7 @@ internal static partial class AnkiCollection
     }
 
     // SQLite works on files.
-    private static T InFile<T>(byte[] bytes, Func<string, T> work)
+    private static T WithTempFile<T>(byte[] bytes, Func<string, T> work)
     {
         var folder = Directory.CreateTempSubdirectory("anki-");
         try

@@ -34,7 +34,8 @@ internal sealed class AnkiFormat(TimeProvider clock) : IExchangeFormat
     public void Read(Stream input, ImportCollector collector)
     {
         var bytes = LimitedReader.Bytes(input);
-        if (!bytes.AsSpan().StartsWith("PK"u8))
+        var isZip = bytes.AsSpan().StartsWith("PK"u8);
+        if (!isZip)
         {
             new AnkiText(collector).Read(LimitedReader.ReadText(bytes, collector));
             return;

@@ -23,6 +23,15 @@ internal sealed partial record AnkiNote(
     private const string Right = "Right.";
     private const string Wrong = "Wrong.";
 
+    // The positions of the fields in OwnNames.
+    private const int QuestionField = 0;
+    private const int TaskField = 1;
+    private const int OptionsField = 2;
+    private const int AnswerField = 3;
+    private const int ExplanationField = 4;
+    private const int TitleField = 5;
+    private const int IdField = 6;
+
     /// <summary>The fields of our notes; the first is what Anki lists.</summary>
     public static ImmutableArray<string> OwnNames { get; } =
         ["Question", "Task", "Options", "Answer", "Explanation", "Title", "Id"];
@@ -38,8 +47,8 @@ internal sealed partial record AnkiNote(
     {
         get
         {
-            var name = Fields[^1].Length > 0 ? Fields[^1] : Fields[0];
-            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)))[..20];
+            var idOrPrompt = Fields[^1].Length > 0 ? Fields[^1] : Fields[QuestionField];
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(idOrPrompt)))[..20];
         }
     }
 
@@ -116,18 +125,18 @@ internal sealed partial record AnkiNote(
 
         return item with
         {
-            Kind = Fields[1] switch
+            Kind = Fields[TaskField] switch
             {
                 PickOne => ItemKind.SingleChoice,
                 PickSeveral => ItemKind.MultipleChoice,
                 _ => ItemKind.Open,
             },
-            Prompt = Markdown.FromHtml(Fields[0], lose, keep),
-            Parts = [.. ParseEntries(Fields[2])
-                .Zip(ParseEntries(Fields[3]), (text, answer) => ParseOption(text, answer, keep))],
-            Explanation = Markdown.FromHtml(Fields[4], lose: null, keep),
-            Title = WebUtility.HtmlDecode(Fields[5]),
-            Id = WebUtility.HtmlDecode(Fields[6]),
+            Prompt = Markdown.FromHtml(Fields[QuestionField], lose, keep),
+            Parts = [.. ParseEntries(Fields[OptionsField])
+                .Zip(ParseEntries(Fields[AnswerField]), (text, answer) => ParseOption(text, answer, keep))],
+            Explanation = Markdown.FromHtml(Fields[ExplanationField], lose: null, keep),
+            Title = WebUtility.HtmlDecode(Fields[TitleField]),
+            Id = WebUtility.HtmlDecode(Fields[IdField]),
         };
     }
 

@@ -21,7 +21,7 @@ internal sealed class AnkiPackage
     private const string PackedCollection = "collection.anki21b";
 
     private readonly Dictionary<string, byte[]> _entries;
-    private readonly Dictionary<string, string> _numbers;
+    private readonly Dictionary<string, string> _numbersByName;
     private readonly bool _isPacked;
     private long _remainingBytes = LimitedReader.MaxBytes;
 
@@ -29,7 +29,7 @@ internal sealed class AnkiPackage
     {
         _entries = entries;
         _isPacked = entries.ContainsKey(PackedCollection);
-        _numbers = ReadNumbers();
+        _numbersByName = ReadNumbers();
     }
 
     /// <summary>The database with the notes.</summary>
@@ -65,7 +65,8 @@ internal sealed class AnkiPackage
     /// <summary>Returns the image that notes refer to by this name, or null if it's missing.</summary>
     public byte[]? ReadPicture(string name)
     {
-        var number = _numbers.GetValueOrDefault(name) ?? _numbers.GetValueOrDefault(Uri.UnescapeDataString(name));
+        var number = _numbersByName.GetValueOrDefault(name)
+            ?? _numbersByName.GetValueOrDefault(Uri.UnescapeDataString(name));
         return number is null ? null : ReadEntry(number);
     }
 

@@ -7,7 +7,7 @@ namespace Interview.Exchange.Anki;
 /// <summary>The headers of a text export, such as <c>#separator:tab</c> (Anki manual, "Text files").</summary>
 internal sealed partial class AnkiSettings
 {
-    // Each note gets the tags of the file, so a long line would multiply. It counts as a comment.
+    // The file's tags are copied to every note, so a longer line is treated as a comment instead of a setting.
     private const int MaxLineLength = 2000;
 
     // In the order in which they are guessed: answers often have commas, and hardly ever tabs.
@@ -106,7 +106,7 @@ internal sealed partial class AnkiSettings
         const int MaxChars = 16 * 1024;
         const int MaxRows = 20;
 
-        // A spreadsheet with more is a table of something else, such as options.
+        // Rows with more cells are a different kind of table, such as questions with options.
         const int MaxCells = 3;
         var start = notes[..Math.Min(notes.Length, MaxChars)].ToString();
         if (start.Split('\n', 2)[0].Contains('\t', StringComparison.Ordinal))
@@ -115,7 +115,8 @@ internal sealed partial class AnkiSettings
         }
 
         var isLastRowCutOff = notes.Length > MaxChars;
-        var rows = QuotedRegex().Replace(start, "x").Split('\n')
+        var withQuotedCellsMasked = QuotedRegex().Replace(start, "x");
+        var rows = withQuotedCellsMasked.Split('\n')
             .SkipLast(isLastRowCutOff ? 1 : 0)
             .Where(row => row.Any(char.IsLetterOrDigit))
             .Take(MaxRows)

@@ -48,7 +48,8 @@ internal static class CsvCells
         return table.ToString();
     }
 
-    // Writes the first cell of a text, and gives what follows it.
+    // Writes the first cell and returns the remaining text. If a quoted cell has no clear end, all of the text is
+    // copied unchanged, for the reader to reject.
     private static ReadOnlySpan<char> WriteCell(ReadOnlySpan<char> text, char separator, StringBuilder table)
     {
         var end = FindCellEnd(text, separator);

@@ -15,7 +15,7 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
     private const int MaxLines = 30;
 
     // Excel declares its separator with this prefix.
-    private const string Hint = "sep=";
+    private const string SeparatorPrefix = "sep=";
 
     private static readonly ImmutableArray<char> Separators = [',', ';', '\t', '|'];
 
@@ -34,7 +34,8 @@ internal sealed record CsvDialect(char Separator, int Start, int LinesBefore, bo
             }
 
             start += line.Length + 1;
-            hasTitle |= !string.IsNullOrWhiteSpace(line) && !line.StartsWith(Hint, StringComparison.OrdinalIgnoreCase);
+            var declaresSeparator = line.StartsWith(SeparatorPrefix, StringComparison.OrdinalIgnoreCase);
+            hasTitle |= !string.IsNullOrWhiteSpace(line) && !declaresSeparator;
         }
 
         return null;

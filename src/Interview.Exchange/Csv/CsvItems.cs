@@ -162,7 +162,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
 
     private ItemPart ReadPart(string kind)
     {
-        // People mark only what is right.
+        // Authors mark only the correct answers, so an empty cell means wrong. Steps and pairs are correct by default.
         var isJudged = kind is not (ItemKind.Order or ItemKind.Match);
         var right = CsvRow.Judgement(ReadCell(CsvRow.Right));
         if (isJudged && right is not (CsvRow.Yes or CsvRow.No or ""))

@@ -12,7 +12,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
     // The placeholder for answers in the middle of a sentence. It works in every text format.
     private const string Blank = "…";
 
-    private const char Gap = '\uE100';
+    private const char GapPlaceholder = '\uE100';
 
     /// <summary>The question with its answers.</summary>
     /// <param name="item">The question as parsed so far.</param>
@@ -148,14 +148,17 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
             .ToList();
         var right = WrittenAnswers.ListCorrect(words, what => collector.Note(line, what)).ToList();
 
-        // Moodle writes the answer right behind the question.
+        // Moodle puts no space between the end of the question and its answer.
         var followsSentence = after.Trim().Length == 0 && before is [.., '?' or '.' or '!' or ':'];
         var space = followsSentence ? " " : "";
         return item with
         {
             Kind = ItemKind.Cloze,
-            Prompt = texts.Read(before + space + Gap + after)
-                .Replace(Gap.ToString(), Gaps.Format(right.Select(Escaping.EscapeWords)), StringComparison.Ordinal),
+            Prompt = texts.Read(before + space + GapPlaceholder + after)
+                .Replace(
+                    GapPlaceholder.ToString(),
+                    Gaps.Format(right.Select(Escaping.EscapeWords)),
+                    StringComparison.Ordinal),
         };
     }
 
@@ -164,9 +167,10 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
         part.Text.Trim() is "" or "*" && (part.Mark == '~' || part.Weight == 0);
 
     // The first answer needs no mark.
-    private static IEnumerable<GiftPart> ParseParts(string answers, char first)
+    private static IEnumerable<GiftPart> ParseParts(string answers, char defaultMark)
     {
-        var marked = answers.AsSpan().TrimStart() is ['=' or '~', ..] ? answers : first + answers;
+        var startsWithMark = answers.AsSpan().TrimStart() is ['=' or '~', ..];
+        var marked = startsWithMark ? answers : defaultMark + answers;
         foreach (Match part in PartRegex().Matches(marked))
         {
             var weight = part.Groups["weight"];

@@ -19,6 +19,7 @@ internal sealed partial class GiftReader(ImportCollector collector)
 
     public void Read(string text)
     {
+        // The extra empty line finishes the last question.
         foreach (var (number, line) in new TextLines(text).AsEnumerable().Append("").Index())
         {
             if (line.TrimStart().StartsWith("//", StringComparison.Ordinal))
@@ -64,7 +65,7 @@ internal sealed partial class GiftReader(ImportCollector collector)
         }
 
         _lines.Add(line);
-        var content = SourceSyntax.FromHtml(number, GiftText.Restore(SyntaxRegex().Replace(text, " "))).Content;
+        var content = SourceSyntax.FromHtml(number, GiftText.Restore(FormatPrefixRegex().Replace(text, " "))).Content;
         _source.Add(new SourceText(number, line) { Content = content });
         _ownComments = _comments.Count;
         _isAnswered |= text.Contains('}', StringComparison.Ordinal);
@@ -101,7 +102,7 @@ internal sealed partial class GiftReader(ImportCollector collector)
 
         Item ReadItem()
         {
-            var (before, answers, after) = Cut(asked);
+            var (before, answers, after) = SplitAtBraces(asked);
             var parts = answers.Split("####", 2);
             var texts = new GiftTexts(
                 form ?? "moodle", what => collector.Note(line, what), collector.Album.ImportEmbedded);
@@ -118,7 +119,7 @@ internal sealed partial class GiftReader(ImportCollector collector)
         }
     }
 
-    private static (string Before, string Answers, string After) Cut(string text)
+    private static (string Before, string Answers, string After) SplitAtBraces(string text)
     {
         var open = text.IndexOf('{', StringComparison.Ordinal);
         var close = text.LastIndexOf('}');
@@ -127,17 +128,17 @@ internal sealed partial class GiftReader(ImportCollector collector)
             return (text[..open], text[(open + 1)..close], text[(close + 1)..]);
         }
 
-        var problem = SeveralRegex().IsMatch(text)
+        var problem = SeveralAnswerSetsRegex().IsMatch(text)
             ? "It has several sets of answers. Put an empty line between two questions."
             : "Its braces are unbalanced.";
         throw new UnreadableException(problem + " Write \\{ and \\} for literal braces.");
     }
 
     [GeneratedRegex(@"\[(markdown|html|plain|moodle)\]", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex SyntaxRegex();
+    private static partial Regex FormatPrefixRegex();
 
     [GeneratedRegex(@"\{[^{}]*\}[^{}]*\n[^{}]*\{[^{}]*\}", RegexOptions.NonBacktracking)]
-    private static partial Regex SeveralRegex();
+    private static partial Regex SeveralAnswerSetsRegex();
 
     [GeneratedRegex(
         @"^::(?<name>.*?)::\s*",

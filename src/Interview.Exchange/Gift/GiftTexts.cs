@@ -12,15 +12,15 @@ internal sealed partial class GiftTexts(string form, Action<string> lose, Func<s
     /// <summary>Splits text into its format prefix, if any, and the rest.</summary>
     public static (string? Form, string Text) Split(string text)
     {
-        var named = NamedRegex().Match(text);
-        return (named.Success ? named.Groups["form"].Value : null, text[named.Length..]);
+        var prefix = FormatPrefixRegex().Match(text);
+        return (prefix.Success ? prefix.Groups["form"].Value : null, text[prefix.Length..]);
     }
 
     /// <summary>A text as Markdown.</summary>
     public string Read(string text)
     {
-        var (own, words) = Split(text);
-        return MoodleText.Read(GiftText.Restore(words).Trim(), own ?? form, lose, keep);
+        var (declaredForm, words) = Split(text);
+        return MoodleText.Read(GiftText.Restore(words).Trim(), declaredForm ?? form, lose, keep);
     }
 
     /// <summary>Reads a drop-down choice, which has no format prefix: Moodle treats it as HTML.</summary>
@@ -29,5 +29,5 @@ internal sealed partial class GiftTexts(string form, Action<string> lose, Func<s
     [GeneratedRegex(
         @"^\s*\[(?<form>markdown|html|plain|moodle)\]\s*",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex NamedRegex();
+    private static partial Regex FormatPrefixRegex();
 }

@@ -21,6 +21,7 @@ internal sealed partial record AskedText(string Prompt, HashSet<string> Answers)
     /// <summary>Reads a file's text, which doesn't have to be a valid question.</summary>
     public static AskedText Parse(string file)
     {
+        // The first line is the "---" that opens the front matter.
         var lines = file.Split('\n').Select(line => line.TrimEnd()).Where(line => line.Length > 0).Skip(1).ToList();
         var keys = lines.TakeWhile(line => line != "---").ToList();
         var kind = keys.Find(line => line.StartsWith(KindKey, StringComparison.Ordinal))?[KindKey.Length..].Trim();

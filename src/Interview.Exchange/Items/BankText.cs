@@ -186,13 +186,13 @@ internal static class BankText
 
     private static string FormatList(Item item, Func<ItemPart, int, string> mark)
     {
-        const int BelowHyphen = 2;
+        const int BulletIndent = 2;
         var text = new StringBuilder();
         foreach (var (place, part) in item.Parts.Index())
         {
             var start = mark(part, place);
             var feedback = part.Feedback.Length > 0 ? $"\n{MarkdownWriter.Quoted(part.Feedback)}" : "";
-            var indent = start.StartsWith('-') ? BelowHyphen : start.Length;
+            var indent = start.StartsWith('-') ? BulletIndent : start.Length;
             text.Append(MarkdownWriter.Indented(start, part.Text + feedback, indent)).Append('\n');
         }
 
@@ -202,11 +202,12 @@ internal static class BankText
     private static string FormatTable(Item item)
     {
         var hasReasons = item.Parts.Any(part => part.Feedback.Length > 0);
+        var columnCount = hasReasons ? 3 : 2;
         var header = Cells("", Escaping.EscapeWords(item.Asked), "");
         var rows = item.Parts.Select(part => Cells(part.Text, part.Partner, part.Feedback));
         return $"{TableWriter.Write([header, .. rows])}\n\n";
 
         IReadOnlyList<string> Cells(params IEnumerable<string> cells) =>
-            [.. cells.Take(hasReasons ? 3 : 2).Select(InlineWriter.OneLine)];
+            [.. cells.Take(columnCount).Select(InlineWriter.OneLine)];
     }
 }

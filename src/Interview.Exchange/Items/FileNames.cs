@@ -45,11 +45,11 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
     {
         // Thousands of questions may share a title, so resume from the last number used.
         var number = _lastNumbers.GetValueOrDefault(name, 1);
-        var free = number == 1 ? name : $"{name}-{number}";
-        while (!_taken.Add(free))
+        var candidate = number == 1 ? name : $"{name}-{number}";
+        while (!_taken.Add(candidate))
         {
             number++;
-            free = $"{name}-{number}";
+            candidate = $"{name}-{number}";
         }
 
         if (number > 1)
@@ -57,7 +57,7 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
             _lastNumbers[name] = number;
         }
 
-        return free;
+        return candidate;
     }
 
     /// <summary>Converts text to a lowercase, hyphenated slug, which is empty if no characters are usable.</summary>
@@ -65,7 +65,7 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
     {
         // Strip accents: "café" becomes "cafe".
         var letters = AccentsRegex().Replace(text.Normalize(NormalizationForm.FormD), "");
-        var words = OthersRegex().Replace(letters.ToLowerInvariant(), "-").Trim('-');
+        var words = NonAlphanumericRegex().Replace(letters.ToLowerInvariant(), "-").Trim('-');
         if (words.Length <= MaxLength)
         {
             return words;
@@ -82,5 +82,5 @@ internal sealed partial class FileNames(params IEnumerable<string> taken)
     private static partial Regex AccentsRegex();
 
     [GeneratedRegex("[^a-z0-9]+", RegexOptions.NonBacktracking)]
-    private static partial Regex OthersRegex();
+    private static partial Regex NonAlphanumericRegex();
 }

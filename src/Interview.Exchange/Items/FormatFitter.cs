@@ -193,7 +193,7 @@ internal sealed class FormatFitter(FormatCapabilities capabilities)
             return item;
         }
 
-        // A wrong number is there for its feedback only.
+        // A wrong numeric answer exists only to carry its feedback.
         if (item.Kind == ItemKind.Numeric && item.Parts.Any(part => !part.IsRight))
         {
             RecordLoss("common wrong answers to numeric questions");

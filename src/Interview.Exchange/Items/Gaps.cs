@@ -48,7 +48,7 @@ internal static partial class Gaps
         WrittenGapRegex()
             .Replace(html, gap => write([.. WebUtility.HtmlDecode(gap.Groups["answers"].Value).Split('|')]));
 
-    /// <summary>The text around the first gap, and the answers of it in plain words.</summary>
+    /// <summary>Returns the text around the first gap, and that gap's answers as plain text.</summary>
     public static (string Before, ImmutableArray<string> Answers, string After) Cut(string text)
     {
         var gap = WrittenGapRegex().Match(text);

@@ -9,7 +9,7 @@ namespace Interview.Exchange.Items;
 /// <param name="module">The name of the destination module.</param>
 internal sealed class ImportedPictures(string module)
 {
-    private const string Embedded = "data:";
+    private const string DataUrlPrefix = "data:";
     private const string EmbeddedName = "picture";
 
     private readonly Dictionary<string, (string Name, byte[] Bytes)> _pictures = new(StringComparer.Ordinal);
@@ -17,6 +17,7 @@ internal sealed class ImportedPictures(string module)
     /// <summary>Decodes Base64, or returns null if the text is invalid.</summary>
     public static byte[]? DecodeBase64(string text)
     {
+        // Every four characters encode three bytes.
         var bytes = new byte[(text.Length / 4 * 3) + 3];
         return Convert.TryFromBase64String(text, bytes, out var length) ? bytes[..length] : null;
     }
@@ -27,13 +28,13 @@ internal sealed class ImportedPictures(string module)
     /// <param name="find">Returns the file for a URL, or null. Not called for embedded images.</param>
     public Func<string, string?> CreateImporter(Func<string, byte[]?> find)
     {
-        var known = new Dictionary<string, string?>(StringComparer.Ordinal);
+        var newAddresses = new Dictionary<string, string?>(StringComparer.Ordinal);
         return address =>
         {
-            if (!known.TryGetValue(address, out var newAddress))
+            if (!newAddresses.TryGetValue(address, out var newAddress))
             {
                 newAddress = ImportPicture(address, find);
-                known[address] = newAddress;
+                newAddresses[address] = newAddress;
             }
 
             return newAddress;
@@ -54,8 +55,8 @@ internal sealed class ImportedPictures(string module)
 
     private string? ImportPicture(string address, Func<string, byte[]?> find)
     {
-        var isEmbedded = address.StartsWith(Embedded, StringComparison.OrdinalIgnoreCase);
-        var bytes = isEmbedded ? DecodeDataUrl(address[Embedded.Length..]) : find(address);
+        var isEmbedded = address.StartsWith(DataUrlPrefix, StringComparison.OrdinalIgnoreCase);
+        var bytes = isEmbedded ? DecodeDataUrl(address[DataUrlPrefix.Length..]) : find(address);
         if (bytes is null || DetectExtension(bytes) is not { } extension)
         {
             return null;

@@ -112,6 +112,8 @@ internal static partial class KindConverter
     private static ItemPart ReadOption(string text)
     {
         var unmarked = text.Replace(CheckMark, "", StringComparison.Ordinal).Trim();
+
+        // An option is correct if all of it is bold, or if it had a check mark.
         return unmarked.Split("**") is ["", var bold, ""]
             ? new ItemPart(bold.Trim())
             : new ItemPart(unmarked, IsRight: unmarked != text);

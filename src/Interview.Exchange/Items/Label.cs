@@ -20,7 +20,7 @@ internal static class Label
     public static string[] For(string label, object? value) =>
         value is null or "" ? [] : [FormattableString.Invariant($"{label}{value}")];
 
-    /// <summary>Returns the tags for another program's settings. One point is everyone's default.</summary>
+    /// <summary>Returns the tags for another program's settings. One point is the default, so it gets no tag.</summary>
     public static IEnumerable<string> ForSettings(string? shuffle, string? points = null)
     {
         var hasPoints = double.TryParse(points, CultureInfo.InvariantCulture, out var number)
@@ -43,7 +43,7 @@ internal static class Label
     public static string? Find(ImmutableArray<string> tags, string label) =>
         tags.FirstOrDefault(tag => tag.StartsWith(label, StringComparison.Ordinal))?[label.Length..];
 
-    /// <summary>Returns the tags that have no such meaning.</summary>
+    /// <summary>Returns the tags that have no special meaning for the bank.</summary>
     public static IEnumerable<string> Free(ImmutableArray<string> tags) => tags.Where(tag =>
         tag != KeepOrder && !Prefixes.Any(prefix => tag.StartsWith(prefix, StringComparison.Ordinal)));
 }

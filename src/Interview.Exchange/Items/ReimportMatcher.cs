@@ -20,9 +20,11 @@ internal sealed partial class ReimportMatcher
         _existing = existing;
         _identified = identified;
         _names = new FileNames(existing.Keys.Concat(coming));
-        _unclaimed = existing.Where(file => !identified.Contains(file.Key))
-            .OrderBy(file => file.Key.Length).ThenBy(file => file.Key, StringComparer.Ordinal)
-            .Select(file => (Name: file.Key, Asked: AskedText.Parse(file.Value)))
+        var candidates = existing.Where(file => !identified.Contains(file.Key))
+            .OrderBy(file => file.Key.Length)
+            .ThenBy(file => file.Key, StringComparer.Ordinal)
+            .Select(file => (Name: file.Key, Asked: AskedText.Parse(file.Value)));
+        _unclaimed = candidates
             .GroupBy(file => (Stem(file.Name), file.Asked.Prompt), file => (file.Name, file.Asked.Answers))
             .ToDictionary(files => files.Key, files => files.ToList());
     }
@@ -37,22 +39,22 @@ internal sealed partial class ReimportMatcher
 
         var (prompt, answers) = AskedText.Parse(file.Text);
         var similar = _unclaimed.GetValueOrDefault((Stem(file.Name), prompt), []);
-        var same = similar.FindIndex(other => HasAtLeastHalfOf(other.Answers, answers));
-        if (same < 0)
+        var matchIndex = similar.FindIndex(other => HasAtLeastHalfOf(other.Answers, answers));
+        if (matchIndex < 0)
         {
             return _existing.ContainsKey(file.Name) ? _names.Reserve(file.Name) : file.Name;
         }
 
-        var name = similar[same].Name;
-        similar.RemoveAt(same);
+        var name = similar[matchIndex].Name;
+        similar.RemoveAt(matchIndex);
         return name;
     }
 
     private static bool HasAtLeastHalfOf(HashSet<string> candidate, HashSet<string> answers) =>
         answers.Count(candidate.Contains) * 2 >= answers.Count;
 
-    private static string Stem(string name) => NumbersRegex().Replace(name, "");
+    private static string Stem(string name) => NumberSuffixRegex().Replace(name, "");
 
     [GeneratedRegex("(-[0-9]+)+$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex NumbersRegex();
+    private static partial Regex NumberSuffixRegex();
 }

@@ -40,9 +40,9 @@ internal static class Sections
             {
                 name = next;
             }
-            else if (blocks.TryGetValue(name, out var before))
+            else if (blocks.TryGetValue(name, out var sectionBlocks))
             {
-                before.Add(block);
+                sectionBlocks.Add(block);
             }
             else
             {
@@ -87,7 +87,9 @@ internal static class Sections
         }
 
         var lines = Split(text).GetValueOrDefault(Sources, "").Split('\n');
-        return string.Join('\n', lines.Where(line => line is ['*', ' ', >= 'a' and <= 'z', ..]).Prepend(Sources));
+        return string.Join('\n', lines.Where(IsLowercaseBullet).Prepend(Sources));
+
+        static bool IsLowercaseBullet(string line) => line is ['*', ' ', >= 'a' and <= 'z', ..];
     }
 
     /// <summary>Returns the citations in a text, each as a source key and a location.</summary>

@@ -7,10 +7,10 @@ namespace Interview.Exchange.Items;
 internal static class WrittenAnswers
 {
     private const char Wildcard = '*';
-    private const string Star = "\\*";
+    private const string EscapedStar = "\\*";
 
     /// <summary>Escapes the wildcards in an answer for Moodle.</summary>
-    public static string Write(string word) => word.Replace("*", Star, StringComparison.Ordinal);
+    public static string Write(string word) => word.Replace("*", EscapedStar, StringComparison.Ordinal);
 
     /// <summary>Returns the full-credit answers without wildcards, since the bank matches literally.</summary>
     /// <param name="answers">The answers, with their credit in percent and their feedback.</param>
@@ -28,7 +28,7 @@ internal static class WrittenAnswers
             var written = text.Trim();
             var words = TrimWildcards(written);
             var hasOuterWildcard = words.Length < written.Length;
-            var hasInnerWildcard = words.Replace(Star, "", StringComparison.Ordinal)
+            var hasInnerWildcard = words.Replace(EscapedStar, "", StringComparison.Ordinal)
                 .Contains(Wildcard, StringComparison.Ordinal);
             if (hasOuterWildcard || hasInnerWildcard)
             {
@@ -37,7 +37,7 @@ internal static class WrittenAnswers
 
             if (words.Length > 0 && !hasInnerWildcard)
             {
-                yield return words.Replace(Star, "*", StringComparison.Ordinal);
+                yield return words.Replace(EscapedStar, "*", StringComparison.Ordinal);
             }
         }
     }

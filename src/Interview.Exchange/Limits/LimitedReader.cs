@@ -95,17 +95,17 @@ internal static class LimitedReader
 
     private static List<(string Name, byte[] Bytes)> Unpack(ZipArchive archive, long packed)
     {
-        // A header can lie about the length, so what comes out is counted, over all entries.
-        var left = Math.Min(MaxBytes, packed * MaxRatio);
-        var tooLarge = left == MaxBytes
+        // A header can lie about the length, so count the bytes actually unpacked, across all entries.
+        var remainingBytes = Math.Min(MaxBytes, packed * MaxRatio);
+        var tooLarge = remainingBytes == MaxBytes
             ? $"The zip file unpacks to more than {MaxBytes / Megabyte} MB."
             : "The zip file's compression ratio is too high.";
         var entries = new List<(string, byte[])>();
         foreach (var entry in archive.Entries.Where(entry => !entry.FullName.EndsWith('/')))
         {
             using var stream = entry.Open();
-            var bytes = ReadAll(new CappedStream(stream, left, tooLarge));
-            left -= bytes.Length;
+            var bytes = ReadAll(new CappedStream(stream, remainingBytes, tooLarge));
+            remainingBytes -= bytes.Length;
             entries.Add((entry.FullName, bytes));
         }
 

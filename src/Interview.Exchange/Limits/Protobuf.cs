@@ -44,7 +44,7 @@ internal static class Protobuf
         return fields.ToImmutable();
     }
 
-    // Seven bits a byte, the lowest first; the eighth says that more follow.
+    // Each byte holds seven bits of the number, lowest first. Its high bit is set if more bytes follow.
     private static ulong ReadVarint(ref ReadOnlySpan<byte> message)
     {
         const int Bits = 64;

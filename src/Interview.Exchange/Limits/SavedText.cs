@@ -22,13 +22,15 @@ internal static class SavedText
     /// <remarks>The text is normalized to NFC, so that accented words compare equal.</remarks>
     public static string Read(byte[] bytes, Action<int, string> guess, Encoding? declared = null)
     {
-        var certain = DetectBom(bytes) ?? DetectUtf16(bytes);
-        if (certain is null && declared is { IsSingleByte: false })
+        var knownEncoding = DetectBom(bytes) ?? DetectUtf16(bytes);
+        if (knownEncoding is null && declared is { IsSingleByte: false })
         {
-            certain = declared;
+            knownEncoding = declared;
         }
 
-        var text = certain?.GetString(bytes) ?? DecodeWithFallback(bytes, guess, declared);
+        var text = knownEncoding?.GetString(bytes) ?? DecodeWithFallback(bytes, guess, declared);
+
+        // Drop the byte order mark, and replace the noncharacter U+FFFE before normalizing.
         return text.TrimStart('\uFEFF').Replace('\uFFFE', '\uFFFD').Normalize();
     }
 

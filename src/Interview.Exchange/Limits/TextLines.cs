@@ -9,7 +9,10 @@ internal sealed class TextLines
     public TextLines(string text)
     {
         _text = text;
-        _starts = new int[text.AsSpan().Count('\n') + 2];
+
+        // The extra entry is where a line after the last one would start, so that every line has an end.
+        var lineCount = text.AsSpan().Count('\n') + 1;
+        _starts = new int[lineCount + 1];
         var count = 0;
         foreach (var line in text.AsSpan().Split('\n'))
         {

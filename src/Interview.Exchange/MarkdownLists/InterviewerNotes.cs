@@ -6,7 +6,7 @@ namespace Interview.Exchange.MarkdownLists;
 /// <summary>Finds the follow-ups, red flags, and rubric points below a question in a list.</summary>
 internal static class InterviewerNotes
 {
-    /// <summary>Blanks their lines, and returns their texts by section.</summary>
+    /// <summary>Returns the notes by section, and blanks the lines that they were on.</summary>
     public static ILookup<string, string> Take(List<(string Text, bool IsCode)> lines)
     {
         var notes = new List<(string Section, string Text)>();

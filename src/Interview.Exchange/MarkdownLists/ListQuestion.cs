@@ -16,7 +16,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         ListSyntax.TaskOptionRegex().IsMatch(line) || ListSyntax.LetterOptionRegex().IsMatch(line);
 
     public static bool IsLabel(string line) =>
-        ListSyntax.AnswerLabelRegex().IsMatch(Unfold(line)) || ListSyntax.ExplanationLabelRegex().IsMatch(Unfold(line));
+        ListSyntax.AnswerLabelRegex().IsMatch(RemoveFoldTags(line))
+        || ListSyntax.ExplanationLabelRegex().IsMatch(RemoveFoldTags(line));
 
     public Item Read(ListMarker marker, string[] body)
     {
@@ -36,7 +37,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
 
         _lines = [.. ListSyntax.MarkCode(body)
             .Where(line => line.IsCode || !ListSyntax.NavigationRegex().IsMatch(line.Text))
-            .Select(line => line.IsCode ? line : (Unfold(line.Text), false))];
+            .Select(line => line.IsCode ? line : (RemoveFoldTags(line.Text), false))];
         var notes = InterviewerNotes.Take(_lines);
         var item = ReadQuestion(prompt);
         foreach (var section in notes)
@@ -72,7 +73,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         {
             var name = ImportCollector.QuoteName(prompt);
             collector.Note(lineNumber, $"The lettered list in {name} was read as part of its answer.");
-            return ReadOpen(prompt, 0);
+            return ReadOpen(prompt, answerStart: 0);
         }
 
         if (options.Count > 1)
@@ -93,7 +94,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
 
     private int CountProseLinesBefore(int end) => _lines.Take(end).Count(line => !line.IsCode && line.Text.Length > 0);
 
-    private static string Unfold(string line)
+    private static string RemoveFoldTags(string line)
     {
         var text = ListSyntax.FoldTagsRegex().Replace(line, " ");
         return text == line ? line : text.Trim();
@@ -149,7 +150,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
     {
         var groups = option.Match.Groups;
         var text = groups["text"].Value;
-        if (groups["bold"].Success && !groups["end"].Success)
+        var boldContinuesPastLetter = groups["bold"].Success && !groups["end"].Success;
+        if (boldContinuesPastLetter)
         {
             text = text.Replace("**", "", StringComparison.Ordinal);
         }
@@ -164,6 +166,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         if (Join((previous + 1)..last).Length == 0)
         {
             var indent = GetIndent(_lines[last].Text);
+
+            // A more deeply indented line that starts in lowercase is the rest of a wrapped option.
             SkipWhile(line => GetIndent(line.Text) > indent && line.Text.TrimStart() is [>= 'a' and <= 'z', ..]);
             return end;
         }

@@ -11,24 +11,24 @@ internal static partial class ListSyntax
     /// <summary>Says for each line whether it's part of a fenced code block.</summary>
     public static IEnumerable<(string Text, bool IsCode)> MarkCode(IEnumerable<string> lines)
     {
-        var open = "";
+        var openFence = "";
         foreach (var line in lines)
         {
             // An unclosed fence must not swallow the questions that follow it.
-            if (open.Length > 0 && NumberedHeadingRegex().IsMatch(line))
+            if (openFence.Length > 0 && NumberedHeadingRegex().IsMatch(line))
             {
-                open = "";
+                openFence = "";
             }
 
             var fence = FenceRegex().Match(line).Groups["fence"].Value;
-            yield return (line, open.Length > 0 || fence.Length > 0);
-            if (open.Length == 0)
+            yield return (line, openFence.Length > 0 || fence.Length > 0);
+            if (openFence.Length == 0)
             {
-                open = fence;
+                openFence = fence;
             }
-            else if (fence.StartsWith(open, StringComparison.Ordinal) && line.Trim() == fence)
+            else if (fence.StartsWith(openFence, StringComparison.Ordinal) && line.Trim() == fence)
             {
-                open = "";
+                openFence = "";
             }
         }
     }

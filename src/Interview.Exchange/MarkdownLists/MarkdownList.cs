@@ -115,7 +115,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         }
     }
 
-    // Such a line isn't unused, but it may be in the wrong question.
+    // A line inside a question isn't reported as unused, so warn if it may be a question of its own.
     private void WarnIfQuestion(ListMarker marker, int index, ListMarker question)
     {
         var name = ImportCollector.QuoteName(marker.Text);
@@ -186,7 +186,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         }
     }
 
-    /// <summary>In a list of questions, each item is one, however it's worded. Only links are left out.</summary>
+    /// <summary>Determines whether a list item is the next question, whatever its wording. A link never is.</summary>
     private bool IsNextItem(ListMarker marker, int index, int? previous)
     {
         if (!marker.IsListItem || marker.Style != style || marker.Text.StartsWith('['))

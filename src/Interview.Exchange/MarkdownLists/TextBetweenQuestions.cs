@@ -20,7 +20,7 @@ internal sealed class TextBetweenQuestions(string questionStyle, ImportCollector
     /// <summary>The topic of the questions that follow. May be empty.</summary>
     public string Topic { get; private set; } = "";
 
-    /// <summary>The number of signs before the last heading.</summary>
+    /// <summary>The level of the last heading, such as 2 for <c>##</c>.</summary>
     public int HeadingLevel { get; private set; }
 
     public static bool HasText(string line) =>

@@ -27,8 +27,8 @@ internal static partial class Emphasis
     /// <summary>Replaces placeholders with asterisks, dropping only the pairs that wouldn't parse.</summary>
     public static string Write(string line)
     {
-        // In "**Note:**call" nothing is bold, in "**Note**:call" it is.
-        var text = EndBeforeLetterRegex().Replace(SeamRegex().Replace(line, ""), "${end}${sign}${next}");
+        // Move trailing punctuation out of the emphasis: "**Note:**call" isn't bold, but "**Note**:call" is.
+        var text = EndBeforeLetterRegex().Replace(AdjacentRunsRegex().Replace(line, ""), "${end}${sign}${next}");
         var isValid = FindValidMarks(text);
         var written = new StringBuilder(text.Length);
         foreach (var (place, letter) in text.Index())
@@ -59,8 +59,8 @@ internal static partial class Emphasis
             else if (letter is BoldEnd or ItalicsEnd && open.TryPop(out var start))
             {
                 var isValidPair = place > start + 1
-                    && Flanks(GetNeighbor(text, start, -1), GetNeighbor(text, start, 1))
-                    && Flanks(GetNeighbor(text, place, 1), GetNeighbor(text, place, -1));
+                    && Flanks(outside: GetNeighbor(text, start, step: -1), inside: GetNeighbor(text, start, step: 1))
+                    && Flanks(outside: GetNeighbor(text, place, step: 1), inside: GetNeighbor(text, place, step: -1));
                 isValid[start] = isValidPair;
                 isValid[place] = isValidPair;
             }
@@ -86,7 +86,7 @@ internal static partial class Emphasis
 
     // Merges adjacent runs of the same emphasis.
     [GeneratedRegex(@"\uE111\uE110|\uE113\uE112", RegexOptions.NonBacktracking)]
-    private static partial Regex SeamRegex();
+    private static partial Regex AdjacentRunsRegex();
 
     [GeneratedRegex(
         @"(?<sign>[:;,.!?：，。！？]+)(?<end>[\uE111\uE113]+)(?<next>[\p{L}\p{N}])",

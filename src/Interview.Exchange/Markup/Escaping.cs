@@ -14,7 +14,8 @@ internal static partial class Escaping
     /// <summary>Removes control characters other than line breaks and tabs.</summary>
     public static IEnumerable<char> ReadableCode(string text)
     {
-        if (!text.AsSpan().ContainsAnyExceptInRange(' ', '~'))
+        var isPrintableAscii = !text.AsSpan().ContainsAnyExceptInRange(' ', '~');
+        if (isPrintableAscii)
         {
             return text;
         }
@@ -66,6 +67,8 @@ internal static partial class Escaping
         }
 
         var isRaised = text[place] == '^';
+
+        // What precedes the text is unknown, so assume a character that a superscript or subscript can follow.
         var before = place == 0 ? ')' : text[place - 1];
         var after = end + 1 < text.Length ? text[end + 1] : ' ';
         return ScriptText.Fits(isRaised, before, text[(place + 1)..end], after);

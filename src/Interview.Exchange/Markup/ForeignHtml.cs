@@ -8,7 +8,7 @@ namespace Interview.Exchange.Markup;
 /// <remarks>Unsupported elements get new text but stay in place, because replacing them takes quadratic time.</remarks>
 internal sealed class ForeignHtml(Action<string> lose, Func<string, string?>? keep = null)
 {
-    // Moodle writes it for the folder of a question's files.
+    // Moodle's placeholder for the folder of a question's files.
     private const string AttachedFile = "@@PLUGINFILE@@";
 
     /// <summary>Converts an element's descendants in place.</summary>

@@ -70,6 +70,7 @@ internal static partial class ForeignMarkdown
         return GuardDepth(() => Markdig.Markdown.Parse(text, Pipeline));
     }
 
+    // Markdig throws ArgumentException for text that's nested too deeply.
     private static T GuardDepth<T>(Func<T> convert)
     {
         try

@@ -13,7 +13,7 @@ internal sealed class HtmlDepth
     public const int MaxDepth = 100;
 
     // Void elements, and elements that a sibling closes implicitly.
-    private static readonly HashSet<string> Closed = new(StringComparer.OrdinalIgnoreCase)
+    private static readonly HashSet<string> UncountedTags = new(StringComparer.OrdinalIgnoreCase)
     {
         "area", "base", "br", "col", "dd", "dt", "embed", "hr", "img", "input", "li", "link", "meta", "option", "p",
         "source", "tbody", "td", "tfoot", "th", "thead", "tr", "track", "wbr",
@@ -22,7 +22,7 @@ internal sealed class HtmlDepth
     private readonly Dictionary<string, int> _open = new(StringComparer.OrdinalIgnoreCase);
     private int _depth;
 
-    private bool IsForeign => _open.GetValueOrDefault("svg") + _open.GetValueOrDefault("math") > 0;
+    private bool IsInSvgOrMath => _open.GetValueOrDefault("svg") + _open.GetValueOrDefault("math") > 0;
 
     /// <summary>Resets the depth for a new document.</summary>
     public void Reset()
@@ -35,7 +35,7 @@ internal sealed class HtmlDepth
     /// <exception cref="UnreadableException">The nesting is too deep.</exception>
     public void Count(HtmlToken token)
     {
-        if (token is not HtmlTagToken tag || Closed.Contains(tag.Name) || (tag.IsSelfClosing && IsForeign))
+        if (token is not HtmlTagToken tag || UncountedTags.Contains(tag.Name) || (tag.IsSelfClosing && IsInSvgOrMath))
         {
             return;
         }

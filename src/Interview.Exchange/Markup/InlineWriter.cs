@@ -9,6 +9,8 @@ internal sealed class InlineWriter(Marks marks)
     /// <summary>A nonbreaking space, which HTML and Markdown preserve. Editors indent with it.</summary>
     public const char NonBreakingSpace = '\u00A0';
 
+    private const char EnSpace = '\u2002';
+    private const char EmSpace = '\u2003';
     private const string Break = "\\\n";
 
     /// <summary>Writes nodes as a paragraph, which is empty if they have no content.</summary>
@@ -43,7 +45,7 @@ internal sealed class InlineWriter(Marks marks)
 
     private static char NormalizeSpace(char letter)
     {
-        if (letter is NonBreakingSpace or '\u2002' or '\u2003')
+        if (letter is NonBreakingSpace or EnSpace or EmSpace)
         {
             return NonBreakingSpace;
         }
@@ -118,7 +120,7 @@ internal sealed class InlineWriter(Marks marks)
         var path = Escaping.EscapeAddress(address);
         var target = path.AsSpan().ContainsAny('(', ')') ? $"<{path}>" : path;
 
-        // A bracket would end the words; code and images have brackets of their own.
+        // A closing bracket would end the link text, so it's escaped, unless it may belong to code or an image.
         var hasOwnBrackets = words.Contains('`', StringComparison.Ordinal)
             || words.Contains("](", StringComparison.Ordinal);
         var shown = hasOwnBrackets ? words : words.Replace("]", "\\]", StringComparison.Ordinal);

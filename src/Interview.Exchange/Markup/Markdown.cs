@@ -58,7 +58,7 @@ internal static partial class Markdown
         new ForeignHtml(lose ?? (_ => { }), keep).Adapt(body);
         var text = WriteStableText(body, lose);
 
-        // The bank renders no link into a folder or a script of another program.
+        // The bank's renderer drops links to another program's folders or scripts.
         if (lose is not null && HasLostLinks(body, text))
         {
             lose("A link was skipped.");
@@ -169,11 +169,11 @@ internal static partial class Markdown
                 return null;
             }
 
-            var read = Parse(rendered.Html);
-            var next = MarkdownWriter.Write(read, marks);
+            var reparsed = Parse(rendered.Html);
+            var next = MarkdownWriter.Write(reparsed, marks);
             if (next == markdown)
             {
-                return Words(read) == words ? markdown : null;
+                return Words(reparsed) == words ? markdown : null;
             }
 
             markdown = next;

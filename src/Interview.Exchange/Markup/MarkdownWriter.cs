@@ -25,7 +25,7 @@ internal sealed class MarkdownWriter
     private List<string> WriteBlocks(INode parent)
     {
         var blocks = new List<string>();
-        var run = new List<INode>();
+        var inlineNodes = new List<INode>();
         foreach (var node in parent.ChildNodes)
         {
             if (node is IElement element && FindBlockWriter(element) is { } write)
@@ -35,7 +35,7 @@ internal sealed class MarkdownWriter
             }
             else
             {
-                run.Add(node);
+                inlineNodes.Add(node);
             }
         }
 
@@ -44,12 +44,12 @@ internal sealed class MarkdownWriter
 
         void EndParagraph()
         {
-            if (_inline.WriteParagraph(run) is { Length: > 0 } paragraph)
+            if (_inline.WriteParagraph(inlineNodes) is { Length: > 0 } paragraph)
             {
                 blocks.Add(paragraph);
             }
 
-            run.Clear();
+            inlineNodes.Clear();
         }
     }
 
@@ -74,7 +74,7 @@ internal sealed class MarkdownWriter
         or "dl" or "dt" or "dd" or "center" or "details" or "summary" or "fieldset" or "form" or "nav" or "aside"
         or "option";
 
-    // A heading of its own would end the prompt of a question.
+    // A real heading would end the question's prompt, so write it as bold text.
     private IEnumerable<string> WriteHeading(IElement element)
     {
         var words = _inline.WriteParagraph([element]).TrimStart();

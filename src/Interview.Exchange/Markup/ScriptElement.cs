@@ -17,7 +17,8 @@ internal static class ScriptElement
         var letters = text.AsSpan().ContainsAny("+-−=/")
             ? string.Concat(text.Where(letter => !char.IsWhiteSpace(letter)))
             : text;
-        var needsMark = Words(element) is ['^' or '_', ..] && element.Closest("code, pre, kbd, samp, tt") is null;
+        var lacksUnicodeForm = ToPlainText(element) is ['^' or '_', ..];
+        var needsMark = lacksUnicodeForm && element.Closest("code, pre, kbd, samp, tt") is null;
         if (needsMark && ScriptText.Fits(isRaised, Before(element), letters, After(element)))
         {
             element.TextContent = letters;
@@ -52,22 +53,24 @@ internal static class ScriptElement
         return $"{mark}{element.TextContent}{mark}";
     }
 
-    private static string Words(IElement element) => element.LocalName == "sup"
+    private static string ToPlainText(IElement element) => element.LocalName == "sup"
         ? ScriptText.Raised(element.TextContent)
         : ScriptText.Lowered(element.TextContent);
 
     private static void Write(IElement element)
     {
-        element.TextContent = Words(element);
+        element.TextContent = ToPlainText(element);
         element.SetAttribute(Written, "");
     }
 
-    private static char Before(IElement element) => Beside(element, node => node.PreviousSibling).LastOrDefault(' ');
+    private static char Before(IElement element) =>
+        FindAdjacentText(element, node => node.PreviousSibling).LastOrDefault(' ');
 
-    private static char After(IElement element) => Beside(element, node => node.NextSibling).FirstOrDefault(' ');
+    private static char After(IElement element) =>
+        FindAdjacentText(element, node => node.NextSibling).FirstOrDefault(' ');
 
-    // The nearest words in the same line; empty at its end.
-    private static string Beside(INode node, Func<INode, INode?> next)
+    // Returns the nearest text on the same line in one direction, or an empty string if there is none.
+    private static string FindAdjacentText(INode node, Func<INode, INode?> next)
     {
         while (true)
         {

@@ -5,7 +5,7 @@ namespace Interview.Exchange.Markup;
 /// <summary>Flattens each imported table cell to one line, as Markdown requires.</summary>
 internal static class TableCells
 {
-    // More do not fit into a line that the bank reads.
+    // A cell with more text nodes wouldn't fit in a line that the bank can read.
     private const int MaxTextNodes = 4096;
 
     /// <summary>Changes a cell, or moves a caption before its table.</summary>

@@ -7,7 +7,7 @@ namespace Interview.Exchange.Markup;
 /// <summary>Writes Markdown tables, padding merged cells with empty ones to keep columns aligned.</summary>
 internal static class TableWriter
 {
-    // A larger one is more than the bank reads as one paragraph.
+    // A table with more cells is larger than the bank can read as one paragraph.
     private const int MaxCells = 4096;
     private const int MaxSpan = 50;
 

@@ -68,7 +68,7 @@ internal static partial class ClozeCode
         from Match answer in AnswerRegex().Matches(code)
         let text = WebUtility.HtmlDecode(EscapedRegex().Replace(answer.Groups["text"].Value, "${letter}")).Trim()
         select (
-            isChosen ? WebUtility.HtmlDecode(text) : text,
+            isChosen ? WebUtility.HtmlDecode(text) : text, // Drop-down choices are HTML, so they're encoded twice.
             ParseWorth(answer),
             answer.Groups["feedback"].Value.Trim());
 
@@ -83,7 +83,7 @@ internal static partial class ClozeCode
         return answer.Groups["right"].Success ? 100 : 0;
     }
 
-    // Moodle takes the escapes off these two, and reads entities for the others (question/type/multianswer,
+    // Moodle unescapes only "}" and "#", so other reserved characters become entities (question/type/multianswer,
     // qtype_multianswer_extract_question).
     private static string Escape(string text) => string.Concat(text.Select((letter, place) => letter switch
     {

@@ -22,11 +22,11 @@ internal sealed class MoodleFiles(ImportedPictures pictures)
             foreach (var (address, bytes) in item.Pictures)
             {
                 var name = Path.GetFileName(address);
-                var shown = text.Value.Replace(
+                var rewritten = text.Value.Replace(
                     $"\"{address}\"", $"\"{Folder}{Uri.EscapeDataString(name)}\"", StringComparison.Ordinal);
-                if (shown != text.Value)
+                if (rewritten != text.Value)
                 {
-                    text.Value = shown;
+                    text.Value = rewritten;
                     text.AddAfterSelf(new XElement(
                         "file",
                         new XAttribute("name", name),

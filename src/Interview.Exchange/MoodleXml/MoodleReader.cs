@@ -121,11 +121,11 @@ internal sealed partial class MoodleReader(XElement question, ImportCollector co
     {
         var answers = ReadAnswers().ToList();
         var answer = answers.Find(each => each.Words.Equals(word, StringComparison.OrdinalIgnoreCase));
-        if (answer is null && answers.ElementAtOrDefault(place) is { } local
-            && local.Words.ToUpperInvariant() is not ("TRUE" or "FALSE"))
+        if (answer is null && answers.ElementAtOrDefault(place) is { } translated
+            && translated.Words.ToUpperInvariant() is not ("TRUE" or "FALSE"))
         {
-            Warn($"The answer \"{local.Words}\" was read as \"{word}\", as Moodle does. Check it.");
-            answer = local;
+            Warn($"The answer \"{translated.Words}\" was read as \"{word}\", as Moodle does. Check it.");
+            answer = translated;
         }
 
         return new ItemPart(word, answer?.Fraction == 100, answer?.Feedback ?? "");

@@ -36,7 +36,8 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
     public void Read(Stream input, ImportCollector collector)
     {
         var bytes = LimitedReader.Bytes(input);
-        if (!bytes.AsSpan().StartsWith("PK"u8))
+        var isZip = bytes.AsSpan().StartsWith("PK"u8);
+        if (!isZip)
         {
             ReadDocument(LimitedReader.ReadText(bytes, collector), collector);
             return;
@@ -104,7 +105,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
             throw new UnreadableException($"No question was found in {name}: its first line must be ---.");
         }
 
-        // A team's editor shows a question without its ID. It's named after its title then.
+        // A team's editor shows a question without its ID. Such a question is named after its title.
         var keys = rest.Split("\n---", 2)[0];
         if (IdRegex().Match(keys) is { Success: true } id)
         {

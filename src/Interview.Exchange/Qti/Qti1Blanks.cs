@@ -25,7 +25,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
     public static string Fill(string html, Func<string, string?> fill)
     {
         var remainingLength = Markdown.MaxLength;
-        return Name().Replace(html, name =>
+        return PlaceholderRegex().Replace(html, name =>
         {
             var words = fill(WebUtility.HtmlDecode(name.Groups["name"].Value));
             remainingLength -= words?.Length ?? 0;
@@ -94,7 +94,7 @@ internal sealed partial class Qti1Blanks(Qti1Rules rules, Action<string> lose)
 
     [GeneratedRegex(
         @"\[(?<name>[^\[\]]+)\]|`(?<name>\w+)`", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex Name();
+    private static partial Regex PlaceholderRegex();
 
     private sealed record Blank(string Name, bool IsChosen, List<string> Words, List<string> Right);
 }

@@ -62,8 +62,8 @@ internal static class Qti1Numbers
         var margin = formula.Element("answer_tolerance");
         var written = margin?.Value.Trim() ?? "";
         var size = written.Length == 0 ? 0 : QtiAnswers.ParseDecimal(written.TrimEnd('%'));
-        var isShare = written.EndsWith('%') || margin?.Attribute("margin_type")?.Value == "percent";
-        return ToNumeric(item with { Prompt = read(text) }, right, isShare ? right * size / 100 : size);
+        var isPercent = written.EndsWith('%') || margin?.Attribute("margin_type")?.Value == "percent";
+        return ToNumeric(item with { Prompt = read(text) }, right, isPercent ? right * size / 100 : size);
     }
 
     private static bool IsZero(Qti1Rule rule) =>

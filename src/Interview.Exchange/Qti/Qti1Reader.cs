@@ -16,7 +16,7 @@ namespace Interview.Exchange.Qti;
 internal sealed partial class Qti1Reader(
     XElement root, XElement? passage, ImportCollector collector, Func<string, string?> keep)
 {
-    // Rules and answers are compared with each other, and options can share their feedback.
+    // These limits bound the work: rules are compared with answers, and shared feedback is repeated for each option.
     private const int MaxElements = 10_000;
     private const int MaxFeedbackLength = 1024 * 1024;
 
@@ -57,11 +57,12 @@ internal sealed partial class Qti1Reader(
 
     private Item ReadItem()
     {
-        var why = _rules.Scoring.SelectMany(rule => rule.Feedback).Prepend("correct_fb").Prepend("general_fb");
-        var item = new Item { Kind = "", Line = _line, Title = Title, Explanation = JoinFeedback(why) };
+        var feedbackIds = _rules.Scoring.SelectMany(rule => rule.Feedback).Prepend("correct_fb").Prepend("general_fb");
+        var item = new Item { Kind = "", Line = _line, Title = Title, Explanation = JoinFeedback(feedbackIds) };
         var question = WithAnswers(item, [.. root.Elements("presentation").Descendants().Where(Qti1Text.IsResponse)]);
-        if (_feedback.Any(
-            feedback => !_usedFeedback.Contains(feedback.Key) && !string.IsNullOrWhiteSpace(feedback.First().Value)))
+        var hasUnusedFeedback = _feedback.Any(
+            feedback => !_usedFeedback.Contains(feedback.Key) && !string.IsNullOrWhiteSpace(feedback.First().Value));
+        if (hasUnusedFeedback)
         {
             Warn("Feedback that isn't tied to an option was skipped.");
         }
@@ -206,7 +207,7 @@ internal sealed partial class Qti1Reader(
             },
             "Multiple" =>
                 ReadChoice(asked with { Kind = ItemKind.MultipleChoice }, options, _rules.ListScoring(response)),
-            _ => ReadTrueFalse(
+            _ => DetectTrueFalse(
                 ReadChoice(asked with { Kind = ItemKind.SingleChoice }, options, RequireBestAnswers(response))),
         };
     }
@@ -217,7 +218,7 @@ internal sealed partial class Qti1Reader(
         return $"<p>{position}: {Qti1Text.Html(end)}</p>";
     }
 
-    // Here and in a match, Canvas exports the rows that its editor offered and the author left empty.
+    // Canvas also exports the options and matching rows that the author left empty.
     private Item ReadChoice(Item item, Dictionary<string, ItemPart> options, ImmutableArray<string> answers)
     {
         var right = answers.ToHashSet(StringComparer.Ordinal);
@@ -248,7 +249,7 @@ internal sealed partial class Qti1Reader(
         return item with { Parts = [.. parts] };
     }
 
-    private static Item ReadTrueFalse(Item item)
+    private static Item DetectTrueFalse(Item item)
     {
         var texts = item.Parts.Select(part => part.Text.ToUpperInvariant()).Order(StringComparer.Ordinal).ToList();
         return texts is ["FALSE", "TRUE"] ? item with { Kind = ItemKind.TrueFalse } : item;

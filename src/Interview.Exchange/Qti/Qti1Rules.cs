@@ -49,7 +49,7 @@ internal sealed class Qti1Rules
             .Distinct(StringComparer.Ordinal),
     ];
 
-    // Some programs count the wrong answers, too.
+    // Some programs also count wrong answers in a variable, which isn't the score.
     private static decimal GetScore(XElement rule) => rule.Elements("setvar")
         .Where(change => change.Attribute("action")?.Value is null or "Set" or "Add")
         .Where(change =>

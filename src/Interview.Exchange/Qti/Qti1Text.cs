@@ -23,13 +23,13 @@ internal static class Qti1Text
             "mataudio" or "matvideo" or "matapplet" or "matapplication" => "<video></video>",
             "material" => $"{Html(part, gap)} ",
             "flow" or "flow_mat" => $"<div>{Html(part, gap)}</div>",
-            "response_str" or "response_num" => Written(part, gap?.Invoke(part) ?? ""),
+            "response_str" or "response_num" => RenderTextEntry(part, gap?.Invoke(part) ?? ""),
             "response_lid" or "render_choice" or "render_extension" or "altmaterial" or "qticomment" => "",
             _ => Html(part, gap),
         }));
 
-    // The words around a gap may stand within its element.
-    private static string Written(XElement response, string gap)
+    // The text around a gap may be inside the response element.
+    private static string RenderTextEntry(XElement response, string gap)
     {
         var copy = new XElement(response);
         var words = new XElement("mattext", gap);

@@ -27,12 +27,12 @@ internal static class Qti2Names
             return;
         }
 
-        var old = root.Name.Namespace;
-        foreach (var element in root.DescendantsAndSelf().Where(element => element.Name.Namespace == old))
+        var itemNamespace = root.Name.Namespace;
+        foreach (var element in root.DescendantsAndSelf().Where(element => element.Name.Namespace == itemNamespace))
         {
             var name = element.Name.LocalName;
-            var isOfHtml = !Words.Contains(name) && !name.Any(char.IsUpper);
-            element.Name = QtiNames.Item + (isOfHtml ? name : $"qti-{Hyphenate(name)}");
+            var isHtml = !Words.Contains(name) && !name.Any(char.IsUpper);
+            element.Name = QtiNames.Item + (isHtml ? name : $"qti-{Hyphenate(name)}");
             element.ReplaceAttributes(element.Attributes()
                 .Where(attribute => !attribute.IsNamespaceDeclaration)
                 .Select(attribute => new XAttribute(

@@ -12,7 +12,7 @@ internal sealed class QtiAnswers(XElement root)
     private readonly ILookup<string, XElement> _declarations =
         All(root, "response-declaration").ToLookup(NameOf, StringComparer.Ordinal);
 
-    // By the answer that they compare.
+    // The comparison rules, keyed by the response that they test, or by an empty string if they name none.
     private readonly ILookup<string, XElement> _comparisons = All(root, "response-processing").Descendants()
         .Where(rule => rule.Name.LocalName
             is "qti-equal" or "qti-equal-rounded" or "qti-gt" or "qti-gte" or "qti-lt" or "qti-lte")

@@ -3,7 +3,7 @@ using Interview.Exchange.Limits;
 namespace Interview.Exchange.Qti;
 
 /// <summary>Reads the files with questions that a manifest lists, each as its version of QTI needs it.</summary>
-/// <param name="manifest">The path of the manifest in it.</param>
+/// <param name="manifest">The path of the manifest in the package.</param>
 internal sealed class QtiFiles(QtiPackage package, string manifest, ImportCollector collector)
 {
     private readonly Qti1Quiz _quizzes = new(

@@ -47,9 +47,10 @@ internal sealed class QtiFormat : IExchangeFormat
     public void Read(Stream input, ImportCollector collector)
     {
         var bytes = LimitedReader.Bytes(input);
-        if (!bytes.AsSpan().StartsWith("PK"u8))
+        var isZip = bytes.AsSpan().StartsWith("PK"u8);
+        if (!isZip)
         {
-            new QtiFiles(QtiPackage.Empty(collector.Album), "", collector).Read("the file", bytes, []);
+            new QtiFiles(QtiPackage.Empty(collector.Album), manifest: "", collector).Read("the file", bytes, tags: []);
             return;
         }
 

@@ -62,6 +62,7 @@ internal static partial class QtiHtml
             }
             else if (part.IsEmpty && !Void.Contains(name))
             {
+                // This forces an end tag, because HTML would treat a self-closing tag as still open.
                 part.Value = "";
             }
         }

@@ -18,6 +18,8 @@ internal sealed record QtiInteraction(
     IEnumerable<XElement> Scoring,
     bool HasFeedback = false)
 {
+    private const int UnlimitedChoices = 0;
+
     /// <summary>Returns the identifier of the option at a zero-based index.</summary>
     public static string Choice(int place) => string.Create(CultureInfo.InvariantCulture, $"choice-{place + 1}");
 
@@ -31,12 +33,12 @@ internal sealed record QtiInteraction(
         ItemKind.Order => Order(item),
         ItemKind.Cloze => Gapped(item),
         _ => new QtiInteraction(
-            [Declare("single", "string", [])], Shown(item, Interaction("extended-text")), []),
+            [Declare("single", "string", [])], PromptWith(item, Interaction("extended-text")), []),
     };
 
     private static QtiInteraction Single(Item item) => new(
         [Declare("single", "identifier", Right(item))],
-        Shown(item, Options(item, max: 1)),
+        PromptWith(item, Options(item, max: 1)),
         [WhenRight(Element("match", Named("variable", Response), Named("correct", Response)))],
         HasFeedback: true);
 
@@ -46,7 +48,7 @@ internal sealed record QtiInteraction(
         var worth = item.Parts.Select((part, place) => (Choice(place), part.IsRight ? share : -share));
         return new QtiInteraction(
             [Declare("multiple", "identifier", Right(item), Mapping(worth))],
-            Shown(item, Options(item, max: 0)),
+            PromptWith(item, Options(item, max: UnlimitedChoices)),
             [Sum(Response)],
             HasFeedback: true);
     }
@@ -62,13 +64,13 @@ internal sealed record QtiInteraction(
             Named("correct", Response));
         return new QtiInteraction(
             [Declare("single", "float", [item.Parts[0].Text])],
-            Shown(item, new XElement(QtiNames.Item + "p", Interaction("text-entry"))),
+            PromptWith(item, new XElement(QtiNames.Item + "p", Interaction("text-entry"))),
             [WhenRight(isNear)]);
     }
 
     private static QtiInteraction Order(Item item) => new(
         [Declare("ordered", "identifier", Right(item))],
-        Shown(item, Interaction("order", new XAttribute("shuffle", "true"), Choices(item))),
+        PromptWith(item, Interaction("order", new XAttribute("shuffle", "true"), Choices(item))),
         [WhenRight(Element("match", Named("variable", Response), Named("correct", Response)))]);
 
     private static QtiInteraction Match(Item item)
@@ -80,12 +82,12 @@ internal sealed record QtiInteraction(
             "match",
             new XAttribute("shuffle", "true"),
             new XAttribute("max-associations", rows.Count),
-            Element("simple-match-set", rows.Select((row, place) => Associable(Choice(place), row.Text, 1))),
+            Element("simple-match-set", rows.Select((row, place) => Associable(Choice(place), row.Text, max: 1))),
             Element("simple-match-set", partners.Select((text, place) =>
                 Associable(Partner(place), text, rows.Count))));
         return new QtiInteraction(
             [Declare("multiple", "directedPair", pairs, Mapping(pairs.Select(pair => (pair, 1m / rows.Count))))],
-            Shown(item, sets),
+            PromptWith(item, sets),
             [Sum(Response)]);
     }
 
@@ -118,7 +120,7 @@ internal sealed record QtiInteraction(
     private static IEnumerable<string> Right(Item item) =>
         item.Parts.Index().Where(part => part.Item.IsRight).Select(part => Choice(part.Index));
 
-    private static IEnumerable<XElement> Shown(Item item, XElement interaction) =>
+    private static IEnumerable<XElement> PromptWith(Item item, XElement interaction) =>
         [QtiHtml.Block(item.Prompt), interaction];
 
     private static XElement Interaction(string name, params object[] content) =>

@@ -30,13 +30,10 @@ internal static class QtiManifest
             .Select(keyword => keyword.Value.Trim())
         let type = resource.Attribute("type")?.Value ?? ""
         let file = FileOf(resource)
+        let hasQuestions = QuestionTypes.Any(start => type.StartsWith(start, StringComparison.Ordinal))
+            || file.EndsWith(CanvasFiles.Ending, StringComparison.Ordinal)
         select new QtiResource(
-            resource.Attribute("identifier")?.Value ?? "",
-            file,
-            QuestionTypes.Any(start => type.StartsWith(start, StringComparison.Ordinal))
-                || file.EndsWith(CanvasFiles.Ending, StringComparison.Ordinal),
-            [.. tags],
-            SafeXml.LineOf(resource));
+            resource.Attribute("identifier")?.Value ?? "", file, hasQuestions, [.. tags], SafeXml.LineOf(resource));
 
     private static XElement WriteResource(string file, Item item)
     {
@@ -58,7 +55,8 @@ internal static class QtiManifest
         return resource;
     }
 
-    // The manifest, the list, and the resource can each name a folder. Without an address, it is its first file.
+    // The manifest, its resource list, and the resource can each set a base folder. A resource without an href uses
+    // that of its first file.
     private static string FileOf(XElement resource)
     {
         const int Levels = 3;

@@ -13,7 +13,7 @@ namespace Interview.Exchange.Qti;
 /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
 internal sealed class QtiReader(XElement root, ImportCollector collector, Func<string, string?> keep)
 {
-    private static readonly ImmutableArray<string> Known =
+    private static readonly ImmutableArray<string> SupportedInteractions =
     [
         "qti-choice-interaction", "qti-order-interaction", "qti-match-interaction", "qti-extended-text-interaction",
         "qti-text-entry-interaction", "qti-inline-choice-interaction",
@@ -81,7 +81,8 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
             return "It has no question text.";
         }
 
-        var unknown = interactions.Find(each => !Known.Contains(each.Name.LocalName, StringComparer.Ordinal));
+        var unknown = interactions.Find(
+            each => !SupportedInteractions.Contains(each.Name.LocalName, StringComparer.Ordinal));
         if (unknown is not null)
         {
             return $"The bank doesn't support {unknown.Name.LocalName}.";
@@ -161,7 +162,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
 
     private Item ReadOrder(Item item, XElement order)
     {
-        var texts = Named(All(order, "simple-choice"), ReadText);
+        var texts = ByIdentifier(All(order, "simple-choice"), ReadText);
         return item with
         {
             Kind = ItemKind.Order,
@@ -188,7 +189,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
         return item with { Kind = ItemKind.Match, Parts = Pairs.Of(rows, partners, right, Warn) };
 
         Dictionary<string, ItemPart> Choices(XElement set) =>
-            Named(All(set, "simple-associable-choice"), choice => new ItemPart(ReadText(choice)));
+            ByIdentifier(All(set, "simple-associable-choice"), choice => new ItemPart(ReadText(choice)));
     }
 
     private Item ReadNumber(Item item, XElement entry)
@@ -199,7 +200,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
             Warn("Its tolerance was smaller on one side. Now the larger one applies to both.");
         }
 
-        // Within a sentence, the place of the number stays visible.
+        // If the number goes in the middle of a sentence, an ellipsis marks its place.
         var shown = QtiHtml.ToMarkdown(Find(root, "item-body"), Warn, keep, _ => "…");
         return item with
         {
@@ -220,7 +221,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
                 Warn("The tolerance of a number in a gap was skipped: numbers must match exactly.");
             }
 
-            var choices = Named(All(gap, "inline-choice"), choice => choice.Value.Trim());
+            var choices = ByIdentifier(All(gap, "inline-choice"), choice => choice.Value.Trim());
             words.UnionWith(choices.Values);
             return Gaps.Format(_answers.GetGapAnswers(gap).Select(answer => choices.GetValueOrDefault(answer, answer)));
         });
@@ -233,7 +234,7 @@ internal sealed class QtiReader(XElement root, ImportCollector collector, Func<s
         return tolerance.Below != 0 || tolerance.Above != 0;
     }
 
-    private Dictionary<string, T> Named<T>(IEnumerable<XElement> elements, Func<XElement, T> text)
+    private Dictionary<string, T> ByIdentifier<T>(IEnumerable<XElement> elements, Func<XElement, T> text)
     {
         var texts = new Dictionary<string, T>(StringComparer.Ordinal);
         foreach (var element in elements)

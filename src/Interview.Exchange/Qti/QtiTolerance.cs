@@ -63,6 +63,8 @@ internal sealed record QtiTolerance(decimal Right, decimal Below, decimal Above)
     {
         var figures = (int)QtiAnswers.ParseDecimal(rule.Attribute("figures")?.Value ?? "");
         var countsDecimalPlaces = rule.Attribute("rounding-mode")?.Value == "decimalPlaces" || right == 0;
+
+        // Significant figures also count the digits before the decimal point.
         var digits = countsDecimalPlaces ? 0 : (int)Math.Floor(Math.Log10((double)Math.Abs(right))) + 1;
         var step = (decimal)Math.Pow(10, Math.Max(digits - figures, -MaxDecimals));
         return new QtiTolerance(Math.Round(right / step, MidpointRounding.AwayFromZero) * step, step / 2, step / 2);

@@ -27,12 +27,12 @@ internal static partial class QtiWriter
             Element("response-processing", interaction.Scoring, SetFeedback(interaction)),
             item.Parts.Select((part, place) => Modal(QtiInteraction.Choice(place), part.Feedback)),
             Modal(Explanation, item.Explanation));
-        ShowPictures(root, item);
+        MakePictureUrlsRelative(root, item);
         return root;
     }
 
-    // Items lie in a folder beside those of the pictures.
-    private static void ShowPictures(XElement root, Item item)
+    // In the package, the items folder is a sibling of the picture folders.
+    private static void MakePictureUrlsRelative(XElement root, Item item)
     {
         foreach (var image in root.Descendants(QtiNames.Item + "img"))
         {
@@ -46,7 +46,7 @@ internal static partial class QtiWriter
     /// <summary>Converts a question ID to a QTI identifier, with periods in place of slashes.</summary>
     private static string Identifier(string id)
     {
-        var name = OthersRegex().Replace(id.Replace('/', '.'), "_");
+        var name = InvalidCharacterRegex().Replace(id.Replace('/', '.'), "_");
         return char.IsAsciiLetter(name[0]) ? name : $"_{name}";
     }
 
@@ -78,5 +78,5 @@ internal static partial class QtiWriter
     }
 
     [GeneratedRegex("[^A-Za-z0-9.-]", RegexOptions.NonBacktracking)]
-    private static partial Regex OthersRegex();
+    private static partial Regex InvalidCharacterRegex();
 }

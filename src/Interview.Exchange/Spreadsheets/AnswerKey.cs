@@ -65,18 +65,20 @@ internal static partial class AnswerKey
     private static IEnumerable<int> ParseLetters(string key, List<string> options)
     {
         var parts = Split(key);
-        var isRun = parts is [var run] && run.All(char.IsAsciiLetterUpper) && run.Distinct().Order().SequenceEqual(run);
-        if (isRun || parts.All(part => part.Length == 1))
+        var isAscendingCapitals = parts is [var word]
+            && word.All(char.IsAsciiLetterUpper)
+            && word.Distinct().Order().SequenceEqual(word);
+        if (isAscendingCapitals || parts.All(part => part.Length == 1))
         {
             return string.Concat(parts).Select(letter => char.ToUpperInvariant(letter) - 'A');
         }
 
         // "B) A lease" must neither contradict itself nor go on to a second option.
         var text = LetteredRegex().Match(key).Groups["text"].Value;
-        var named = FindText(text, options);
-        var lettered = GetLetter(key);
-        var isConsistent = named == lettered || (named < 0 && !AnotherLetterRegex().IsMatch(text));
-        return isConsistent ? [lettered] : [];
+        var indexByText = FindText(text, options);
+        var indexByLetter = GetLetter(key);
+        var isConsistent = indexByText == indexByLetter || (indexByText < 0 && !AnotherLetterRegex().IsMatch(text));
+        return isConsistent ? [indexByLetter] : [];
     }
 
     private static int GetLetter(string text)

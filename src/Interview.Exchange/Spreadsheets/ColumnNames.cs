@@ -45,13 +45,14 @@ internal static partial class ColumnNames
             roles[Array.IndexOf(roles, ColumnRole.Option)] = ColumnRole.Answer;
         }
 
+        // If another column holds the answer, "Answers" holds the options.
         var answers = names.IndexOf("answers");
         if (answers >= 0 && roles.Count(role => role == ColumnRole.Answer) > 1)
         {
             roles[answers] = ColumnRole.Options;
         }
 
-        // Quiz games count in seconds.
+        // Quiz games give the time in seconds, as in "Time (sec)", so that column isn't minutes.
         var time = Array.IndexOf(roles, ColumnRole.Minutes);
         if (time >= 0 && header[time].Contains("(s", StringComparison.OrdinalIgnoreCase))
         {

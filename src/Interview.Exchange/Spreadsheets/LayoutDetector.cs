@@ -9,6 +9,9 @@ internal static class LayoutDetector
     private const int SampleRows = 40;
     private const int MaxOptions = 9;
 
+    /// <summary>The columns that a choice question needs after its prompt: two options and a key.</summary>
+    private const int MinColumnsForChoice = 3;
+
     /// <summary>The share of rows that must fit a guess. The rest may have typos.</summary>
     private const double MinShare = 0.8;
 
@@ -49,7 +52,9 @@ internal static class LayoutDetector
         if (layout.Header is { } names && (ColumnNames.IsHeader(names) || ColumnNames.NamesQuestion(names)))
         {
             layout = layout with { Roles = [.. ColumnNames.GetRoles(names, columnCount)] };
-            if (!layout.Roles.Contains(ColumnRole.Answer) && layout.Roles[^1] == ColumnRole.Ignore)
+            var mayHaveUnrecognizedAnswer =
+                !layout.Roles.Contains(ColumnRole.Answer) && layout.Roles[^1] == ColumnRole.Ignore;
+            if (mayHaveUnrecognizedAnswer)
             {
                 return layout with { Warnings = ["No answer column was recognized. If there is one, choose it."] };
             }
@@ -107,7 +112,7 @@ internal static class LayoutDetector
         var question = used.SkipLast(1).MaxBy(column => (CountQuestionMarks(rows, column), IsMostlyText(rows, column)));
         roles[question] = ColumnRole.Question;
         var rest = used.FindAll(column => column > question);
-        if (rest.Count <= 2)
+        if (rest.Count < MinColumnsForChoice)
         {
             Array.Fill(roles, ColumnRole.Answer, question + 1, columnCount - question - 1);
             return roles;

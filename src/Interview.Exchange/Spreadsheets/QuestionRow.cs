@@ -51,6 +51,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
 
     public string GetText(ColumnRole role) => string.Join("\n\n", GetCells(role).Where(cell => cell.Length > 0));
 
+    // In a cell that also ends with an apostrophe, a leading one is a quotation mark, not a formula guard.
     private string GetCell(int column) => row[column].EndsWith('\'') ? row[column] : Formula.Unguard(row[column]);
 
     private int[] ParseKey(int column, KeyStyle style)
@@ -109,9 +110,7 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
             return item with { Kind = isSingle ? ItemKind.SingleChoice : ItemKind.MultipleChoice };
         }
 
-        var isKey = style != KeyStyle.Text && GetText(ColumnRole.Type).Length == 0
-            && AnswerKey.Parse(Answer, Options.ConvertAll(_ => "?"), style) is not null;
-        if (HasOptions || isKey)
+        if (HasOptions || AnswerLooksLikeKey(style))
         {
             throw new UnreadableException("Its answer refers to an option, but it has fewer than two.");
         }
@@ -128,6 +127,12 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
             Parts = [],
         };
     }
+
+    // Parsing rejects a key that refers to an empty option, so each option gets placeholder text.
+    private bool AnswerLooksLikeKey(KeyStyle style) =>
+        style != KeyStyle.Text
+        && GetText(ColumnRole.Type).Length == 0
+        && AnswerKey.Parse(Answer, Options.ConvertAll(_ => "?"), style) is not null;
 
     private IEnumerable<ItemPart> GetParts(KeyStyle style)
     {
@@ -158,7 +163,8 @@ internal sealed partial class QuestionRow(TableRow row, ILookup<ColumnRole, int>
             return QuotedRegex().Matches(cell).Select(item => EscapeRegex().Replace(item.Value[1..^1], "${character}"));
         }
 
-        var separator = "\n|;".FirstOrDefault(cell.Contains, ',');
+        const string PreferredSeparators = "\n|;";
+        var separator = PreferredSeparators.FirstOrDefault(cell.Contains, defaultValue: ',');
         return cell.Split(separator, StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
     }
 

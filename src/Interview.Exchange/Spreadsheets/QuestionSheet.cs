@@ -101,7 +101,7 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
         }
     }
 
-    // A hidden column may be the key, and then it's the reason why nothing else can be read.
+    // If the answer key is in a hidden column, this warning explains why the questions can't be read.
     private IEnumerable<string> WarnAboutHiddenColumns()
     {
         var hidden = table.Omitted.Where(omitted => omitted.Reason == UnusedReason.HiddenColumn).ToList();

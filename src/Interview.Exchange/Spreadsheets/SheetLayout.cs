@@ -10,6 +10,8 @@ namespace Interview.Exchange.Spreadsheets;
 internal sealed record SheetLayout(
     ImmutableArray<TableRow> FirstRows, int HeaderIndex, ImmutableArray<ColumnRole> Roles)
 {
+    private const char NoLabel = ' ';
+
     public ImmutableArray<string> Sheets { get; init; } = [];
 
     public int Sheet { get; init; }
@@ -41,14 +43,14 @@ internal sealed record SheetLayout(
     public string GetName(int column) =>
         Header?[column] is { Length: > 0 } name ? ImportCollector.QuoteName(name) : $"column {column + 1}";
 
-    /// <summary>Lists the options' columns. A label that has none gets -1, whose cells are empty.</summary>
+    /// <summary>Lists the options' columns by label. A missing label gets column -1, which reads as empty.</summary>
     private List<int> ListOptionColumns()
     {
         var options = Roles.Index()
             .Where(column => column.Item == ColumnRole.Option)
-            .Select(column => (column.Index, Label: ColumnNames.GetOptionLabel(Header?[column.Index] ?? "") ?? ' '))
+            .Select(column => (column.Index, Label: ColumnNames.GetOptionLabel(Header?[column.Index] ?? "") ?? NoLabel))
             .ToList();
-        if (options.Count == 0 || options.Exists(option => option.Label == ' '))
+        if (options.Count == 0 || options.Exists(option => option.Label == NoLabel))
         {
             return options.ConvertAll(option => option.Index);
         }

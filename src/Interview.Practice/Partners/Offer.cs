@@ -22,7 +22,8 @@ internal sealed record Offer(Seeker Seeker, Seeker Partner, Slot Slot)
             return true;
         }
 
-        var hoursAhead = Gap == 1 ? 24 : 12;
+        var areLevelsAdjacent = Gap == 1;
+        var hoursAhead = areLevelsAdjacent ? 24 : 12;
         return now >= LastStart.AddHours(-hoursAhead);
     }
 }

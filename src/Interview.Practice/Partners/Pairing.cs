@@ -21,6 +21,8 @@ internal static class Pairing
                 .Select(other => (other, Offer: PartnerFit.FindOffer(seekers[first], seekers[other], now)!))
                 .MinBy(item => item.Offer.Rank);
             pairs.Add(offer);
+
+            // A count of zero or less takes a user out of the pool.
             optionCounts[first] = 0;
             optionCounts[partner] = 0;
             foreach (var other in compatible[first].Concat(compatible[partner]))

@@ -6,6 +6,9 @@ namespace Interview.Practice.Partners;
 /// <remarks>content/docs/mocks-reference.md has the rules of this folder in words.</remarks>
 internal static class PartnerFit
 {
+    private const int NoticeHoursWithEmails = 4;
+    private const int NoticeHoursWithoutEmails = 12;
+
     private static readonly TimeSpan HalfHour = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
 
@@ -74,7 +77,7 @@ internal static class PartnerFit
 
     /// <summary>Returns the advance notice that two users need for a match.</summary>
     public static TimeSpan GetNotice(Seeker seeker, Seeker other) =>
-        TimeSpan.FromHours(seeker.GetsEmails && other.GetsEmails ? 4 : 12);
+        TimeSpan.FromHours(seeker.GetsEmails && other.GetsEmails ? NoticeHoursWithEmails : NoticeHoursWithoutEmails);
 
     /// <summary>Returns the hourly slots within free time, starting no sooner than the given time.</summary>
     public static IEnumerable<Slot> FindSlots(FreeTime free, int rounds, DateTimeOffset earliest) =>

@@ -11,7 +11,7 @@ internal sealed record Reliability(int Kept, int Count, int Misses, DateTimeOffs
     private const int StreakToClear = 5;
     private const int MissesToConfirm = 2;
     private const int MissesToRestrict = 3;
-    private const int DaysOnlyNow = 14;
+    private const int RestrictionDays = 14;
 
     /// <summary>Whether the user is limited to one match at a time, which is canceled unless confirmed.</summary>
     public bool MustConfirm => Misses >= MissesToConfirm;
@@ -52,7 +52,7 @@ internal sealed record Reliability(int Kept, int Count, int Misses, DateTimeOffs
             return null;
         }
 
-        var end = misses[^1].AddDays(DaysOnlyNow);
+        var end = misses[^1].AddDays(RestrictionDays);
         return end > now ? end : null;
     }
 }

@@ -29,19 +29,19 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     /// </returns>
     public ImmutableArray<DateOnly> Dates(IReadOnlyList<DateOnly?> finished, DateOnly today)
     {
-        var moved = Reschedule(finished, today);
+        var rescheduled = Reschedule(finished, today);
         if (Until is not { } until)
         {
-            return moved;
+            return rescheduled;
         }
 
-        var missesDeadline = moved.Any(date => date > until && date >= today);
+        var missesDeadline = rescheduled.Any(date => date > until && date >= today);
         if (!missesDeadline)
         {
-            return moved;
+            return rescheduled;
         }
 
-        return Compress(finished, today, until) ?? moved;
+        return Compress(finished, today, until) ?? rescheduled;
     }
 
     /// <summary>Determines whether the remaining days fit before a deadline, at up to two per date.</summary>

@@ -1,6 +1,6 @@
 namespace Interview.Practice.Planning;
 
-/// <summary>The days of the week on which somebody studies.</summary>
+/// <summary>The days of the week on which a learner studies.</summary>
 [Flags]
 public enum Weekdays
 {

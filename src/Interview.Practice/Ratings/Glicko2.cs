@@ -28,8 +28,8 @@ public static class Glicko2
         var deviation = GrowDeviation(player.Deviation / Scale, player.Volatility, Math.Max(0, days - 1));
         var (precision, surprise) = Compare(player, games); // Steps 3 and 4
         var volatility = VolatilityStep.After(player.Volatility, deviation, 1 / precision, surprise / precision, tau);
-        var before = GrowDeviation(deviation, volatility, Math.Min(days, 1)); // Step 6
-        var variance = 1 / ((1 / (before * before)) + precision); // Step 7
+        var priorDeviation = GrowDeviation(deviation, volatility, Math.Min(days, 1)); // Step 6
+        var variance = 1 / ((1 / (priorDeviation * priorDeviation)) + precision); // Step 7
         return new Rating(player.Value + (Scale * variance * surprise), Scale * Math.Sqrt(variance), volatility);
     }
 

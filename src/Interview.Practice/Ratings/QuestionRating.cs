@@ -4,7 +4,7 @@ namespace Interview.Practice.Ratings;
 /// <remarks>Only first attempts count, because retries benefit from feedback.</remarks>
 public static class QuestionRating
 {
-    /// <summary>The points from one level to the next: each makes the odds to be right three times smaller.</summary>
+    /// <summary>The rating points per level. Each level divides the odds of a correct answer by three.</summary>
     private static readonly double LevelStep = Glicko2.Scale * Math.Log(3);
 
     /// <summary>The maximum change to a question's rating per answer: a quarter of a level.</summary>
@@ -30,7 +30,7 @@ public static class QuestionRating
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(level, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(level, 5);
-        return new Rating(Rating.Start.Value + ((level - 3) * LevelStep), LevelStep, 0.01);
+        return new Rating(Rating.Start.Value + ((level - 3) * LevelStep), Deviation: LevelStep, Volatility: 0.01);
     }
 
     /// <summary>Returns both updated ratings, each computed from the other's previous value.</summary>

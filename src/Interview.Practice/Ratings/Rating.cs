@@ -12,7 +12,7 @@ namespace Interview.Practice.Ratings;
 public readonly record struct Rating(double Value, double Deviation, double Volatility)
 {
     /// <summary>The initial rating of a new learner. The first answers change it quickly.</summary>
-    public static Rating Start { get; } = new(1500, MaxDeviation, 0.09);
+    public static Rating Start { get; } = new(Value: 1500, MaxDeviation, Volatility: 0.09);
 
     /// <summary>The maximum deviation, which is that of a new learner.</summary>
     internal const double MaxDeviation = 500;

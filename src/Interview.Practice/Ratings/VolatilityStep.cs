@@ -14,24 +14,24 @@ internal static class VolatilityStep
     public static double After(double before, double deviation, double variance, double improvement, double tau)
     {
         var start = Math.Log(before * before);
-        var known = (deviation * deviation) + variance;
-        var excess = (improvement * improvement) - known;
+        var baseVariance = (deviation * deviation) + variance;
+        var excess = (improvement * improvement) - baseVariance;
 
-        // The root of this is the logarithm of the squared volatility.
+        // This is f in the paper. Its root is the logarithm of the squared volatility.
         double Slope(double x)
         {
             var square = Math.Exp(x);
-            var all = known + square;
-            return (square * (excess - square) / (2 * all * all)) - ((x - start) / (tau * tau));
+            var totalVariance = baseVariance + square;
+            return (square * (excess - square) / (2 * totalVariance * totalVariance)) - ((x - start) / (tau * tau));
         }
 
-        var far = excess > 0 ? Math.Log(excess) : start - tau;
-        while (excess <= 0 && Slope(far) < 0)
+        var otherEndpoint = excess > 0 ? Math.Log(excess) : start - tau;
+        while (excess <= 0 && Slope(otherEndpoint) < 0)
         {
-            far -= tau;
+            otherEndpoint -= tau;
         }
 
-        return Math.Exp(Root(Slope, start, far) / 2);
+        return Math.Exp(Root(Slope, start, otherEndpoint) / 2);
     }
 
     /// <summary>Finds a root by the Illinois algorithm: regula falsi, halving a retained endpoint's weight.</summary>

@@ -64,7 +64,7 @@ public sealed record TestStatistics
         Check(highest, people);
         var totals = people.Select(marks => marks.Sum()).ToArray();
         var total = new Sample(totals);
-        var columns = highest.Select((_, item) => people.Select(marks => marks[item]).ToArray()).ToArray();
+        var columns = highest.Select((_, item) => GetColumn(people, item)).ToArray();
         var samples = Array.ConvertAll(columns, column => new Sample(column));
         var weights = Array.ConvertAll(samples, sample => Sample.Root(sample.Covariance(total)));
         var items = new List<ItemStatistics>();
@@ -81,6 +81,9 @@ public sealed record TestStatistics
 
         return new TestStatistics(total, people.Count, [.. items], Alpha(samples, total));
     }
+
+    private static double[] GetColumn(IReadOnlyList<IReadOnlyList<double>> people, int item) =>
+        [.. people.Select(marks => marks[item])];
 
     private static Discrimination Discriminate(Sample item, Sample rest) => new(
         100 * Sample.Ratio(item.Covariance(rest), item.StandardDeviation * rest.StandardDeviation),
