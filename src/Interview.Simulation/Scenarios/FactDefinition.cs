@@ -11,6 +11,7 @@ public sealed record FactDefinition(string Name, string Label, string Meaning, s
     /// <param name="number">The formatted number.</param>
     public string UnitOf(string number)
     {
+        // Symbols such as "s" and "MB/s" may end in an s, but aren't plurals.
         var isSymbol = Unit.Length <= 2 || Unit.Contains('/', StringComparison.Ordinal);
         if (number != "1" || isSymbol)
         {

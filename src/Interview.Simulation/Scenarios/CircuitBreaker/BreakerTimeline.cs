@@ -12,10 +12,13 @@ namespace Interview.Simulation.Scenarios.CircuitBreaker;
 public sealed record BreakerTimeline(
     int OutageSeconds, ImmutableArray<BreakerStay> Stays, int Requests, int Failed, int Refused)
 {
-    private const double Microseconds = 1_000_000;
+    private const double MicrosecondsPerSecond = 1_000_000;
+
+    /// <summary>The factor that extends the time axis 10% past the last event.</summary>
+    private const double AxisPadding = 1.1;
 
     /// <summary>The end of the chart's time axis, in seconds: 10% past the last event.</summary>
-    public double EndSeconds => Stays is [.., var last] ? last.ToSeconds : Math.Max(1, OutageSeconds * 1.1);
+    public double EndSeconds => Stays is [.., var last] ? last.ToSeconds : Math.Max(1, OutageSeconds * AxisPadding);
 
     /// <summary>Simulates the outage and returns the breaker's timeline.</summary>
     /// <param name="settings">Settings of the scenario <c>circuit-breaker</c>.</param>
@@ -37,7 +40,7 @@ public sealed record BreakerTimeline(
         var since = 0.0;
         foreach (var call in model.Calls)
         {
-            var at = call.At / Microseconds;
+            var at = call.At / MicrosecondsPerSecond;
             if (call.IsProbe && phase == BreakerPhase.Open)
             {
                 yield return new(phase, since, at);
@@ -53,7 +56,7 @@ public sealed record BreakerTimeline(
             }
         }
 
-        yield return new(phase, since, Math.Max(1, Math.Max(since, model.OutageSeconds) * 1.1));
+        yield return new(phase, since, Math.Max(1, Math.Max(since, model.OutageSeconds) * AxisPadding));
     }
 }
 

@@ -19,6 +19,9 @@ internal sealed class CircuitBreakerModel
     private const long SamplingWindow = WindowSeconds * Second;
     private const double FailureShare = 0.5;
 
+    /// <summary>The smallest minimum throughput that <see cref="FailureRatio"/> accepts.</summary>
+    private const int MinThroughput = 2;
+
     private readonly ImmutableArray<BreakerCall>.Builder _calls = ImmutableArray.CreateBuilder<BreakerCall>();
 
     public CircuitBreakerModel(Settings settings)
@@ -31,7 +34,8 @@ internal sealed class CircuitBreakerModel
         IBreakerHealth? health = settings.Text(CircuitBreakerScenario.Breaker) switch
         {
             CircuitBreakerScenario.Consecutive => new ConsecutiveFailures(Threshold),
-            CircuitBreakerScenario.Ratio => new FailureRatio(FailureShare, SamplingWindow, Math.Max(2, Threshold)),
+            CircuitBreakerScenario.Ratio =>
+                new FailureRatio(FailureShare, SamplingWindow, Math.Max(MinThroughput, Threshold)),
             _ => null,
         };
         OpeningCalls = health is FailureRatio ratio ? ratio.MinimumThroughput : Threshold;
@@ -100,6 +104,10 @@ internal sealed class CircuitBreakerModel
     public string NoticeReason => $"The outage ends after {OutageSeconds} s, and the first call after it succeeds at "
         + $"{Seconds(SucceedsAt)} s.";
 
+    /// <summary>
+    /// The deadline for the first success, in microseconds: the outage, one open period, and one request interval. The
+    /// extra microsecond makes up for the interval being rounded down.
+    /// </summary>
     private long LatestNotice => ((OutageSeconds + OpenSeconds) * Second) + (Second / Rate) + 1;
 
     public static string Seconds(long microseconds) => Figure.Format(microseconds / (double)Second);
@@ -152,7 +160,7 @@ internal sealed class CircuitBreakerModel
             var at = request * Second / Rate;
             if (breaker?.Permits(at) == false)
             {
-                // It opened on the previous request, and rejects the rest of that period's.
+                // The breaker opened on the previous request, so skip the remaining requests of the open period.
                 var rejected = (OpenSeconds * Rate) - 1;
                 Refused += rejected;
                 request += rejected - 1;
@@ -161,6 +169,7 @@ internal sealed class CircuitBreakerModel
 
             if (breaker is null && request > 1 && request <= InOutage)
             {
+                // Without a breaker, every request in the outage fails, so skip to the end of the outage.
                 Failed = InOutage;
                 request = InOutage;
                 continue;
@@ -170,7 +179,8 @@ internal sealed class CircuitBreakerModel
             var succeeds = at > OutageSeconds * Second;
             breaker = breaker?.Begin(at).End(at, succeeds);
             RecordCall(at, succeeds, isProbe, breaker);
-            if (succeeds && breaker is null or { Phase: BreakerPhase.Closed })
+            var isClosed = breaker is null or { Phase: BreakerPhase.Closed };
+            if (succeeds && isClosed)
             {
                 ClosesAt = OpensAt is null ? null : at;
                 return;

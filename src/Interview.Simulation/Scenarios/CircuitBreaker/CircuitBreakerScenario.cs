@@ -35,6 +35,12 @@ public sealed class CircuitBreakerScenario : IScenario
 
     private const int Trials = 20_000;
 
+    /// <summary>The number of recent requests that adaptive throttling considers.</summary>
+    private const int ThrottleWindow = 100;
+
+    /// <summary>The multiplier K of adaptive throttling.</summary>
+    private const int ThrottleMultiplier = 2;
+
     /// <inheritdoc/>
     public string Id => "circuit-breaker";
 
@@ -145,13 +151,13 @@ public sealed class CircuitBreakerScenario : IScenario
     {
         var model = new CircuitBreakerModel(settings);
         var accepts = settings.Whole(Accepts);
-        var throttle = AdaptiveThrottle.Refusal(100, accepts, 2);
+        var throttle = AdaptiveThrottle.Refusal(ThrottleWindow, accepts, ThrottleMultiplier);
         var run = new RunBuilder(this, settings, seed);
         model.AddFacts(run);
         return run
             .Fact(
                 Throttle, new FractionValue(throttle.Value), throttle.Steps,
-                AdaptiveThrottle.Sample(100, accepts, 2, Trials, new Xoshiro256(seed)))
+                AdaptiveThrottle.Sample(ThrottleWindow, accepts, ThrottleMultiplier, Trials, new Xoshiro256(seed)))
             .Verdict(CallsBounded, model.IsBounded, model.BoundReason)
             .Verdict(RecoveryNoticed, model.IsNoticed, model.NoticeReason)
             .Build(CircuitBreakerTrace.Build(model));

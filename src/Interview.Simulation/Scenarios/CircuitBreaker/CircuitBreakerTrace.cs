@@ -51,10 +51,10 @@ internal sealed class CircuitBreakerTrace
 
         _trace.AtMicroseconds = call.At;
         var at = CircuitBreakerModel.Seconds(call.At);
-        var what = call.IsProbe ? "a probe" : "a call";
-        var sent = _trace.Add(Caller, TraceEventKind.Send, $"At {at} s {what} is let through to the dependency.");
+        var callKind = call.IsProbe ? "a probe" : "a call";
+        var sent = _trace.Add(Caller, TraceEventKind.Send, $"At {at} s {callKind} is let through to the dependency.");
         var response = call.Succeeds ? "answers" : "fails";
-        _trace.Receive(Dependency, sent, $"The dependency {response} {what}.");
+        _trace.Receive(Dependency, sent, $"The dependency {response} {callKind}.");
         if (call.Opens)
         {
             _trace.Add(

@@ -61,7 +61,7 @@ internal static class ClusterSizeFacts
         var available = group.Availability(model.NodeAvailability);
         var below = model.AvailabilityBelow;
         var byzantine = new ByzantineGroup(model.Voters);
-        var liars = group.CrashesTolerated.Value;
+        var faults = group.CrashesTolerated.Value;
         run
             .Fact(Majority.Name, new WholeValue(group.Majority.Value), group.Majority.Steps)
             .Fact(Tolerance.Name, new WholeValue(group.CrashesTolerated.Value), group.CrashesTolerated.Steps)
@@ -76,9 +76,9 @@ internal static class ClusterSizeFacts
             .Fact(ByzantineQuorum.Name, new WholeValue(byzantine.Quorum.Value), byzantine.Quorum.Steps)
             .Fact(
                 ByzantineNodes.Name,
-                new WholeValue(ByzantineGroup.Tolerating(liars).Nodes),
+                new WholeValue(ByzantineGroup.Tolerating(faults).Nodes),
                 Step("A Byzantine node can tell two groups different things. A crashed node can't.",
-                    $"3f + 1 = 3 * {liars} + 1 = {(3 * liars) + 1}"));
+                    $"3f + 1 = 3 * {faults} + 1 = {(3 * faults) + 1}"));
     }
 
     /// <summary>Adds the facts and verdicts of a run in which single nodes are down.</summary>

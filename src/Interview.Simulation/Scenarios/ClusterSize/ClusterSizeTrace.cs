@@ -17,9 +17,9 @@ internal static class ClusterSizeTrace
         ]);
         for (var node = model.Nodes; node > 0; node--)
         {
-            // Voters go down first, the highest-numbered of them before the others; the spare only after all of them.
-            var order = node > model.Voters ? model.Nodes : model.Voters - node + 1;
-            if (order <= model.Down)
+            // Voters go down first, starting with the highest-numbered one. The spare goes down last.
+            var crashOrder = node > model.Voters ? model.Nodes : model.Voters - node + 1;
+            if (crashOrder <= model.Down)
             {
                 trace.Add(node, TraceEventKind.Crash, $"N{node} goes down.", new StateChange("up", "no"));
             }
@@ -27,12 +27,12 @@ internal static class ClusterSizeTrace
 
         for (var voter = 1; voter <= model.Voters; voter++)
         {
-            Ask(trace, voter, voter <= model.VotersUp);
+            Ask(trace, voter, isUp: voter <= model.VotersUp);
         }
 
         for (var spare = model.Voters + 1; spare <= model.Nodes; spare++)
         {
-            Copy(trace, spare, model.Down < model.Nodes);
+            Copy(trace, spare, isUp: model.Down < model.Nodes);
         }
 
         End(trace, model);

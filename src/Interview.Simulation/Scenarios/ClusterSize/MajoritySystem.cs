@@ -26,9 +26,9 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
     [
         new(
             "majority-up",
-            state => Voters(state).Count() >= _majority,
+            state => LiveVoters(state).Count() >= _majority,
             state => $"The cluster stops: it needs {_majority} of its {ProseNumber.Count(model.Voters, "voter")}, "
-                + $"and has {Voters(state).Count()}."),
+                + $"and has {LiveVoters(state).Count()}."),
     ];
 
     public override IEnumerable<StateChange> Shown(MajorityState state, int lane)
@@ -42,17 +42,17 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
     }
 
     public override IEnumerable<GuardedCommand<MajorityState>> Commands(MajorityState state) =>
-        [Write(state), .. Enumerable.Range(1, model.Nodes).Select(node => Fault(state, node))];
+        [Write(state), .. Enumerable.Range(1, model.Nodes).Select(node => CrashOrRestart(state, node))];
 
     private static bool IsDown(MajorityState state, int node) => (state.Down & (1 << node)) != 0;
 
-    private IEnumerable<int> Voters(MajorityState state) =>
+    private IEnumerable<int> LiveVoters(MajorityState state) =>
         Enumerable.Range(1, model.Voters).Where(node => !IsDown(state, node));
 
     private GuardedCommand<MajorityState> Write(MajorityState state)
     {
         const string Name = "the client writes";
-        var next = state with { Writes = state.Writes + 1, Acknowledged = Voters(state).Count() };
+        var next = state with { Writes = state.Writes + 1, Acknowledged = LiveVoters(state).Count() };
         if (state.Writes == MaxWrites)
         {
             return Cannot(Name, state, "The client has made all three of its writes.");
@@ -60,7 +60,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
 
         return Needless(Can(Name, next, writer =>
         {
-            foreach (var node in Voters(state))
+            foreach (var node in LiveVoters(state))
             {
                 writer.Call(Client, node, (
                     $"The client sends its write to N{node}.", $"N{node} stores it.", $"N{node} confirms.",
@@ -72,7 +72,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
         }));
     }
 
-    private GuardedCommand<MajorityState> Fault(MajorityState state, int node)
+    private GuardedCommand<MajorityState> CrashOrRestart(MajorityState state, int node)
     {
         var next = state with { Down = state.Down ^ (1 << node) };
         if (IsDown(state, node))

@@ -31,7 +31,8 @@ internal sealed class SiteOutage
         {
             LosesA => [CreateGroup("BC")],
             LosesB => [CreateGroup("AC")],
-            _ => inB == 0 ? [CreateGroup("AC")] : [CreateGroup("AC"), CreateGroup("B")],
+            _ when inB == 0 => [CreateGroup("AC")],
+            _ => [CreateGroup("AC"), CreateGroup("B")],
         };
     }
 
@@ -78,6 +79,7 @@ internal sealed class SiteOutage
     private static IEnumerable<SiteNode> CreateNodes(char site, int count, int votes) =>
         Enumerable.Range(1, count).Select(number => new SiteNode($"{site}{number}", site, votes));
 
+    /// <summary>Groups the nodes of the given sites, which are one letter each, such as "AC".</summary>
     private SiteGroup CreateGroup(string sites)
     {
         var nodes = Nodes.RemoveAll(node => !sites.Contains(node.Site, StringComparison.Ordinal));

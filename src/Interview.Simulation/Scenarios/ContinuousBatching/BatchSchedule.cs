@@ -22,6 +22,7 @@ internal sealed class BatchSchedule
             var isLong = number % Slots == 0;
             if (isStatic && isLong)
             {
+                // The long request starts a new batch, which waits until every slot is free.
                 Array.Fill(freeAtStep, freeAtStep.Max());
             }
 

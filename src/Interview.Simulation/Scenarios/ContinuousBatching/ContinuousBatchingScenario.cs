@@ -79,20 +79,21 @@ internal sealed class ContinuousBatchingScenario : IScenario
                     "Tokens generated, divided by slots times steps.",
                     $"{schedule.Tokens} / ({schedule.Slots} x {schedule.Steps}) = {Figure.Format(used)}"))
             .Fact(Wasted, new WholeValue(schedule.Wasted))
-            .Fact(LongestWait, Seconds(schedule.LastStart), InSeconds(schedule.LastStart))
-            .Fact(Done, Seconds(schedule.Steps), InSeconds(schedule.Steps))
+            .Fact(LongestWait, Seconds(schedule.LastStart), ExplainSeconds(schedule.LastStart))
+            .Fact(Done, Seconds(schedule.Steps), ExplainSeconds(schedule.Steps))
             .Verdict(NoEmptySlot, schedule.Wasted == 0, reason)
             .Build(BuildTrace(schedule, reason));
     }
 
     private static FactValue Seconds(int steps) => Number.ToFactValue(steps * BatchSchedule.SecondsPerStep, 2);
 
-    private static FormulaStep InSeconds(int steps) =>
+    private static FormulaStep ExplainSeconds(int steps) =>
         new("A step takes 20 ms.", $"{steps} x 0.02 = {Figure.Format(steps * BatchSchedule.SecondsPerStep)}");
 
     private static Trace BuildTrace(BatchSchedule schedule, string reason)
     {
         const long MicrosecondsPerStep = 20_000;
+        const int QueueLane = 0;
         var trace = new TraceBuilder(
             [
                 new Lane("Queue", "requests"),
@@ -109,7 +110,7 @@ internal sealed class ContinuousBatchingScenario : IScenario
         }
 
         trace.AtMicroseconds = schedule.Steps * MicrosecondsPerStep;
-        trace.Add(0, schedule.Wasted == 0 ? TraceEventKind.Local : TraceEventKind.Violation, reason);
+        trace.Add(QueueLane, schedule.Wasted == 0 ? TraceEventKind.Local : TraceEventKind.Violation, reason);
         return trace.Build();
     }
 }

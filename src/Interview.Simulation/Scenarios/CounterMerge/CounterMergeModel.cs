@@ -7,7 +7,7 @@ namespace Interview.Simulation.Scenarios.CounterMerge;
 /// <summary>Two replicas that increment a counter independently, then merge in one of three ways.</summary>
 internal sealed class CounterMergeModel
 {
-    private const int Base = 0; // The start is one entry that both replicas share, so that it counts once.
+    private const int SharedEntry = 0; // Both replicas keep the initial value in this entry, so that it counts once.
     private const int ReplicaA = 1;
     private const int ReplicaB = 2;
     private const int MaxRepeats = 3;
@@ -22,10 +22,10 @@ internal sealed class CounterMergeModel
         Repeats = settings.Whole(CounterMergeScenario.Repeats);
         (ValuesOfA, ValuesOfB, Outcomes) = Kind switch
         {
-            CounterMergeScenario.Lww => ByStamp(),
-            CounterMergeScenario.AddStates => Play(
+            CounterMergeScenario.Lww => MergeLww(),
+            CounterMergeScenario.AddStates => SimulateMerges(
                 Start + AddedByA, Start + AddedByB, (own, other) => own + other, sum => sum),
-            _ => ByReplica(),
+            _ => MergePerReplica(),
         };
     }
 
@@ -60,34 +60,35 @@ internal sealed class CounterMergeModel
 
     public FormulaStep StepOfB => StepOf("B", "A", ValuesOfB, ValuesOfA[0], AddedByB);
 
-    private (ImmutableArray<long> OfA, ImmutableArray<long> OfB, ImmutableArray<long> Outcomes) ByStamp() => Play(
-        new LwwRegister<long, Stamp>(Start + AddedByA, new Stamp(IsANewer ? 2 : 1, ReplicaA)),
-        new LwwRegister<long, Stamp>(Start + AddedByB, new Stamp(IsANewer ? 1 : 2, ReplicaB)),
-        (own, other) => own.Merge(other),
-        register => register.Value);
+    private (ImmutableArray<long> OfA, ImmutableArray<long> OfB, ImmutableArray<long> Outcomes) MergeLww() =>
+        SimulateMerges(
+            new LwwRegister<long, Stamp>(Start + AddedByA, new Stamp(IsANewer ? 2 : 1, ReplicaA)),
+            new LwwRegister<long, Stamp>(Start + AddedByB, new Stamp(IsANewer ? 1 : 2, ReplicaB)),
+            (own, other) => own.Merge(other),
+            register => register.Value);
 
-    private (ImmutableArray<long> OfA, ImmutableArray<long> OfB, ImmutableArray<long> Outcomes) ByReplica()
+    private (ImmutableArray<long> OfA, ImmutableArray<long> OfB, ImmutableArray<long> Outcomes) MergePerReplica()
     {
-        var start = PNCounter.Zero.Add(Base, Start);
-        return Play(
+        var start = PNCounter.Zero.Add(SharedEntry, Start);
+        return SimulateMerges(
             start.Add(ReplicaA, AddedByA),
             start.Add(ReplicaB, AddedByB),
             (own, other) => own.Merge(other),
             counter => counter.Value);
     }
 
-    private (ImmutableArray<long> OfA, ImmutableArray<long> OfB, ImmutableArray<long> Outcomes) Play<T>(
+    private (ImmutableArray<long> OfA, ImmutableArray<long> OfB, ImmutableArray<long> Outcomes) SimulateMerges<T>(
         T a, T b, Func<T, T, T> merge, Func<T, long> value)
     {
-        var valuesOfA = Shown(a, b, Repeats);
-        var valuesOfB = Shown(b, a, Repeats);
+        var valuesOfA = ValuesAfterMerges(a, b, Repeats);
+        var valuesOfB = ValuesAfterMerges(b, a, Repeats);
 
-        // B may send its state before or after it has merged in A's.
-        var sentBefore = Shown(a, b, MaxRepeats)[1..];
-        var sentAfter = Shown(a, merge(b, a), MaxRepeats)[1..];
+        // B may send its state before or after it has merged in A's. Index 0 is A's value before any merge.
+        var sentBefore = ValuesAfterMerges(a, b, MaxRepeats)[1..];
+        var sentAfter = ValuesAfterMerges(a, merge(b, a), MaxRepeats)[1..];
         return (valuesOfA, valuesOfB, [.. sentBefore.Concat(sentAfter).Distinct().Order()]);
 
-        ImmutableArray<long> Shown(T own, T received, int times)
+        ImmutableArray<long> ValuesAfterMerges(T own, T received, int times)
         {
             var shown = ImmutableArray.CreateBuilder<long>();
             shown.Add(value(own));

@@ -11,6 +11,8 @@ namespace Interview.Simulation.Scenarios.CounterMerge;
 internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<CounterState>(
     new Lane("A", "replica"), new Lane("B", "replica"))
 {
+    private const int A = 0;
+    private const int B = 1;
     private const int Uncounted = -1;
 
     public override CounterState Initial => new([Uncounted, Uncounted], HasLost: false);
@@ -27,15 +29,15 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
 
     public override void Begin(TraceWriter writer)
     {
-        writer.AddEvent(0, $"A shows {Likes(model.Start)}.");
-        writer.AddEvent(1, $"B shows {Likes(model.Start)}.");
+        writer.AddEvent(A, $"A shows {Likes(model.Start)}.");
+        writer.AddEvent(B, $"B shows {Likes(model.Start)}.");
     }
 
     public override IEnumerable<StateChange> Shown(CounterState state, int lane) =>
         [new("likes", ProseNumber.Of(ValueOf(state, lane)))];
 
     public override IEnumerable<GuardedCommand<CounterState>> Commands(CounterState state) =>
-        [.. Steps(state, 0), .. Steps(state, 1)];
+        [.. Steps(state, A), .. Steps(state, B)];
 
     private static string Likes(long count) => $"{ProseNumber.Of(count)} {(count == 1 ? "like" : "likes")}";
 
@@ -46,7 +48,7 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
             return model.Start;
         }
 
-        var values = lane == 0 ? model.ValuesOfA : model.ValuesOfB;
+        var values = lane == A ? model.ValuesOfA : model.ValuesOfB;
         return values[state.Merges[lane]];
     }
 
@@ -59,10 +61,10 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
         var next = state with { Merges = state.Merges.With(lane, merges + 1) };
         if (merges == Uncounted)
         {
-            var counts = $"{own} counts {Likes(lane == 0 ? model.AddedByA : model.AddedByB)}";
-            yield return Can(counts, next, writer =>
+            var countName = $"{own} counts {Likes(lane == A ? model.AddedByA : model.AddedByB)}";
+            yield return Can(countName, next, writer =>
             {
-                writer.AddEvent(lane, Sentence(counts));
+                writer.AddEvent(lane, Sentence(countName));
                 writer.Send(lane, own, $"{own} sends its state to {other}.");
             });
         }

@@ -16,6 +16,8 @@ public sealed class CrossShardScenario : IPlayableScenario
     internal const string Width = "width";
     internal const string TwoPhase = "two-phase-commit";
 
+    private const int Trials = 20_000;
+
     /// <inheritdoc/>
     public string Id => "cross-shard";
 
@@ -108,7 +110,7 @@ public sealed class CrossShardScenario : IPlayableScenario
                 "The actual capacity divided by N times one shard's capacity.",
                 $"{Figure.Format(capacity.Value, 4)} / {shards} = {Figure.Percent(efficiency, 2)}"))
             .Fact("scatter-slow", new DecimalValue(query.SlowRequest.Value, 4), query.SlowRequest.Steps,
-                query.Sample(20_000, new Xoshiro256(seed)))
+                query.Sample(Trials, new Xoshiro256(seed)))
             .Verdict("atomic", !crosses || twoPhase, Explain(settings, crosses, twoPhase))
             .Build(CrossShardTrace.Build(crosses, twoPhase));
     }

@@ -19,6 +19,10 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
 ])
 {
     private const int Coordinator = 0;
+    private const int FirstShard = 1;
+    private const int SecondShard = 2;
+
+    // Each value is both a request and the phase that it leads to, and is an index into Verbs and PhaseNames.
     private const int None = 0;
     private const int Prepare = 1;
     private const int Commit = 2;
@@ -44,12 +48,12 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     {
         if (shards == 1)
         {
-            writer.AddEvent(1, "S1 has accounts A and B.");
+            writer.AddEvent(FirstShard, "S1 has accounts A and B.");
             return;
         }
 
-        writer.AddEvent(1, "S1 has account A.");
-        writer.AddEvent(2, "S2 has account B.");
+        writer.AddEvent(FirstShard, "S1 has account A.");
+        writer.AddEvent(SecondShard, "S2 has account B.");
     }
 
     public override IEnumerable<StateChange> Shown(TransferState state, int lane)
@@ -67,12 +71,12 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             return [accountA, accountB];
         }
 
-        return [lane == 1 ? accountA : accountB, new("transfer", PhaseNames[phase])];
+        return [lane == FirstShard ? accountA : accountB, new("transfer", PhaseNames[phase])];
     }
 
     public override IEnumerable<GuardedCommand<TransferState>> Commands(TransferState state)
     {
-        if (state.Phases.Skip(1).All(phase => phase == Commit) || state.Phases.All(phase => phase == Abort))
+        if (AreAllShardsIn(state, Commit) || state.Phases.All(phase => phase == Abort))
         {
             return [];
         }
@@ -83,18 +87,21 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             commands.Add(Decide(state));
         }
 
-        commands.AddRange(Enumerable.Range(0, shards + 1).Select(lane => Fault(state, lane)));
+        commands.AddRange(Enumerable.Range(0, shards + 1).Select(lane => CrashOrRestart(state, lane)));
         return commands;
     }
 
     private static bool IsDown(TransferState state, int lane) => (state.Down & (1 << lane)) != 0;
 
+    private static bool AreAllShardsIn(TransferState state, int phase) =>
+        state.Phases.Skip(FirstShard).All(shardPhase => shardPhase == phase);
+
     /// <summary>Determines whether only one of two shards has committed, and no one will tell the other to.</summary>
     private static bool IsAbandonedHalfway(TransferState state)
     {
-        var hasFirstCommitted = state.Phases[1] == Commit;
-        var hasSecondCommitted = state.Phases[2] == Commit;
-        var isAbandoned = state.Phases[Coordinator] == Abort && state.Flying[2] != Commit;
+        var hasFirstCommitted = state.Phases[FirstShard] == Commit;
+        var hasSecondCommitted = state.Phases[SecondShard] == Commit;
+        var isAbandoned = state.Phases[Coordinator] == Abort && state.Flying[SecondShard] != Commit;
         return isAbandoned && hasFirstCommitted != hasSecondCommitted;
     }
 
@@ -112,7 +119,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         if (!IsTwoPhase)
         {
             // The shards commit one after the other.
-            var isShardsTurn = shard == 1 || state.Phases[1] == Commit;
+            var isShardsTurn = shard == FirstShard || state.Phases[FirstShard] == Commit;
             return isOpen && isShardsTurn ? Commit : None;
         }
 
@@ -132,9 +139,9 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             var request = GetNextRequest(state, shard);
             if (request != None)
             {
-                var asks = $"the {Lanes[Coordinator].Id} asks S{shard} to {Verbs[request]}";
+                var name = $"the {Lanes[Coordinator].Id} asks S{shard} to {Verbs[request]}";
                 var next = state with { Flying = state.Flying.With(shard, request) };
-                yield return Can(asks, next, writer => writer.Send(Coordinator, message, Sentence(asks)));
+                yield return Can(name, next, writer => writer.Send(Coordinator, message, Sentence(name)));
             }
 
             yield break;
@@ -159,8 +166,8 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             writer.Receive(shard, message, $"S{shard} {DescribeAction(request, shard)}.");
             if (!IsDown(state, Coordinator))
             {
-                var hears = $"The {Lanes[Coordinator].Id} knows that S{shard} has {PhaseNames[request]}.";
-                writer.Exchange(shard, Coordinator, $"S{shard} confirms.", hears);
+                var receiveText = $"The {Lanes[Coordinator].Id} knows that S{shard} has {PhaseNames[request]}.";
+                writer.Exchange(shard, Coordinator, $"S{shard} confirms.", receiveText);
             }
         });
     }
@@ -182,13 +189,12 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         Prepare => "locks its account, and logs that it's prepared",
         Abort => "aborts, and leaves its account as it was",
         _ when shards == 1 => "commits both changes with one log record",
-        _ => shard == 1 ? "takes $10 from account A, and commits" : "adds $10 to account B, and commits",
+        _ => shard == FirstShard ? "takes $10 from account A, and commits" : "adds $10 to account B, and commits",
     };
 
     private static GuardedCommand<TransferState> Decide(TransferState state)
     {
-        var isReady = state.Phases.Skip(1).All(phase => phase == Prepare);
-        if (isReady)
+        if (AreAllShardsIn(state, Prepare))
         {
             var committed = state with { Phases = state.Phases.With(Coordinator, Commit) };
             return Can("the coordinator logs that the transfer commits", committed, Coordinator, TraceEventKind.Local);
@@ -201,7 +207,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     /// <summary>
     /// Crashes or restarts a node. A coordinator that crashes before logging a decision never commits.
     /// </summary>
-    private GuardedCommand<TransferState> Fault(TransferState state, int lane)
+    private GuardedCommand<TransferState> CrashOrRestart(TransferState state, int lane)
     {
         var who = lane == Coordinator ? $"the {Lanes[lane].Id}" : $"S{lane}";
         var next = state with { Down = state.Down ^ (1 << lane) };

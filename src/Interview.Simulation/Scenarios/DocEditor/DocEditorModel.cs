@@ -101,7 +101,7 @@ internal sealed class DocEditorModel
 
     private (string A, string B) Merged()
     {
-        var start = RgaText.Of(0, Base);
+        var start = RgaText.Of(replica: 0, Base);
         var ofA = start.Insert(SiteA, InsertAt, Inserted);
         var ofB = start.Delete(DeleteAt);
         return (ofA.Merge(ofB).Text, ofB.Merge(ofA).Text);
@@ -112,11 +112,14 @@ internal sealed class DocEditorModel
     /// </summary>
     private bool HasInsertion(string text)
     {
-        var place = text.IndexOf(Inserted, StringComparison.Ordinal);
-        return place >= 0
-            && text[..place].All(character => Base[..InsertAt].Contains(character, StringComparison.Ordinal))
-            && text[(place + 1)..].All(character => Base[InsertAt..].Contains(character, StringComparison.Ordinal));
+        var index = text.IndexOf(Inserted, StringComparison.Ordinal);
+        return index >= 0
+            && ContainsAll(Base[..InsertAt], text[..index])
+            && ContainsAll(Base[InsertAt..], text[(index + 1)..]);
     }
+
+    private static bool ContainsAll(string text, string characters) =>
+        characters.All(character => text.Contains(character, StringComparison.Ordinal));
 
     /// <summary>Determines whether exactly the character that B meant to delete is missing.</summary>
     private bool HasDeletion(string text) => Base

@@ -9,6 +9,8 @@ namespace Interview.Simulation.Scenarios.DocEditor;
 /// <remarks>An author who has seen the other's edit before making their own has no conflict to resolve.</remarks>
 internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(CreateLanes(settings))
 {
+    private const int A = 0;
+    private const int B = 1;
     private const int Server = 2;
     private const int NotMade = 0;
     private const int InFlight = 1;
@@ -28,15 +30,16 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         new(
             "no-edit-vanishes",
             state => GetOutcome(state) is not { } end || end.Kept + end.Refused == 2,
-            state => $"The text should be {Model.Intended}, but A sees {TextOf(state, 0)} and B sees "
-                + $"{TextOf(state, 1)}. No one gets an error."),
+            state => $"The text should be {Model.Intended}, but A sees {TextOf(state, A)} and B sees "
+                + $"{TextOf(state, B)}. No one gets an error."),
         new(
             "replicas-equal",
             state => GetOutcome(state)?.AreEqual != false,
             _ => "Both edits have arrived, and the two texts still differ."),
     ];
 
-    private DocEditorModel Model => _outcomes[0];
+    /// <summary>The source of the values that don't depend on whose edit arrives last.</summary>
+    private DocEditorModel Model => _outcomes[A];
 
     public override void Begin(TraceWriter writer)
     {
@@ -50,7 +53,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
     public override IEnumerable<StateChange> Shown(EditState state, int lane) => [new("text", TextOf(state, lane))];
 
     public override IEnumerable<GuardedCommand<EditState>> Commands(EditState state) =>
-        [.. Steps(state, 0), .. Steps(state, 1)];
+        [.. Steps(state, A), .. Steps(state, B)];
 
     private static ImmutableArray<Lane> CreateLanes(Settings settings)
     {
@@ -63,10 +66,11 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         return authors;
     }
 
+    /// <summary>Returns the outcome of the conflict, or null unless two concurrent edits have both arrived.</summary>
     private DocEditorModel? GetOutcome(EditState state) =>
         !state.IsInTurn && state.Edits.All(edit => edit == Arrived) ? _outcomes[state.Last] : null;
 
-    private string DraftOf(int author) => author == 0 ? Model.DraftOfA : Model.DraftOfB;
+    private string DraftOf(int author) => author == A ? Model.DraftOfA : Model.DraftOfB;
 
     private string TextOf(EditState state, int lane)
     {
@@ -103,7 +107,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         }
 
         var outcome = _outcomes[state.Last];
-        return lane == 0 ? outcome.TextOfA : outcome.TextOfB;
+        return lane == A ? outcome.TextOfA : outcome.TextOfB;
     }
 
     private IEnumerable<GuardedCommand<EditState>> Steps(EditState state, int author)
@@ -112,21 +116,22 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         var other = 1 - author;
         var to = Model.IsSaved ? Server : other;
         var next = state with { Edits = state.Edits.With(author, state.Edits[author] + 1) };
-        var what = $"the {(Model.IsSaved ? "text" : "edit")} of {who}";
+        var payload = $"the {(Model.IsSaved ? "text" : "edit")} of {who}";
         if (state.Edits[author] == NotMade)
         {
-            var edits = author == 0 ? "A inserts an X" : $"B deletes the {DocEditorModel.Base[Model.DeleteAt]}";
-            yield return Can(edits, next with { IsInTurn = state.Edits[other] == Arrived }, writer =>
+            var name = author == A ? "A inserts an X" : $"B deletes the {DocEditorModel.Base[Model.DeleteAt]}";
+            yield return Can(name, next with { IsInTurn = state.Edits[other] == Arrived }, writer =>
             {
-                writer.AddEvent(author, Sentence(edits));
+                writer.AddEvent(author, Sentence(name));
                 writer.Send(author, who, Model.IsSaved ? $"{who} saves the whole text." : $"{who} sends the edit.");
             });
         }
         else if (state.Edits[author] == InFlight)
         {
             var arrived = next with { Last = author };
-            yield return Can($"{what} arrives", arrived, writer => Arrive(writer, arrived, author));
-            yield return Resent(what, state, state.HasLost ? null : state with { HasLost = true }, (author, to, who));
+            yield return Can($"{payload} arrives", arrived, writer => Arrive(writer, arrived, author));
+            var afterLoss = state.HasLost ? null : state with { HasLost = true };
+            yield return Resent(payload, state, afterLoss, (author, to, who));
         }
     }
 
@@ -136,8 +141,8 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         var other = 1 - author;
         if (!Model.IsSaved)
         {
-            var applies = $"{Lanes[other].Id} applies the edit of {who}, and has {TextOf(after, other)}.";
-            writer.Receive(other, who, applies);
+            var receiveText = $"{Lanes[other].Id} applies the edit of {who}, and has {TextOf(after, other)}.";
+            writer.Receive(other, who, receiveText);
             return;
         }
 

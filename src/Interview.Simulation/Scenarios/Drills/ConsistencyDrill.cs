@@ -66,15 +66,15 @@ public sealed class ConsistencyDrill : HistoryDrill
         {
             (Outcome.Legal, _, _) => new(
                 [Linearizable], [FormatOrder(linear, "This order respects real time and explains every result")]),
-            (Outcome.Illegal, false, _) => new([NotLinearizable], Contradiction(linear, "times and ")),
+            (Outcome.Illegal, false, _) => new([NotLinearizable], Contradiction(linear, "times")),
             (Outcome.Illegal, true, Outcome.Legal) => new(
                 [Sequential],
                 [
-                    .. Contradiction(linear, "times and "),
+                    .. Contradiction(linear, "times"),
                     FormatOrder(sequential, "Ignoring real time across clients, this order explains every result"),
                 ]),
             (Outcome.Illegal, true, Outcome.Illegal) => new(
-                [Neither], Contradiction(sequential, "orders within each client and ")),
+                [Neither], Contradiction(sequential, "orders within each client")),
             _ => new([], []),
         };
     }
@@ -85,15 +85,15 @@ public sealed class ConsistencyDrill : HistoryDrill
             Consistency.Linearizable(model, Operations, request => request.Key),
             Consistency.Sequential(new ObjectsModel<TState>(model), Operations));
 
-    private string FormatOrder(ConsistencyResult result, string what) =>
-        $"{what}: {string.Join("; ", result.Order.Select(value => Format(Operations[value])))}.";
+    private string FormatOrder(ConsistencyResult result, string introduction) =>
+        $"{introduction}: {string.Join("; ", result.Order.Select(index => Format(Operations[index])))}.";
 
-    private ImmutableArray<string> Contradiction(ConsistencyResult result, string what)
+    private ImmutableArray<string> Contradiction(ConsistencyResult result, string constraints)
     {
         var core = result.Core!;
         var indexes = core.Operations.Concat(core.Context).Distinct().Order().ToList();
         var operations = string.Join("; ", indexes.Select(index => FormatWithTimes(Operations[index])));
-        var text = $"The {what}results of these operations contradict each other: {operations}.";
+        var text = $"The {constraints} and results of these operations contradict each other: {operations}.";
         if (core.IsMinimal && core.Operations.Length > 1)
         {
             text += " Remove any one of them and the rest can be explained.";

@@ -87,8 +87,8 @@ public sealed class FixDrill
     public string? Refuse(ImmutableArray<int> set)
     {
         var changes = Changes(set);
-        var conflict =
-            changes.GroupBy(pair => pair.Key, StringComparer.Ordinal).FirstOrDefault(group => group.Skip(1).Any());
+        var changesBySetting = changes.GroupBy(pair => pair.Key, StringComparer.Ordinal);
+        var conflict = changesBySetting.FirstOrDefault(group => group.Skip(1).Any());
         if (conflict is not null)
         {
             return $"Two of these conflict: both set {LabelOf(conflict.Key)}.";

@@ -59,9 +59,9 @@ public sealed class SettingsDrill : BreakDrill
 
     private protected override BreakJudgement Judge(RunId run, Settings settings)
     {
-        var shown = Scenario.Run(settings, run.Seed);
-        var verdict = shown.Verdicts[_invariant];
-        var faults = FaultCount.Of(shown.Trace);
+        var scenarioRun = Scenario.Run(settings, run.Seed);
+        var verdict = scenarioRun.Verdicts[_invariant];
+        var faults = FaultCount.Of(scenarioRun.Trace);
         return new BreakJudgement(
             !verdict.Holds,
             faults.IsWithin(Limits.Faults),

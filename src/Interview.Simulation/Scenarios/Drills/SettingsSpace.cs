@@ -13,7 +13,7 @@ internal sealed class SettingsSpace
     private const int Samples = 20;
 
     private readonly Settings _settings;
-    private readonly ImmutableArray<(string Name, ImmutableArray<string> Values)> _others;
+    private readonly ImmutableArray<(string Name, ImmutableArray<string> Values)> _alternatives;
 
     /// <summary>Lists the alternative values of each parameter that can change.</summary>
     /// <param name="settings">The initial settings.</param>
@@ -24,7 +24,7 @@ internal sealed class SettingsSpace
         var parameters =
             scenario.Parameters.Where(parameter => maySet.Contains(parameter.Name, StringComparer.Ordinal)).ToList();
         IsExhaustive = parameters.TrueForAll(HasFewValues);
-        _others = [.. parameters.Select(
+        _alternatives = [.. parameters.Select(
             parameter => (parameter.Name, GetOtherValues(parameter, settings.Text(parameter.Name))))];
     }
 
@@ -34,9 +34,9 @@ internal sealed class SettingsSpace
     /// <summary>Enumerates the valid settings with their number of changes, fewest first.</summary>
     public IEnumerable<(Settings Settings, int Changes)> ByChanges()
     {
-        for (var changes = 0; changes <= _others.Length; changes++)
+        for (var changes = 0; changes <= _alternatives.Length; changes++)
         {
-            foreach (var chosen in Change(0, changes))
+            foreach (var chosen in EnumerateChanges(0, changes))
             {
                 var reading = _settings.With(chosen);
                 if (reading.Notices.IsEmpty)
@@ -52,7 +52,7 @@ internal sealed class SettingsSpace
         parameter => !string.Equals(left.Text(parameter.Name), right.Text(parameter.Name), StringComparison.Ordinal));
 
     /// <summary>Enumerates the ways to change a given number of parameters, starting at an index.</summary>
-    private IEnumerable<ImmutableArray<KeyValuePair<string, string>>> Change(int from, int changes)
+    private IEnumerable<ImmutableArray<KeyValuePair<string, string>>> EnumerateChanges(int from, int changes)
     {
         if (changes == 0)
         {
@@ -60,13 +60,13 @@ internal sealed class SettingsSpace
             yield break;
         }
 
-        for (var i = from; i <= _others.Length - changes; i++)
+        for (var i = from; i <= _alternatives.Length - changes; i++)
         {
-            foreach (var value in _others[i].Values)
+            foreach (var value in _alternatives[i].Values)
             {
-                foreach (var rest in Change(i + 1, changes - 1))
+                foreach (var rest in EnumerateChanges(i + 1, changes - 1))
                 {
-                    yield return rest.Insert(0, KeyValuePair.Create(_others[i].Name, value));
+                    yield return rest.Insert(0, KeyValuePair.Create(_alternatives[i].Name, value));
                 }
             }
         }
@@ -89,14 +89,14 @@ internal sealed class SettingsSpace
     {
         WholeNumber whole when HasFewValues(whole) =>
             Enumerable.Range(whole.Min, whole.Max - whole.Min + 1).Select(Text),
-        WholeNumber whole => Spread(whole.Min, whole.Max).Select(number => Text((int)number)),
-        DecimalNumber number => Spread(number.Min, number.Max).Select(Text),
+        WholeNumber whole => SampleRange(whole.Min, whole.Max).Select(number => Text((int)number)),
+        DecimalNumber number => SampleRange(number.Min, number.Max).Select(Text),
         Switch => [Switch.On, Switch.Off],
         OneOf choice => choice.Values,
         _ => [],
     };
 
-    private static IEnumerable<decimal> Spread(decimal from, decimal to) =>
+    private static IEnumerable<decimal> SampleRange(decimal from, decimal to) =>
         Enumerable.Range(0, Samples + 1).Select(i => from + ((to - from) * i / Samples));
 
     private static string Text<T>(T number)

@@ -111,7 +111,7 @@ internal sealed class DualWriteRun
     private void Store()
     {
         HasRow = true;
-        var (ask, done) = _order switch
+        var (sendText, receiveText) = _order switch
         {
             DualWriteScenario.Outbox => (
                 "The service inserts the user and the event in one transaction.",
@@ -120,7 +120,7 @@ internal sealed class DualWriteRun
                 "The service inserts the user.", "The row is committed, and so it stands in the database's log."),
             _ => ("The service inserts the user.", "The row is committed."),
         };
-        Exchange(Service, Database, ask, done);
+        Exchange(Service, Database, sendText, receiveText);
     }
 
     /// <summary>Runs the relay, which publishes the stored event and records its progress.</summary>
@@ -207,9 +207,9 @@ internal sealed class DualWriteRun
         }
     }
 
-    private void Exchange(int from, int to, string ask, string done)
+    private void Exchange(int from, int to, string sendText, string receiveText)
     {
-        var sent = _trace.Add(from, TraceEventKind.Send, ask);
-        _trace.Receive(to, sent, done);
+        var sent = _trace.Add(from, TraceEventKind.Send, sendText);
+        _trace.Receive(to, sent, receiveText);
     }
 }

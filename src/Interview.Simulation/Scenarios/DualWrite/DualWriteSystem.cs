@@ -16,7 +16,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
     private const int Broker = 2;
     private const int Consumer = 3;
     private const int Relay = 4;
-    private const string Crashes = "the service crashes";
+    private const string CrashName = "the service crashes";
 
     private readonly string _order;
     private readonly string _crash;
@@ -54,6 +54,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         new("effect-once", state => state.Effects <= 1, _ => "The user gets the welcome email twice."),
     ];
 
+    /// <summary>The number of calls that the service makes. With a relay, it only stores the row.</summary>
     private int Calls => _hasRelay ? 1 : 2;
 
     public override IEnumerable<StateChange> Shown(DualWriteState state, int lane) => lane switch
@@ -104,8 +105,8 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         }
 
         yield return IsAtCrashPoint(state)
-            ? Can(Crashes, state with { IsDown = true }, Service, TraceEventKind.Crash)
-            : Cannot(Crashes, state, WhenItCrashes);
+            ? Can(CrashName, state with { IsDown = true }, Service, TraceEventKind.Crash)
+            : Cannot(CrashName, state, WhenItCrashes);
     }
 
     private bool IsAtCrashPoint(DualWriteState state) => state.Service switch
@@ -150,14 +151,14 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
 
     private static IEnumerable<GuardedCommand<DualWriteState>> GetRelayCommands(DualWriteState state)
     {
-        const string Fetches = "the relay reads what is not published yet";
+        const string FetchName = "the relay reads what is not published yet";
         if (!state.HasRow)
         {
-            yield return Cannot(Fetches, state, "Nothing is committed, so there is nothing to publish.");
+            yield return Cannot(FetchName, state, "Nothing is committed, so there is nothing to publish.");
         }
         else if (state.Relay == RelayStep.Fetch)
         {
-            yield return Can(Fetches, state with { Relay = RelayStep.Publish }, writer => writer.Exchange(
+            yield return Can(FetchName, state with { Relay = RelayStep.Publish }, writer => writer.Exchange(
                 Database, Relay, "The database hands out the change.", "The relay reads it."));
         }
         else if (state.Relay == RelayStep.Publish)

@@ -12,6 +12,8 @@ internal sealed class DeliveryProgram
 {
     public const string Effect = "effect";
 
+    private const int Deliveries = 2;
+
     private readonly string _declarations;
     private readonly string[] _steps;
 
@@ -36,29 +38,30 @@ internal sealed class DeliveryProgram
     public int Steps => _steps.Length;
 
     /// <summary>Creates a system in which the steps of both deliveries interleave in any order.</summary>
-    public ProgramSystem Concurrent() => System(_ => string.Join('\n', _steps));
+    public ProgramSystem Concurrent() => CreateSystem(_ => string.Join('\n', _steps));
 
     /// <summary>Runs the deliveries in sequence. The first crashes after the given number of steps, if any.</summary>
     public ProgramRun InSequence(int? crashAfter)
     {
-        var done = Math.Min(crashAfter ?? Steps, Steps);
-        var first = string.Join('\n', _steps.Take(done));
+        var stepsOfFirst = Math.Min(crashAfter ?? Steps, Steps);
+        var first = string.Join('\n', _steps.Take(stepsOfFirst));
         if (crashAfter is not null)
         {
             first += "; crash";
         }
 
-        var system = System(delivery => delivery == 0 ? first : string.Join('\n', _steps));
+        var system = CreateSystem(delivery => delivery == 0 ? first : string.Join('\n', _steps));
         return ProgramRun.Of(
             system,
-            [.. Enumerable.Repeat(new Turn(0), done), .. Enumerable.Repeat(new Turn(1), Steps)]);
+            [.. Enumerable.Repeat(new Turn(0), stepsOfFirst), .. Enumerable.Repeat(new Turn(1), Steps)]);
     }
 
     /// <summary>Creates a system of two non-overlapping deliveries, one of which may crash partway.</summary>
-    public ProgramSystem OneByOne(int? crashAfter) =>
-        new(ProgramText.Parse($"mutex turn\n{_declarations}", 2, delivery => GetLockedSteps(delivery, crashAfter)));
+    public ProgramSystem OneByOne(int? crashAfter) => new(ProgramText.Parse(
+        $"mutex turn\n{_declarations}", Deliveries, delivery => GetLockedSteps(delivery, crashAfter)));
 
     /// <summary>Returns the number of times the effect has been applied.</summary>
+    /// <remarks>An external effect is the only counter. Any other effect is the second shared variable.</remarks>
     public static long Effects(ProgramState state) =>
         state.Counters.Count > 0 ? state.Counters[0] : state.Values[1];
 
@@ -72,8 +75,8 @@ internal sealed class DeliveryProgram
         return $"lock turn\n{string.Join('\n', _steps)}\nunlock turn";
     }
 
-    private ProgramSystem System(Func<int, string> steps) => new(
-        ProgramText.Parse(_declarations, 2, steps),
+    private ProgramSystem CreateSystem(Func<int, string> steps) => new(
+        ProgramText.Parse(_declarations, Deliveries, steps),
         broken: state => string.Create(
             CultureInfo.InvariantCulture,
             $"One message was delivered twice, and its effect was applied {Effects(state)} times."));

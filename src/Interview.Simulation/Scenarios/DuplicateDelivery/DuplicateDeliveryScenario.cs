@@ -172,13 +172,15 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
 
     private static void AddFacts(RunBuilder builder, ScheduleSpace space, int steps, ulong seed)
     {
-        var twice = Effects(space, 2);
+        var twice = CountSchedules(space, effects: 2);
+        var once = CountSchedules(space, effects: 1);
+        var never = CountSchedules(space, effects: 0);
         var share = Fraction.Of(twice, space.Total);
         builder
             .Fact("schedules", new WholeValue((int)space.Total), Interleavings.Count(2, steps).Steps)
             .Fact("twice", new WholeValue((int)twice), ExplainCount(2, twice))
-            .Fact("once", new WholeValue((int)Effects(space, 1)), ExplainCount(1, Effects(space, 1)))
-            .Fact("never", new WholeValue((int)Effects(space, 0)), ExplainCount(0, Effects(space, 0)))
+            .Fact("once", new WholeValue((int)once), ExplainCount(1, once))
+            .Fact("never", new WholeValue((int)never), ExplainCount(0, never))
             .Fact(
                 "twice-share",
                 new FractionValue(share),
@@ -188,8 +190,8 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
                 space.Sample(Trials, new Xoshiro256(seed), state => DeliveryProgram.Effects(state) == 2));
     }
 
-    private static BigInteger Effects(ScheduleSpace space, int times) =>
-        space.CountWhere(state => DeliveryProgram.Effects(state) == times);
+    private static BigInteger CountSchedules(ScheduleSpace space, int effects) =>
+        space.CountWhere(state => DeliveryProgram.Effects(state) == effects);
 
     private static FormulaStep ExplainCount(int times, BigInteger count) => new(
         "Every interleaving is counted.",

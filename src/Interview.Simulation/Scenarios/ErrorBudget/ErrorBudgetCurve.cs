@@ -13,6 +13,9 @@ public sealed record ErrorBudgetCurve(
 {
     private const int MinMinutesShown = 10;
 
+    /// <summary>The factor that extends the time axis 20% past the end of the incident.</summary>
+    private const double AxisPadding = 1.2;
+
     /// <summary>The total error budget, in minutes.</summary>
     public double Budget => Whole ?? Left[0];
 
@@ -29,7 +32,7 @@ public sealed record ErrorBudgetCurve(
         var incident = model.IncidentMinutes;
         var runsOut = errors > 0 && budget > 0 && budget / errors < incident;
         var emptyAt = runsOut ? budget / errors : 0;
-        var end = Math.Max(MinMinutesShown, Math.Ceiling(incident * 1.2));
+        var end = Math.Max(MinMinutesShown, Math.Ceiling(incident * AxisPadding));
         ImmutableArray<double> minutes = [.. new[] { 0, emptyAt, incident, end }.Distinct()];
         var left = minutes.Select(minute => budget - (errors * Math.Min(minute, incident)));
         return new(minutes, [.. left], incident)

@@ -10,20 +10,20 @@ internal sealed class ErrorBudgetTrace
     private const int Service = 1;
     private const int MaxDependencies = 6;
     private const int Quarters = 4;
-    private const long Minute = 60_000_000;
+    private const long MicrosecondsPerMinute = 60_000_000;
 
     private readonly ErrorBudgetModel _model;
-    private readonly int _shown;
+    private readonly int _shownCount;
     private readonly TraceBuilder _trace;
 
     private ErrorBudgetTrace(ErrorBudgetModel model)
     {
         _model = model;
-        _shown = Math.Min(MaxDependencies, model.Dependencies);
+        _shownCount = Math.Min(MaxDependencies, model.Dependencies);
         _trace = new TraceBuilder(
         [
             new Lane("users", "client"), new Lane("service", "server"),
-            .. Enumerable.Range(1, _shown).Select(i => new Lane($"D{i}", "dependency")),
+            .. Enumerable.Range(1, _shownCount).Select(i => new Lane($"D{i}", "dependency")),
         ])
         {
             AtMicroseconds = 0,
@@ -52,21 +52,21 @@ internal sealed class ErrorBudgetTrace
             return "its dependency D1";
         }
 
-        if (_model.Dependencies == _shown)
+        if (_model.Dependencies == _shownCount)
         {
-            return $"all of its dependencies, D1 to D{_shown},";
+            return $"all of its dependencies, D1 to D{_shownCount},";
         }
 
-        return $"all of its {_model.Dependencies} dependencies, such as D1 to D{_shown},";
+        return $"all of its {_model.Dependencies} dependencies, such as D1 to D{_shownCount},";
     }
 
     private void Request()
     {
         var asked = _trace.Add(Users, TraceEventKind.Send, "A user sends a request.");
         _trace.Receive(Service, asked, $"The service needs {DescribeDependencies()} to answer it.");
-        for (var i = 1; i <= _shown; i++)
+        for (var i = 1; i <= _shownCount; i++)
         {
-            var isDown = i == _shown && !_model.DependenciesFit;
+            var isDown = i == _shownCount && !_model.DependenciesFit;
             var sent = _trace.Add(Service, TraceEventKind.Send, $"The service asks D{i}.");
             if (isDown)
             {
@@ -79,10 +79,10 @@ internal sealed class ErrorBudgetTrace
             _trace.Receive(Service, answered, $"The service has the answer of D{i}.");
         }
 
-        var back = _trace.Add(
+        var reply = _trace.Add(
             Service, TraceEventKind.Send,
             _model.DependenciesFit ? "The service answers the user." : "The service fails the request.");
-        _trace.Receive(Users, back, _model.DependenciesFit ? "The user has the answer." : "The user sees an error.");
+        _trace.Receive(Users, reply, _model.DependenciesFit ? "The user has the answer." : "The user sees an error.");
     }
 
     private void Incident()
@@ -95,14 +95,14 @@ internal sealed class ErrorBudgetTrace
         var budget = DeductDependencies();
         var errors = ErrorBudgetModel.Percent(_model.Errors);
         _trace.Add(Service, TraceEventKind.Local, $"An incident begins: {errors} of the requests fail.");
-        var isEmpty = false;
+        var isExhausted = false;
         for (var quarter = 1; quarter <= Quarters; quarter++)
         {
             var minutes = _model.IncidentMinutes * quarter / (double)Quarters;
             var used = minutes * _model.Errors.ToDouble();
-            if (!isEmpty && !_model.IncidentFits && used > budget)
+            if (!isExhausted && !_model.IncidentFits && used > budget)
             {
-                isEmpty = true;
+                isExhausted = true;
                 SetTime(budget / _model.Errors.ToDouble());
                 _trace.Add(Service, TraceEventKind.Violation, "The budget of the whole window is used up.");
             }
@@ -132,5 +132,5 @@ internal sealed class ErrorBudgetTrace
         return left;
     }
 
-    private void SetTime(double minutes) => _trace.AtMicroseconds = (long)Math.Round(minutes * Minute);
+    private void SetTime(double minutes) => _trace.AtMicroseconds = (long)Math.Round(minutes * MicrosecondsPerMinute);
 }

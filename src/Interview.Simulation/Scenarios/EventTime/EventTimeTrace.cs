@@ -105,7 +105,7 @@ internal sealed class EventTimeTrace
     {
         _isOffline = false;
         _trace.Add(Train, TraceEventKind.Heal, "The train is out of the tunnel, and its phones are online again.");
-        Report(Train, "The train", EventTimeModel.Plays * (_now - EventTimeModel.Entry), Backlog());
+        Report(Train, "The train", EventTimeModel.Plays * (_now - EventTimeModel.Entry), DescribeBacklog());
         if (_model.Corrections > 0)
         {
             var sent = _trace.Add(
@@ -117,7 +117,7 @@ internal sealed class EventTimeTrace
         }
     }
 
-    private string Backlog() => _model switch
+    private string DescribeBacklog() => _model switch
     {
         { CountsByArrival: true } => "The job counts them for the minute in which they arrive.",
         { Dropped: > 0 } => $"The job drops {ProseNumber.Of(_model.Dropped)} of them, because they're too late.",

@@ -16,7 +16,7 @@ public sealed record FailoverLossCurve(
     ImmutableArray<double> Seconds, ImmutableArray<double> Leader, ImmutableArray<double> Near,
     ImmutableArray<double> Far, double Acknowledged, double Survive)
 {
-    private const decimal RunsMoreThanLag = 2;
+    private const decimal SecondsBeyondLag = 2;
 
     /// <summary>When the leader crashes, in seconds.</summary>
     public double CrashSeconds => Seconds[^1];
@@ -32,7 +32,7 @@ public sealed record FailoverLossCurve(
         var lag = settings.Number(FailoverLossScenario.Lag);
         var mode = settings.Text(FailoverLossScenario.Mode);
         var promoted = settings.Text(FailoverLossScenario.Promoted);
-        var crash = RunsMoreThanLag + lag;
+        var crash = SecondsBeyondLag + lag;
         ImmutableArray<decimal> times = [.. new[] { 0, lag, crash }.Distinct()];
         ImmutableArray<double> Positions(decimal behind) =>
             [.. times.Select(time => (double)(rate * Math.Max(0, time - behind)))];

@@ -14,6 +14,10 @@ internal sealed class FailoverLossTrace
     private const int Leader = 1;
     private const int Near = 2;
     private const int Far = 3;
+    private const int MicrosecondsPerSecond = 1_000_000;
+
+    /// <summary>When the last fully replicated write is made, in seconds. The crash follows after the lag.</summary>
+    private const int ReplicatedAtSeconds = 2;
 
     private readonly TraceBuilder _trace = new(
     [
@@ -30,17 +34,16 @@ internal sealed class FailoverLossTrace
         _mode = mode;
     }
 
-    private bool Waits => _mode != "async";
+    private bool WaitsForReplica => _mode != "async";
 
     public static Trace Build(int rate, decimal lag, string mode, string promoted, bool isBehind)
     {
-        // The leader has run for two seconds more than the lag.
         var run = new FailoverLossTrace(mode);
-        var replicated = 2 * rate;
-        var last = (int)Math.Ceiling(rate * (2 + lag));
+        var replicated = ReplicatedAtSeconds * rate;
+        var last = (int)Math.Ceiling(rate * (ReplicatedAtSeconds + lag));
         var isLagging = last > replicated;
-        var crashAtMicroseconds = 2_000_000 + (long)(lag * 1_000_000);
-        run.Write(replicated, 2_000_000);
+        var crashAtMicroseconds = (ReplicatedAtSeconds * MicrosecondsPerSecond) + (long)(lag * MicrosecondsPerSecond);
+        run.Write(replicated, ReplicatedAtSeconds * MicrosecondsPerSecond);
         run.Arrive(replicated, crashAtMicroseconds);
         if (isLagging)
         {
@@ -66,7 +69,7 @@ internal sealed class FailoverLossTrace
         _trace.AtMicroseconds = atMicroseconds;
         var asked = _trace.Add(Client, TraceEventKind.Send, $"The client sends write {number} to L.");
         _trace.Receive(Leader, asked, $"L stores write {number}.", Stored(number));
-        if (Waits)
+        if (WaitsForReplica)
         {
             _trace.Receive(Near, Send(Near, number), $"R1 stores write {number}.", Stored(number));
             var stored = _trace.Add(Near, TraceEventKind.Send, $"R1 acknowledges write {number}.");
@@ -75,7 +78,7 @@ internal sealed class FailoverLossTrace
 
         var done = _trace.Add(Leader, TraceEventKind.Send, $"L acknowledges write {number} to the client.");
         _trace.Receive(Client, done, $"The client counts on write {number}.");
-        if (!Waits)
+        if (!WaitsForReplica)
         {
             _inFlight.Add((Near, Send(Near, number)));
         }

@@ -16,6 +16,9 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
     private const int Leader = 1;
     private const int Writes = 2;
 
+    /// <summary>The number of replicas. They're numbered from 1, and replica n is in lane n + 1.</summary>
+    private const int Replicas = 2;
+
     public override FailoverState Initial { get; } =
         new(Sent: 0, Near: 0, Far: 0, Acknowledged: 0, IsDown: false, Leader: 0);
 
@@ -69,7 +72,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         return Can(name, next, writer =>
         {
             writer.Exchange(Client, Leader, Sentence(name), $"L stores write {write}.");
-            for (var replica = 1; replica <= 2; replica++)
+            for (var replica = 1; replica <= Replicas; replica++)
             {
                 writer.Send(Leader, MessageName(replica, write), $"L sends write {write} to R{replica}.");
                 if (!hasLag)
@@ -100,7 +103,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
     {
         var write = state.Acknowledged + 1;
         var name = $"the leader acknowledges write {write}";
-        var (copies, wanted) = mode switch
+        var (lastConfirmed, awaitedNode) = mode switch
         {
             "async" => (write, "it"),
             "semi-sync" => (state.Near, "R1"),
@@ -111,9 +114,9 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
             return Cannot("the leader acknowledges a write", state, "No write is waiting to be acknowledged.");
         }
 
-        if (copies < write)
+        if (lastConfirmed < write)
         {
-            return Cannot(name, state, $"It waits until {wanted} has write {write}.");
+            return Cannot(name, state, $"It waits until {awaitedNode} has write {write}.");
         }
 
         return Can(name, state with { Acknowledged = write }, writer =>
@@ -123,7 +126,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
     private static void Die(TraceWriter writer, FailoverState state)
     {
         writer.AddEvent(Leader, TraceEventKind.Crash, "L dies, and its disk with it.");
-        for (var replica = 1; replica <= 2; replica++)
+        for (var replica = 1; replica <= Replicas; replica++)
         {
             for (var write = state.Has(replica) + 1; write <= state.Sent; write++)
             {

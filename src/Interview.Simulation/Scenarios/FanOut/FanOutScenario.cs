@@ -26,10 +26,12 @@ public sealed class FanOutScenario : IScenario
     /// <summary>The share of calls that are hedged when the hedge is sent at the 95th percentile.</summary>
     internal const double Hedged = 0.05;
 
-    private const double SlowAllowed = 0.01;
+    private const double MaxSlowShare = 0.01;
 
     /// <summary>The number of calls that can be sampled in a few milliseconds.</summary>
-    private const int DrawsOfSample = 200_000;
+    private const int MaxSampledCalls = 200_000;
+
+    private const int MaxTrials = 20_000;
 
     /// <inheritdoc/>
     public string Id => "fan-out";
@@ -109,7 +111,7 @@ public sealed class FanOutScenario : IScenario
         var request = new Request(call.Value, width, Math.Min(settings.Whole(Spare), width - 1));
         var slow = request.SlowRequest;
         // Allow for floating-point error when the share is exactly 1%.
-        var holds = slow.Value <= SlowAllowed + 1e-12;
+        var holds = slow.Value <= MaxSlowShare + 1e-12;
         var random = new Xoshiro256(seed);
         var percentile = new FormulaStep(
             "The 95th percentile is fast when at most 5% of the calls are slow.",
@@ -118,14 +120,14 @@ public sealed class FanOutScenario : IScenario
         return new RunBuilder(this, settings, seed)
             .Fact(
                 SlowRequests, new DecimalValue(slow.Value, 6), [.. call.Steps, .. slow.Steps],
-                request.Sample(Math.Clamp(DrawsOfSample / width, 1, 20_000), random.Split()))
+                request.Sample(Math.Clamp(MaxSampledCalls / width, 1, MaxTrials), random.Split()))
             .Fact(SlowCall, new DecimalValue(call.Value, 6), hedges ? [percentile, .. call.Steps] : call.Steps)
             .Fact(HedgeHelps, new YesNoValue(helps), percentile)
             .Fact(
                 ExtraCalls, Number.ToFactValue(extra, 2),
                 new FormulaStep("One call in twenty exceeds the 95th percentile.",
                     hedges ? $"0.05 x {width}" : "no hedge"))
-            .Verdict(P99Fast, holds, Explain(request, slow.Value, holds, hedges && !helps))
+            .Verdict(P99Fast, holds, Explain(request, slow.Value, holds, isTooLate: hedges && !helps))
             .Build(FanOutTrace.Build(request, hedges, helps, holds, random));
     }
 
@@ -134,7 +136,7 @@ public sealed class FanOutScenario : IScenario
         var spare = request.Spare == 0 ? "every one" : $"all but {request.Spare}";
         var comparison = holds ? "not more" : "more";
         var reason = $"With {Figure.Format(100 * request.Slow)}% slow calls and a wait for {spare} of "
-            + $"{ProseNumber.Count(request.Calls, "server")}, {ProseNumber.RoundedPercent(slow, SlowAllowed)} of the "
+            + $"{ProseNumber.Count(request.Calls, "server")}, {ProseNumber.RoundedPercent(slow, MaxSlowShare)} of the "
             + $"requests are slow, {comparison} than 1%.";
         if (isTooLate)
         {

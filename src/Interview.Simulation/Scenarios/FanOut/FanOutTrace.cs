@@ -13,12 +13,15 @@ internal sealed class FanOutTrace
 {
     private const int Client = 0;
     private const int MaxServers = 6;
-    private const long Fast = 10_000;
-    private const long Late = 1_000_000;
+    private const long FastCallMicroseconds = 10_000;
+    private const long SlowCallMicroseconds = 1_000_000;
 
     private readonly Request _request;
     private readonly int _servers;
+
+    /// <summary>The number of the slow server, from 1, or 0 if none is slow.</summary>
     private readonly int _slowServer;
+
     private readonly TraceBuilder _trace;
 
     private FanOutTrace(Request request, bool isSlow, Xoshiro256 random)
@@ -76,7 +79,7 @@ internal sealed class FanOutTrace
             _trace.Receive(server, sent[server - 1], text);
         }
 
-        _trace.AtMicroseconds = Fast;
+        _trace.AtMicroseconds = FastCallMicroseconds;
         foreach (var server in Enumerable.Range(1, _servers).Where(server => server != _slowServer))
         {
             Reply(server, $"S{server}");
@@ -105,14 +108,15 @@ internal sealed class FanOutTrace
     {
         var sent = _trace.Add(
             Client, TraceEventKind.Send, $"S{_slowServer} is late, so the client asks a copy of it as well.");
-        _trace.Receive(_servers + 1, sent, "The copy works.");
-        _trace.AtMicroseconds = 2 * Fast;
-        Reply(_servers + 1, "The copy");
+        var copyLane = _servers + 1;
+        _trace.Receive(copyLane, sent, "The copy works.");
+        _trace.AtMicroseconds = 2 * FastCallMicroseconds;
+        Reply(copyLane, "The copy");
     }
 
     private void WaitForSlow(bool hedges)
     {
-        _trace.AtMicroseconds = Late;
+        _trace.AtMicroseconds = SlowCallMicroseconds;
         if (_request.Spare > 0)
         {
             var others = ProseNumber.Count(_request.Spare, "other server");

@@ -8,12 +8,12 @@ internal sealed class FeedFanOutModel
 {
     public const string PushEverything = "push everything";
 
-    private const int SizeCount = 6;
-    private const int SmallestFollowers = 100;
-    private const int SmallestAccounts = 86_400_000;
-    private const int FewerAccounts = 20;
-    private const int MoreFollowers = 10;
-    private const decimal SmallestPosts = 0.5m;
+    private const int TierCount = 6;
+    private const int FirstTierFollowers = 100;
+    private const int FirstTierAccounts = 86_400_000;
+    private const int AccountsDivisorPerTier = 20;
+    private const int FollowersFactorPerTier = 10;
+    private const decimal FirstTierPostsPerDay = 0.5m;
     private const int SecondsPerDay = 86_400;
 
     private readonly int _visits;
@@ -22,13 +22,13 @@ internal sealed class FeedFanOutModel
     {
         _visits = settings.Whole(FeedFanOutScenario.Visits);
         Capacity = settings.Whole(FeedFanOutScenario.Capacity);
-        var pulledFrom = settings.Text(FeedFanOutScenario.Delivery) switch
+        var pullThreshold = settings.Text(FeedFanOutScenario.Delivery) switch
         {
             FeedFanOutScenario.Push => int.MaxValue,
             FeedFanOutScenario.Pull => 0,
             _ => settings.Whole(FeedFanOutScenario.Threshold),
         };
-        Sizes = [.. SizesWith(settings.Number(FeedFanOutScenario.Growth), pulledFrom)];
+        Sizes = [.. SizesWith(settings.Number(FeedFanOutScenario.Growth), pullThreshold)];
     }
 
     /// <summary>The account tiers, fewest followers first.</summary>
@@ -78,16 +78,16 @@ internal sealed class FeedFanOutModel
         run.Verdict(FeedFanOutScenario.StoreKeepsUp, Holds, Reason);
     }
 
-    private static IEnumerable<AccountSize> SizesWith(decimal growth, int pulledFrom)
+    private static IEnumerable<AccountSize> SizesWith(decimal growth, int pullThreshold)
     {
-        var accounts = SmallestAccounts;
-        var followers = SmallestFollowers;
-        var posts = SmallestPosts;
-        for (var size = 0; size < SizeCount; size++)
+        var accounts = FirstTierAccounts;
+        var followers = FirstTierFollowers;
+        var posts = FirstTierPostsPerDay;
+        for (var size = 0; size < TierCount; size++)
         {
-            yield return new AccountSize(accounts, followers, posts, followers >= pulledFrom);
-            accounts /= FewerAccounts;
-            followers *= MoreFollowers;
+            yield return new AccountSize(accounts, followers, posts, followers >= pullThreshold);
+            accounts /= AccountsDivisorPerTier;
+            followers *= FollowersFactorPerTier;
             posts *= growth;
         }
     }

@@ -17,6 +17,7 @@ internal sealed class GeoSearchModel
     /// <summary>The rider's distance to the nearest border in the example run, in tenths of a cell width.</summary>
     private const int BorderTenths = 1;
 
+    /// <summary>The square root of pi d, which converts a distance to an argument of the error function.</summary>
     private readonly double _scale;
 
     public GeoSearchModel(Settings settings)
@@ -32,7 +33,8 @@ internal sealed class GeoSearchModel
             GeoSearchScenario.Neighbors => 9,
             _ => CellsOfRings(),
         };
-        Drivers = CombineAxes(MissedOnAxis(1)) > MaxMissRate
+        var neighborsMissTooOften = CombineAxes(MissedOnAxis(ring: 1)) > MaxMissRate;
+        Drivers = neighborsMissTooOften
             ? [new FreeDriver("A", Tenths: 16, Ring: 1), new FreeDriver("B", Tenths: 12, Ring: 2)]
             : [new FreeDriver("A", Tenths: 6, Ring: 0), new FreeDriver("B", Tenths: 2, Ring: 1)];
     }
@@ -66,6 +68,7 @@ internal sealed class GeoSearchModel
     public double Compared => Density * Cells;
 
     /// <summary>The distance to the nearest driver, in meters, on average.</summary>
+    /// <remarks>The mean is half a kilometer divided by the square root of the drivers per square kilometer.</remarks>
     public double NearestMeters => 500 / Math.Sqrt(DriversPerSquareKm);
 
     public bool Holds => Missed <= MaxMissRate;
@@ -99,14 +102,16 @@ internal sealed class GeoSearchModel
     {
         var from = _scale * ring;
         var to = _scale * (ring + 0.5);
-        var even = ErrorFunction.Complement(from) - ErrorFunction.Complement(to);
-        var rising = Math.Exp(-from * from) - Math.Exp(-to * to);
-        return (2 * ((2 * ring) + 1) * Math.Sqrt(Math.PI) / _scale * even) - (4 / (_scale * _scale) * rising);
+        var erfcDifference = ErrorFunction.Complement(from) - ErrorFunction.Complement(to);
+        var expDifference = Math.Exp(-from * from) - Math.Exp(-to * to);
+        return (2 * ((2 * ring) + 1) * Math.Sqrt(Math.PI) / _scale * erfcDifference)
+            - (4 / (_scale * _scale) * expDifference);
     }
 
     /// <summary>Returns the probability of a miss on either axis, without losing precision near 0.</summary>
     private static double CombineAxes(double axis) => axis * (2 - axis);
 
+    /// <summary>Returns the mean number of cells that a ring-by-ring search reads. Ring n has 8n cells.</summary>
     private double CellsOfRings()
     {
         var cells = 1.0;

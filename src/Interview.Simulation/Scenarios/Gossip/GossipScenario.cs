@@ -28,7 +28,9 @@ public sealed class GossipScenario : IScenario
     /// <summary>The probability at which a rumor counts as having reached every node.</summary>
     internal const double TargetProbability = 0.99;
 
-    private const int Trials = 1000;
+    private const int MinTrials = 50;
+    private const int MaxTrials = 1000;
+    private const int MaxSampledContacts = 150_000;
     private const int MaxResamples = 200;
 
     private static readonly LastValueCache<Rumor, Formulas.Detection.GossipRounds> Distributions = new();
@@ -164,7 +166,9 @@ public sealed class GossipScenario : IScenario
     private static Estimate Sample(Rumor rumor, int deadline, Xoshiro256 random)
     {
         // Larger groups need more random draws per trial, so cap the total at a few milliseconds' work.
-        var trials = Math.Clamp(150_000 / (rumor.Nodes * rumor.Targets * Math.Min(deadline, 20)), 50, Trials);
+        const int MaxRoundsCounted = 20;
+        var contactsPerTrial = rumor.Nodes * rumor.Targets * Math.Min(deadline, MaxRoundsCounted);
+        var trials = Math.Clamp(MaxSampledContacts / contactsPerTrial, MinTrials, MaxTrials);
         return new(() => Draw.Share(trials, () => rumor.SpreadsWithin(deadline, random)));
     }
 

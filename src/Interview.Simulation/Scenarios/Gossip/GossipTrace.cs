@@ -10,6 +10,7 @@ namespace Interview.Simulation.Scenarios.Gossip;
 /// <remarks>Shows at most 16 nodes: the first to be informed, and one that's never informed, if any.</remarks>
 internal sealed class GossipTrace
 {
+    private const int SourceLane = 0;
     private const int MaxNodes = 16;
     private const int RoundsShown = 24;
 
@@ -28,10 +29,10 @@ internal sealed class GossipTrace
     {
         _rumor = rumor;
         _rounds = rounds;
-        int[] knowing = [0, .. rounds.SelectMany(round => round).Select(learning => learning.To)];
-        int[] missed = [.. Enumerable.Range(0, rumor.Nodes).Except(knowing).Take(1)];
+        int[] informedNodes = [0, .. rounds.SelectMany(round => round).Select(learning => learning.To)];
+        int[] missed = [.. Enumerable.Range(0, rumor.Nodes).Except(informedNodes).Take(1)];
         _missed = missed.Length == 0 ? null : missed[0];
-        _nodes = ChooseShownNodes(rumor.Nodes, knowing, missed);
+        _nodes = ChooseShownNodes(rumor.Nodes, informedNodes, missed);
         _trace = new TraceBuilder([.. _nodes.Select(node => new Lane($"N{node + 1}", "node"))]);
     }
 
@@ -45,24 +46,24 @@ internal sealed class GossipTrace
             text += $" {MaxNodes} of the {rumor.Nodes} nodes are shown.";
         }
 
-        run._trace.Add(0, TraceEventKind.Local, text, new StateChange("knows", "yes"));
+        run._trace.Add(SourceLane, TraceEventKind.Local, text, new StateChange("knows", "yes"));
         run.Spread();
         if (!holds)
         {
-            run.Miss(deadline);
+            run.AddMissedDeadline(deadline);
         }
 
         return run._trace.Build();
     }
 
-    private static int[] ChooseShownNodes(int nodeCount, int[] knowing, int[] missed)
+    private static int[] ChooseShownNodes(int nodeCount, int[] informedNodes, int[] missed)
     {
         if (nodeCount <= MaxNodes)
         {
             return [.. Enumerable.Range(0, nodeCount)];
         }
 
-        var firstInformed = knowing.Take(MaxNodes - missed.Length);
+        var firstInformed = informedNodes.Take(MaxNodes - missed.Length);
         return [.. firstInformed.Concat(missed).Order()];
     }
 
@@ -72,8 +73,7 @@ internal sealed class GossipTrace
         foreach (var (round, learnt) in _rounds.Index())
         {
             _trace.AtMicroseconds = (round + 1) * 1_000_000L;
-            foreach (var learning in learnt.Where(
-                learning => _nodes.Contains(learning.From) && _nodes.Contains(learning.To)))
+            foreach (var learning in learnt.Where(AreBothNodesShown))
             {
                 AddContact(learning);
             }
@@ -86,14 +86,16 @@ internal sealed class GossipTrace
             if (isEarly || isLast)
             {
                 _trace.Add(
-                    0, TraceEventKind.Local,
+                    SourceLane, TraceEventKind.Local,
                     $"After round {round + 1}, {known} of {_rumor.Nodes} nodes know; {contacts - learnt.Length} of "
                     + $"{ProseNumber.Count(contacts, "contact")} brought no news.");
             }
         }
     }
 
-    private void Miss(int deadline)
+    private bool AreBothNodesShown(Learning learning) => _nodes.Contains(learning.From) && _nodes.Contains(learning.To);
+
+    private void AddMissedDeadline(int deadline)
     {
         if (_missed is { } missed)
         {
@@ -107,7 +109,7 @@ internal sealed class GossipTrace
         {
             // This run reached every node, but the promise is about 99% of runs (GossipScenario.TargetProbability).
             _trace.Add(
-                0, TraceEventKind.Violation,
+                SourceLane, TraceEventKind.Violation,
                 $"This time, {ProseNumber.Count(deadline, "round")} will do, but not in 99 of 100 cases.");
         }
     }

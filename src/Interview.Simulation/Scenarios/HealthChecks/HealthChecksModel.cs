@@ -35,11 +35,11 @@ internal sealed class HealthChecksModel
             _ => ServerChoice.TwoChoices,
         };
         _share = DeadServer.Share(Servers, _choice);
-        var byChecks = Times(_share.Value, (long)Rate * Checks.LongestSeconds.Value);
+        var failedUntilActiveRemoval = Times(_share.Value, (long)Rate * Checks.LongestSeconds.Value);
         var threshold = Fraction.Of(Checks.Threshold, 1);
 
         // Passive checks remove the server when failures reach the threshold, unless active checks do first.
-        StopsByRequests = IsPassive && threshold.ToDouble() < byChecks.ToDouble();
+        StopsByRequests = IsPassive && threshold.ToDouble() < failedUntilActiveRemoval.ToDouble();
         if (StopsByRequests)
         {
             Failed = threshold;
@@ -47,7 +47,7 @@ internal sealed class HealthChecksModel
         }
         else
         {
-            Failed = byChecks;
+            Failed = failedUntilActiveRemoval;
             Detection = Fraction.Of(Checks.LongestSeconds.Value, 1);
         }
     }

@@ -43,12 +43,12 @@ internal sealed class HealthChecksTrace
     private void Check()
     {
         var checks = _model.Checks;
-        var between = HealthChecksModel.FormatCount(
+        var requestsPerInterval = HealthChecksModel.FormatCount(
             Fraction.Of(_model.Failed.Numerator, _model.Failed.Denominator * checks.Threshold), "more request");
         for (var failed = 1; failed <= checks.Threshold; failed++)
         {
             _trace.AtMicroseconds = failed * checks.IntervalSeconds * 1_000_000L;
-            _trace.Add(Clients, TraceEventKind.Local, $"By now, S1 has been sent {between}.");
+            _trace.Add(Clients, TraceEventKind.Local, $"By now, S1 has been sent {requestsPerInterval}.");
             var sent = _trace.Add(Balancer, TraceEventKind.Send, "The balancer checks S1.");
             _trace.Drop(Dead, sent, "S1 does not answer.");
             _trace.Add(

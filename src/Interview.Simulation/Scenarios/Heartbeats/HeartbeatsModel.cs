@@ -28,8 +28,9 @@ internal sealed class HeartbeatsModel
         Missed = settings.Whole(HeartbeatsScenario.Missed);
         PhiSilence = PhiAccrual.SilenceUntil(settings.Whole(HeartbeatsScenario.Threshold), Interval);
 
-        // Count in intervals: the interval is a decimal, so multiplying by it as a double is inexact.
         LostForAlarm = IsPhi ? (int)Math.Floor(PhiSilence.Value / Interval) : Missed;
+
+        // Multiply the interval as a decimal, because the product of doubles would be inexact.
         Detection = IsPhi ? PhiSilence.Value : (double)(settings.Number(HeartbeatsScenario.Interval) * Missed);
         BetweenAlarms = _loss == 0 ? null : FalseAlarms.MeanHeartbeats(Number.FromPercent(_loss), LostForAlarm);
     }
@@ -105,7 +106,8 @@ internal sealed class HeartbeatsModel
         ? PhiSilence.Steps
         : [new("Enough intervals pass with no heartbeat.", $"{Missed} x {Text(Interval)} s = {Text(Detection)} s")];
 
-    private string InARow => LostForAlarm == 1 ? "a heartbeat is" : $"{LostForAlarm} heartbeats in a row are";
+    private string LostHeartbeatsText =>
+        LostForAlarm == 1 ? "a heartbeat is" : $"{LostForAlarm} heartbeats in a row are";
 
     private string LiveReason()
     {
@@ -123,7 +125,7 @@ internal sealed class HeartbeatsModel
 
         var period = ProseTime.Format(between.Value.ToDouble() * Interval);
         var comparison = AlarmsTooOften ? "more" : "not more";
-        return $"With a loss of {Text((double)_loss)}%, {InARow} lost once in {period} on average, {comparison} often "
-            + "than once a day.";
+        return $"With a loss of {Text((double)_loss)}%, {LostHeartbeatsText} lost once in {period} on average, "
+            + $"{comparison} often than once a day.";
     }
 }

@@ -7,6 +7,8 @@ namespace Interview.Simulation.Scenarios.Hlc;
 /// <summary>Checks a script's physical and hybrid timestamps against its causal order.</summary>
 internal sealed class HlcModel
 {
+    private const int ProcessB = 1;
+
     private readonly EventScript _script;
     private readonly CausalOrder _order;
     private readonly bool _isHybrid;
@@ -44,12 +46,14 @@ internal sealed class HlcModel
 
     public int FirstReceipt => _script.Execution.First(index => _script.Events[index].Receives is not null);
 
-    public int LastOfB => Indexes.Last(index => _script.Events[index].Process == 1);
+    public int LastOfB => Indexes.Last(index => _script.Events[index].Process == ProcessB);
 
+    /// <summary>The most that a hybrid timestamp's wall part is ahead of its event's physical clock.</summary>
     public long Lead => Indexes.Max(index => Hybrid[index].Wall - Reading(index));
 
     public long Skew => Indexes.Max(index => LargestKnown(index) - Reading(index));
 
+    /// <summary>Whether each timestamp is between its event's clock and the largest clock in its causal past.</summary>
     public bool IsNear => !_isHybrid
         || Indexes.All(index => Hybrid[index].Wall >= Reading(index) && Hybrid[index].Wall <= LargestKnown(index));
 

@@ -35,9 +35,9 @@ public sealed class HlcScenario : IScenario
             HlcScripts.Names),
         new OneOf(Stamp, "Event timestamp", "The physical time, or a hybrid timestamp (l,c).",
             ["physical", Hybrid]),
-        Ahead(AheadA, "A"),
-        Ahead(AheadB, "B"),
-        Ahead(AheadC, "C"),
+        CreateOffsetParameter(AheadA, "A"),
+        CreateOffsetParameter(AheadB, "B"),
+        CreateOffsetParameter(AheadC, "C"),
     ];
 
     /// <inheritdoc/>
@@ -112,9 +112,10 @@ public sealed class HlcScenario : IScenario
             .Build(model.Trace());
     }
 
-    private static string FormatScript(string script, int index) => $"({index + 1}) {HlcScripts.Text(script, 0, 0, 0)}";
+    private static string FormatScript(string script, int index) =>
+        $"({index + 1}) {HlcScripts.Text(script, a: 0, b: 0, c: 0)}";
 
-    private static WholeNumber Ahead(string name, string process) => new(
+    private static WholeNumber CreateOffsetParameter(string name, string process) => new(
         name, $"{process}'s clock moved forward",
         $"How much is added to every reading of {process}'s clock, if the script includes {process}.", "time units",
         0, MaxOffset, 0);

@@ -19,7 +19,7 @@ internal sealed record HotKeyModel(
 
     public const int Trials = 20_000;
 
-    private const double Rounding = 1e-12;
+    private const double Tolerance = 1e-12;
 
     private static readonly LastValueCache<(int Keys, double Exponent), ZipfLaw> Laws = new();
 
@@ -49,7 +49,7 @@ internal sealed record HotKeyModel(
     public ShardLoads Loads => field ??= new(this);
 
     /// <summary>Whether no shard gets more than it can serve.</summary>
-    public bool Holds => Loads.HottestShare.Value <= Capacity + Rounding;
+    public bool Holds => Loads.HottestShare.Value <= Capacity + Tolerance;
 
     public Estimate Sample(ulong seed) => new(() => Loads.Sample(Trials, new Xoshiro256(seed)));
 }

@@ -118,7 +118,7 @@ public sealed class HotKeyScenario : IScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var model = HotKeyModel.Of(settings);
-        var top = model.Law.Share(1);
+        var top = model.Law.Share(rank: 1);
         var hottest = model.Loads.HottestShare;
         var fair = 1.0 / model.Shards;
         var sizedFor = settings.Text(settings.Whole(SizedFor) > 0 ? SizedFor : Shards);

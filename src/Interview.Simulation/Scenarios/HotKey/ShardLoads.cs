@@ -12,7 +12,7 @@ namespace Interview.Simulation.Scenarios.HotKey;
 /// </remarks>
 internal sealed class ShardLoads
 {
-    /// <summary>No remedy covers more keys than this, so the rest load the shards the same way under each.</summary>
+    /// <summary>The most keys that a remedy can cover. The load of all less popular keys is cached.</summary>
     private const int MaxHotKeys = 100;
 
     private static readonly LastValueCache<int, HashRing> Rings = new();
@@ -25,38 +25,37 @@ internal sealed class ShardLoads
     private readonly int _dedicated;
 
     /// <summary>Each shard's share of requests, excluding the hot keys.</summary>
-    private readonly double[] _others;
-    private readonly double[] _hot;
+    private readonly double[] _otherKeyLoads;
+    private readonly double[] _hotKeyLoads;
 
     /// <summary>For each hot key, the shard of each sub-key, or of the key itself if it isn't split.</summary>
-    private readonly List<int[]> _subKeys = [];
+    private readonly List<int[]> _subKeyShards = [];
 
     public ShardLoads(HotKeyModel model)
     {
         _model = model;
-        _hot = new double[model.Shards];
+        _hotKeyLoads = new double[model.Shards];
         _dedicated = model.Remedy == "dedicated" ? model.HotKeys : 0;
         _ring = model.Remedy == "ring" ? Rings.GetOrCreate(model.Shards, CreateRing) : null;
         var tail = TailLoads.GetOrCreate((model.Law, _ring, model.Shards - _dedicated), SumTail);
-        _others = [.. new double[_dedicated], .. tail];
+        _otherKeyLoads = [.. new double[_dedicated], .. tail];
         for (var rank = model.HotKeys + 1; rank <= MaxHotKeys; rank++)
         {
-            _others[ShardOf(rank)] += model.Law.ShareOf(rank);
+            _otherKeyLoads[ShardOf(rank)] += model.Law.ShareOf(rank);
         }
 
         for (var rank = 1; rank <= model.HotKeys; rank++)
         {
-            var byLoad = Enumerable.Range(0, model.Shards).OrderBy(shard => _others[shard] + _hot[shard])
-                .Take(model.Parts).ToArray();
+            var byLoad = Enumerable.Range(0, model.Shards).OrderBy(GetTotalLoad).Take(model.Parts).ToArray();
             var leastLoaded = Enumerable.Range(0, model.Parts).Select(part => byLoad[part % model.Shards]);
-            _subKeys.Add(model.Parts == 1 ? [ShardOf(rank)] : [.. leastLoaded]);
-            foreach (var shard in _subKeys[^1])
+            _subKeyShards.Add(model.Parts == 1 ? [ShardOf(rank)] : [.. leastLoaded]);
+            foreach (var shard in _subKeyShards[^1])
             {
-                _hot[shard] += model.Law.ShareOf(rank) * (1 - model.Absorbed) / model.Parts;
+                _hotKeyLoads[shard] += model.Law.ShareOf(rank) * (1 - model.Absorbed) / model.Parts;
             }
         }
 
-        Hottest = Enumerable.Range(0, model.Shards).MaxBy(shard => _others[shard] + _hot[shard]);
+        Hottest = Enumerable.Range(0, model.Shards).MaxBy(GetTotalLoad);
     }
 
     /// <summary>The zero-based index of the busiest shard.</summary>
@@ -68,7 +67,7 @@ internal sealed class ShardLoads
         get
         {
             var hot = GetHotKeyLoad(Hottest);
-            var rest = _others[Hottest];
+            var rest = _otherKeyLoads[Hottest];
 
             // A sum of many shares can be off in its last digit.
             var share = Math.Min(1, hot + rest);
@@ -99,7 +98,7 @@ internal sealed class ShardLoads
 
     /// <summary>Returns the zero-based shard of one of a hot key's sub-keys.</summary>
     /// <param name="part">Which sub-key, from 0.</param>
-    public int ShardOfPart(int rank, int part) => _subKeys[rank - 1][part];
+    public int ShardOfPart(int rank, int part) => _subKeyShards[rank - 1][part];
 
     /// <summary>Estimates the hottest shard's share by sampling requests.</summary>
     public Estimate Sample(int trials, Xoshiro256 random) => Draw.Share(trials, () =>
@@ -120,10 +119,12 @@ internal sealed class ShardLoads
     });
 
     /// <summary>Returns the share of all requests that a shard receives for keys other than the hot keys.</summary>
-    public double GetOtherKeysLoad(int shard) => _others[shard];
+    public double GetOtherKeysLoad(int shard) => _otherKeyLoads[shard];
 
     /// <summary>Returns the share of all requests that a shard receives for the hot keys.</summary>
-    public double GetHotKeyLoad(int shard) => _hot[shard];
+    public double GetHotKeyLoad(int shard) => _hotKeyLoads[shard];
+
+    private double GetTotalLoad(int shard) => _otherKeyLoads[shard] + _hotKeyLoads[shard];
 
     private int FindOwner(int rank)
     {

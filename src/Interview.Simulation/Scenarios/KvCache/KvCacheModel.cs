@@ -15,15 +15,15 @@ internal sealed class KvCacheModel
     private readonly List<Request> _running = [];
     private readonly List<Request> _queue;
     private readonly int _maxRunning;
-    private readonly int _totalTokens;
-    private int _cached;
-    private int _paused;
+    private readonly int _tokensPerRequest;
+    private int _cachedTokens;
+    private int _pausedCount;
 
     public KvCacheModel(Settings settings)
     {
         Memory = settings.Whole(KvCacheScenario.Memory);
         var prompt = settings.Whole(KvCacheScenario.Prompt);
-        _totalTokens = prompt + settings.Whole(KvCacheScenario.Answer);
+        _tokensPerRequest = prompt + settings.Whole(KvCacheScenario.Answer);
         _queue = [.. Enumerable.Range(0, settings.Whole(KvCacheScenario.Requests)).Select(_ => new Request(prompt))];
         _maxRunning = settings.Text(KvCacheScenario.Admission) switch
         {
@@ -58,23 +58,23 @@ internal sealed class KvCacheModel
     private void Advance()
     {
         // The request that started first is the longest.
-        var steps = Math.Min(_totalTokens - _running[0].Tokens, (Memory - _cached) / _running.Count);
+        var steps = Math.Min(_tokensPerRequest - _running[0].Tokens, (Memory - _cachedTokens) / _running.Count);
         _running.ForEach(request => request.Tokens += steps);
-        _cached += steps * _running.Count;
+        _cachedTokens += steps * _running.Count;
         Steps += steps;
         RecordState();
-        if (_running[0].Tokens == _totalTokens)
+        if (_running[0].Tokens == _tokensPerRequest)
         {
-            var finished = _running.RemoveAll(request => request.Tokens == _totalTokens);
-            _cached -= _totalTokens * finished;
+            var finished = _running.RemoveAll(request => request.Tokens == _tokensPerRequest);
+            _cachedTokens -= _tokensPerRequest * finished;
             Admit();
             return;
         }
 
         var victim = _running[^1];
         _running.RemoveAt(_running.Count - 1);
-        _cached -= victim.Tokens;
-        _paused++;
+        _cachedTokens -= victim.Tokens;
+        _pausedCount++;
         _queue.Insert(0, victim);
         if (victim.PausedAt is null)
         {
@@ -91,11 +91,11 @@ internal sealed class KvCacheModel
         while (_queue.Count > 0 && CanStart(_queue[0]))
         {
             var next = _queue[0];
-            _cached += next.Tokens;
+            _cachedTokens += next.Tokens;
             if (next.PausedAt is { } pausedAt)
             {
                 LongestPause = Math.Max(LongestPause, Steps - pausedAt);
-                _paused--;
+                _pausedCount--;
             }
 
             _queue.RemoveAt(0);
@@ -107,10 +107,10 @@ internal sealed class KvCacheModel
 
     /// <summary>Determines whether a request fits, with room for one more token for each running request.</summary>
     private bool CanStart(Request request) =>
-        _running.Count < _maxRunning && _cached + request.Tokens + _running.Count < Memory;
+        _running.Count < _maxRunning && _cachedTokens + request.Tokens + _running.Count < Memory;
 
     private void RecordState() =>
-        States.Add(new CacheState(Steps, _cached, _running.Count, _paused, _queue.Count - _paused));
+        States.Add(new CacheState(Steps, _cachedTokens, _running.Count, _pausedCount, _queue.Count - _pausedCount));
 
     private sealed class Request(int tokens)
     {

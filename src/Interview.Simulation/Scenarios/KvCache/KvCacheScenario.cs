@@ -85,8 +85,8 @@ internal sealed class KvCacheScenario : IScenario
             .Fact(Running, new WholeValue(model.States.Max(state => state.Running)))
             .Fact(Preempted, new WholeValue(model.Preempted))
             .Fact(Recomputed, Number.ToFactValue(model.Recomputed))
-            .Fact(LongestPause, Seconds(model.LongestPause), InSeconds(model.LongestPause))
-            .Fact(Done, Seconds(model.Steps), InSeconds(model.Steps))
+            .Fact(LongestPause, Seconds(model.LongestPause), ExplainSeconds(model.LongestPause))
+            .Fact(Done, Seconds(model.Steps), ExplainSeconds(model.Steps))
             .Verdict(NoPause, model.Preempted == 0, Explain(model))
             .Build(BuildTrace(model));
     }
@@ -105,39 +105,43 @@ internal sealed class KvCacheScenario : IScenario
 
     private static FactValue Seconds(int steps) => Number.ToFactValue(steps * KvCacheModel.SecondsPerStep, 2);
 
-    private static FormulaStep InSeconds(int steps) =>
+    private static FormulaStep ExplainSeconds(int steps) =>
         new("A step takes 20 ms.", $"{steps} x 0.02 = {Figure.Format(steps * KvCacheModel.SecondsPerStep)}");
 
     private static Trace BuildTrace(KvCacheModel model)
     {
         const long MicrosecondsPerStep = 20_000;
+        const int QueueLane = 0;
+        const int GpuLane = 1;
         var trace =
             new TraceBuilder([new Lane("Queue", "requests"), new Lane("GPU", "KV cache")]) { AtMicroseconds = 0 };
         var first = model.States[0];
         trace.Deliver(
-            0,
-            1,
+            QueueLane,
+            GpuLane,
             $"The server starts {ProseNumber.Count(first.Running, "request")}.",
             $"That takes {ProseNumber.Of(first.Tokens)} tokens of the cache.",
-            Batched(first));
+            RunningCount(first));
         if (model.States.Find(state => state.Paused > 0) is { } full)
         {
             trace.AtMicroseconds = full.Step * MicrosecondsPerStep;
             trace.Add(
-                1,
+                GpuLane,
                 TraceEventKind.Violation,
                 "The cache is full, so the request that started last is preempted.",
-                Batched(full));
+                RunningCount(full));
             var worst = model.States.MaxBy(state => state.Paused)!;
             trace.AtMicroseconds = worst.Step * MicrosecondsPerStep;
             trace.Add(
-                0, TraceEventKind.Local, $"Preempted requests are back in line, {worst.Paused} at the worst moment.");
+                QueueLane,
+                TraceEventKind.Local,
+                $"Preempted requests are back in line, {worst.Paused} at the worst moment.");
         }
 
         trace.AtMicroseconds = model.Steps * MicrosecondsPerStep;
-        trace.Add(1, TraceEventKind.Local, "The last answer is complete.", Batched(model.States[^1]));
+        trace.Add(GpuLane, TraceEventKind.Local, "The last answer is complete.", RunningCount(model.States[^1]));
         return trace.Build();
     }
 
-    private static StateChange Batched(CacheState state) => new("running", $"{state.Running}");
+    private static StateChange RunningCount(CacheState state) => new("running", $"{state.Running}");
 }

@@ -4,12 +4,17 @@ namespace Interview.Simulation.Scenarios.LastItem;
 
 /// <summary>Buyers that each want one item of a small stock.</summary>
 /// <remarks>
-/// The check is qty >= 1 and the decrement relative, qty = qty - 1; sold counts executed decrements. In the variants
-/// with a lost reply buyer A does not learn that its first attempt has an item, and sends the same order once more.
+/// A buyer checks that qty >= 1 and sets qty = qty - 1, and sold counts these decrements. In the variants with a lost
+/// reply, buyer A doesn't learn that its first attempt succeeded, and sends the same order again.
 /// </remarks>
 internal static class LastItemProgram
 {
     private const string Guarded = "update qty = qty - 1 when qty >= 1; update sold = sold + 1";
+
+    // The positions of the shared variables, in the order in which Build declares them.
+    private const int SoldIndex = 1;
+    private const int FirstIndex = 2;
+    private const int KeyIndex = 3;
 
     public static ProgramSystem Build(Settings settings)
     {
@@ -37,16 +42,16 @@ internal static class LastItemProgram
         _ => IsolationSetting.GetLevel(settings),
     };
 
-    public static long Sold(ProgramState state) => state.Values[1];
+    public static long Sold(ProgramState state) => state.Values[SoldIndex];
 
     /// <summary>Returns how many times buyer A's single order was fulfilled.</summary>
-    public static long First(ProgramState state) => state.Values[2];
+    public static long First(ProgramState state) => state.Values[FirstIndex];
 
     /// <summary>Determines whether buyer A got an item, but its retry was told that the item is sold out.</summary>
     public static bool IsWronglyRejected(ProgramState state) =>
         First(state) == 1 && state.Threads[0].End == ThreadEnd.NoRow && !HasIdempotencyKey(state);
 
-    private static bool HasIdempotencyKey(ProgramState state) => state.Values[3] != 0;
+    private static bool HasIdempotencyKey(ProgramState state) => state.Values[KeyIndex] != 0;
 
     private static string Steps(string style, bool isFirst)
     {

@@ -20,6 +20,7 @@ public sealed class LastItemScenario : IPlayableScenario
 
     private const int Trials = 5_000;
     private const int MaxBuyers = 3;
+    private const int StepsPerBuyer = 2;
 
     /// <inheritdoc/>
     public string Id => "last-item";
@@ -129,8 +130,8 @@ public sealed class LastItemScenario : IPlayableScenario
         var builder = new RunBuilder(this, settings, seed);
         var oversold = space.CountWhere(state => LastItemProgram.Sold(state) > stock);
         var doubled = space.CountWhere(state => LastItemProgram.First(state) > 1);
-        builder.Fact(
-            "schedules", new WholeValue((int)space.Total), Interleavings.Count(settings.Whole(Buyers), 2).Steps);
+        var interleavings = Interleavings.Count(settings.Whole(Buyers), StepsPerBuyer);
+        builder.Fact("schedules", new WholeValue((int)space.Total), interleavings.Steps);
         for (var sold = 0; sold <= MaxBuyers; sold++)
         {
             Count(
@@ -163,16 +164,19 @@ public sealed class LastItemScenario : IPlayableScenario
     }
 
     /// <summary>Returns the final state of the run in which buyer A takes both its steps first.</summary>
-    private static ProgramState RunSerially(ProgramSystem system) => ProgramRun.Of(
-        system,
-        Enumerable.Range(0, system.Program.Threads.Length)
-            .SelectMany(buyer => Enumerable.Repeat(new Turn(buyer), 2))).Last;
+    private static ProgramState RunSerially(ProgramSystem system)
+    {
+        var buyers = Enumerable.Range(0, system.Program.Threads.Length);
+        var turns = buyers.SelectMany(buyer => Enumerable.Repeat(new Turn(buyer), StepsPerBuyer));
+        return ProgramRun.Of(system, turns).Last;
+    }
 
     private static void Count(RunBuilder builder, string name, BigInteger count) => builder.Fact(
         name,
         new WholeValue((int)count),
         new FormulaStep("Every interleaving is counted.", $"#({name}) = {count}"));
 
-    private static string Share(BigInteger some, BigInteger all, string what) =>
-        some.IsZero ? $"None of {all} schedules would {what}." : $"{some} of {all} schedules would {what}.";
+    private static string Share(BigInteger count, BigInteger total, string outcome) => count.IsZero
+        ? $"None of {total} schedules would {outcome}."
+        : $"{count} of {total} schedules would {outcome}.";
 }

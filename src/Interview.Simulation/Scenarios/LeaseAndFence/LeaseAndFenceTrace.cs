@@ -27,8 +27,8 @@ internal sealed class LeaseAndFenceTrace
     {
         var run = new LeaseAndFenceTrace(story);
         run.Grant(A, LeaseStory.TokenOfA);
-        var waits = run._trace.Add(B, TraceEventKind.Send, "B asks for the lease.");
-        run._trace.Receive(Locks, waits, "The lock service lets B wait.");
+        var leaseRequest = run._trace.Add(B, TraceEventKind.Send, "B asks for the lease.");
+        run._trace.Receive(Locks, leaseRequest, "The lock service lets B wait.");
         run.AddEvents();
         return run._trace.Build();
     }
@@ -37,9 +37,9 @@ internal sealed class LeaseAndFenceTrace
     private void AddEvents()
     {
         List<(long AtMs, Action AddToTrace)> events = [];
-        for (var k = 1; _story.Granted.RenewalAt(k) <= _story.Last.GrantedAtMs; k++)
+        for (var renewal = 1; _story.Granted.RenewalAt(renewal) <= _story.Last.GrantedAtMs; renewal++)
         {
-            events.Add((_story.Granted.RenewalAt(k), Renew));
+            events.Add((_story.Granted.RenewalAt(renewal), Renew));
         }
 
         if (_story.Rechecks)

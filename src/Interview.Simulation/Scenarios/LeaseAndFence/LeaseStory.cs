@@ -17,13 +17,19 @@ public sealed class LeaseStory
     /// <summary>The fencing token of client B, the second leaseholder.</summary>
     public const long TokenOfB = 34;
 
+    /// <summary>The time between B's read and its write.</summary>
+    private const long WorkOfBMs = 2000;
+
+    /// <summary>The minimum time that the run continues after A's write.</summary>
+    private const long AfterWriteOfAMs = 5000;
+
     private LeaseStory(Settings settings, long minHorizonMs)
     {
         PausedAtMs = 1000L * settings.Whole(LeaseAndFenceScenario.PauseStart);
         WriteOfAMs = PausedAtMs + (1000L * settings.Whole(LeaseAndFenceScenario.Pause));
-        Granted = new Lease(1000 * settings.Whole(LeaseAndFenceScenario.Ttl), 0);
+        Granted = new Lease(1000 * settings.Whole(LeaseAndFenceScenario.Ttl), GrantedAtMs: 0);
         Last = settings.IsOn(LeaseAndFenceScenario.Renewal) ? Granted.RenewedUntil(PausedAtMs) : Granted;
-        HorizonMs = Math.Max(minHorizonMs, WriteOfAMs + 5000);
+        HorizonMs = Math.Max(minHorizonMs, WriteOfAMs + AfterWriteOfAMs);
         Fences = settings.IsOn(LeaseAndFenceScenario.Fencing);
         Announces = settings.IsOn(LeaseAndFenceScenario.Announce);
         Precaution = settings.Text(LeaseAndFenceScenario.Precaution);
@@ -49,7 +55,7 @@ public sealed class LeaseStory
     public long GrantOfBMs => Last.EndsAtMs;
 
     /// <summary>The time at which client B writes.</summary>
-    public long WriteOfBMs => ReadOfBMs + 2000;
+    public long WriteOfBMs => ReadOfBMs + WorkOfBMs;
 
     /// <summary>When the run ends.</summary>
     public long HorizonMs { get; }
@@ -113,9 +119,9 @@ public sealed class LeaseStory
             var known = token == TokenOfB ? knownToB : null;
             var overwrites = applied && storage.Value is not null;
             var overwritesUnread = overwrites && storage.Value != known && storage.Value != NameOf(token);
-            var loses = overwritesUnread ? storage.Value : null;
+            var lostWriter = overwritesUnread ? storage.Value : null;
             var isStale = overwrites && storage.HighestToken > token;
-            steps.Add(new StorageStep(atMs, token, kind, storage, after, applied, isStale, loses));
+            steps.Add(new StorageStep(atMs, token, kind, storage, after, applied, isStale, lostWriter));
             if (kind == StorageStepKind.Read)
             {
                 knownToB = storage.Value;

@@ -71,6 +71,8 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         var dueA = _times.DueA(state);
         var dueB = _times.DueB(state);
         var isInFlight = LeaseRequest.Of(state) is not null;
+
+        // At equal times, A acts after B's read, but before B's write.
         var isAFirst = dueA < dueB || (dueA == dueB && state.B == HolderStep.Works);
         var isTurnOfA = dueA <= story.HorizonMs && isAFirst;
 
@@ -128,7 +130,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
     /// <summary>Returns A's options when it's ready to write: pause first, or write now.</summary>
     private IEnumerable<GuardedCommand<LeaseState>> Decide(LeaseState now)
     {
-        const string Looks = "A looks at its lease and writes";
+        const string WriteName = "A looks at its lease and writes";
         if (story.Rechecks && now.AtMs >= _times.EndOfLease(now))
         {
             var stopped = now with { A = HolderStep.Done };
@@ -141,9 +143,11 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
             yield return Can("A is paused", now with { A = HolderStep.Paused }, A, TraceEventKind.Pause);
         }
 
-        yield return now.AtMs < _times.EndOfLease(now) || story.WriteOfAMs == story.PausedAtMs
-            ? Write(now, Looks)
-            : Cannot(Looks, now, $"A sees that its lease ended at {LeaseText.Time(_times.EndOfLease(now))}.");
+        // Even with a pause of 0 s, A checked its lease before the pause, so it writes.
+        var isPauseZero = story.WriteOfAMs == story.PausedAtMs;
+        yield return now.AtMs < _times.EndOfLease(now) || isPauseZero
+            ? Write(now, WriteName)
+            : Cannot(WriteName, now, $"A sees that its lease ended at {LeaseText.Time(_times.EndOfLease(now))}.");
     }
 
     private static GuardedCommand<LeaseState> Write(LeaseState now, string name) =>

@@ -3,10 +3,13 @@ namespace Interview.Simulation.Scenarios.LeaseAndFence;
 /// <summary>The times at which the leaseholders act, in milliseconds.</summary>
 internal sealed class LeaseTimes(LeaseStory story)
 {
+    /// <summary>The time between B's read and its write, as in <see cref="LeaseStory.WriteOfBMs"/>.</summary>
+    private const long WorkOfBMs = 2000;
+
     /// <summary>Returns when A's lease expires, given its renewals so far.</summary>
     public long EndOfLease(LeaseState state) => state.Renewals == 0
         ? story.Granted.EndsAtMs
-        : story.Granted.RenewalAt(state.Renewals) + story.Granted.EndsAtMs;
+        : story.Granted.RenewalAt(state.Renewals) + story.Granted.TtlMs;
 
     /// <summary>Returns the time of A's next action, or <c>long.MaxValue</c> if it has none.</summary>
     public long DueA(LeaseState state) => state.A switch
@@ -23,7 +26,7 @@ internal sealed class LeaseTimes(LeaseStory story)
     {
         HolderStep.Waits => EndOfLease(state),
         HolderStep.Announces or HolderStep.Reads => Math.Max(state.AtMs, EndOfLease(state) + story.WaitOfBMs),
-        HolderStep.Works => EndOfLease(state) + story.WaitOfBMs + 2000,
+        HolderStep.Works => EndOfLease(state) + story.WaitOfBMs + WorkOfBMs,
         _ => long.MaxValue,
     };
 }

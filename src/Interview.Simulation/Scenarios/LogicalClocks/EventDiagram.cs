@@ -36,11 +36,15 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
     public EventScript ToScript(Func<DiagramMessage, bool> isLost) => new(
         [.. Processes.Select(name => new ScriptProcess(name, default))],
         [.. Events.Select(item => new ScriptEvent(item.Name, item.Process, Reading: null))],
-        [.. Events.Select((_, index) => FindIncoming(index) is { } sent && !isLost(sent) ? sent.From : (int?)null)]);
+        [.. Events.Select((_, index) => FindSender(index, isLost))]);
 
     public DiagramMessage? FindIncoming(int index) => Messages.FirstOrDefault(message => message.To == index);
 
     public IEnumerable<DiagramMessage> ListOutgoing(int index) => Messages.Where(message => message.From == index);
+
+    /// <summary>Returns the index of the event whose message reaches the given event, or null if none does.</summary>
+    private int? FindSender(int index, Func<DiagramMessage, bool> isLost) =>
+        FindIncoming(index) is { } message && !isLost(message) ? message.From : null;
 
     private static EventDiagram? TryParse(string text)
     {
@@ -84,7 +88,7 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
         var events = new List<DiagramEvent>();
         foreach (var (process, text) in processes.Index())
         {
-            var previous = '0';
+            var previousDigit = '0';
             foreach (var pair in text.Chunk(2))
             {
                 if (pair is not [var name, var digit] || !char.IsAsciiLetterLower(name))
@@ -92,14 +96,14 @@ internal sealed record EventDiagram(ImmutableArray<DiagramEvent> Events, Immutab
                     return null;
                 }
 
-                var isColumnValid = digit > previous && digit <= '0' + Columns;
+                var isColumnValid = digit > previousDigit && digit <= '0' + Columns;
                 if (!isColumnValid || events.Exists(item => item.Name[0] == name))
                 {
                     return null;
                 }
 
                 events.Add(new DiagramEvent($"{name}", process, digit - '1'));
-                previous = digit;
+                previousDigit = digit;
             }
         }
 

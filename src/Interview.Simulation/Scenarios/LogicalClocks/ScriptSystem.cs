@@ -12,7 +12,7 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
     private readonly Settings _settings;
     private readonly EventDiagram _diagram;
 
-    /// <summary>The stamps for each set of lost messages, computed on first use.</summary>
+    /// <summary>The model for each bit mask of lost messages, created on first use.</summary>
     private readonly LogicalClocksModel?[] _models;
 
     public ScriptSystem(Settings settings)
@@ -49,7 +49,7 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
     [
         .. Enumerable.Range(0, Lanes.Length)
             .Where(process => state.Done[process] < EventsOf(process).Length)
-            .Select(process => Happen(state, process)),
+            .Select(process => RunNextEvent(state, process)),
         .. _diagram.Messages.Where(message => IsInFlight(state, message)).Select(message => Lose(state, message)),
     ];
 
@@ -76,7 +76,7 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
     private bool IsInFlight(ScriptState state, DiagramMessage message) =>
         !IsLost(state, message) && HasHappened(state, message.From) && !HasHappened(state, message.To);
 
-    private GuardedCommand<ScriptState> Happen(ScriptState state, int process)
+    private GuardedCommand<ScriptState> RunNextEvent(ScriptState state, int process)
     {
         var index = EventsOf(process)[state.Done[process]];
         var model = GetModel(state);

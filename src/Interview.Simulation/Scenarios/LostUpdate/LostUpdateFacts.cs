@@ -11,6 +11,9 @@ internal static class LostUpdateFacts
 {
     private const int Trials = 5_000;
 
+    /// <summary>The largest final value: each of up to four clients adds 1.</summary>
+    private const int MaxFinalValue = 4;
+
     public static void AddFacts(RunBuilder builder, ScheduleSpace space, Settings settings, Xoshiro256 random)
     {
         var finals = space.Distribution(state => state.Values[0]);
@@ -31,7 +34,7 @@ internal static class LostUpdateFacts
                     "Correct interleavings divided by all interleavings.", $"{space.Right} / {space.Total} = {share}")],
                 space.Sample(Trials, random, space.System.KeepsPromise))
             .Fact("mean", new FractionValue(Mean(finals, space.Total)), MeanStep(finals, space.Total));
-        for (var value = 1; value <= 4; value++)
+        for (var value = 1; value <= MaxFinalValue; value++)
         {
             var count = CountOf(finals, value);
             builder.Fact(
@@ -41,12 +44,12 @@ internal static class LostUpdateFacts
         }
 
         var refused = space.CountWhere(state => state.Threads.Any(thread => thread.End != ThreadEnd.None));
-        var decided = space.ShortestWrong();
+        var shortest = space.ShortestWrong();
         var mostLost = space.Distribution(LostUpdateProgram.Lost)[^1].Value;
         builder
             .Fact("refused", Whole(refused), ExplainCount("a client is rejected", refused))
             .Fact("most-lost", Whole(Math.Max(0, mostLost)))
-            .Fact("decided-after", decided is null ? new WordValue("never") : new WholeValue(decided.DecidedAfter));
+            .Fact("decided-after", shortest is null ? new WordValue("never") : new WholeValue(shortest.DecidedAfter));
     }
 
     private static Fraction Mean(ImmutableArray<OutcomeCount> finals, BigInteger total)

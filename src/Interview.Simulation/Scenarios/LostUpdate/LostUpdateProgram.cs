@@ -18,7 +18,8 @@ internal static class LostUpdateProgram
     public static ProgramSystem Build(Settings settings)
     {
         var level = GetLevel(settings);
-        var (first, middle, last) = Steps(settings.Text(LostUpdateScenario.Style), level is null ? "retry" : "stop");
+        var onConflict = level is null ? "retry" : "stop";
+        var (first, middle, last) = Steps(settings.Text(LostUpdateScenario.Style), onConflict);
         var steps = settings.Whole(LostUpdateScenario.Steps) == 2 ? $"{first}\n{last}" : $"{first}\n{middle}\n{last}";
         var body = level is null ? $"{steps}; {Done}" : $"begin {level}; {steps}; commit; {Done}";
         var program = ProgramText.Parse(
@@ -44,11 +45,11 @@ internal static class LostUpdateProgram
     private static string DescribeViolation(ProgramState state) => FormattableString.Invariant(
         $"{state.Counters[0]} increments were acknowledged and the counter is {state.Values[0]}: {Lost(state)} lost.");
 
-    private static (string First, string Middle, string Last) Steps(string style, string onLoss) => style switch
+    private static (string First, string Middle, string Last) Steps(string style, string onConflict) => style switch
     {
         LostUpdateScenario.Atomic => ("skip", "skip", "update x = x + 1"),
         LostUpdateScenario.CompareAndSet =>
-            ("read x -> v", "compute w = v + 1", $"compare-and-set x from v to v + 1 or {onLoss}"),
+            ("read x -> v", "compute w = v + 1", $"compare-and-set x from v to v + 1 or {onConflict}"),
         LostUpdateScenario.RowLock => ("read x -> v for update", "compute w = v + 1", Store),
         _ => ("read x -> v", "compute w = v + 1", Store),
     };

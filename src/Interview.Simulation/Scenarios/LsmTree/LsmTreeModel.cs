@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.LsmTree;
 /// <summary>The steady-state costs of an LSM tree, in closed form.</summary>
 /// <remarks>
 /// N. Dayan, M. Athanassoulis, S. Idreos, "Monkey: Optimal Navigable Key-Value Store", SIGMOD 2017, section 2. Sizes
-/// are in files as large as the table in memory. The service updates all keys in turn, so the data doesn't grow.
+/// are in units of one memtable-sized file. The service updates all keys in turn, so the data doesn't grow.
 /// </remarks>
 internal sealed class LsmTreeModel
 {

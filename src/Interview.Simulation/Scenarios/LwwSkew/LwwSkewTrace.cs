@@ -25,18 +25,18 @@ internal static class LwwSkewTrace
 
     public static Trace Build(LwwSkewModel model)
     {
-        var written = (long)(model.Delay * MicrosecondsPerSecond);
+        var writeOfBMicroseconds = (long)(model.Delay * MicrosecondsPerSecond);
         var trace = new TraceBuilder(LanesOf(model)) { AtMicroseconds = 0 };
         Write(
             trace, model, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at true time 0 s.");
         if (model.HasHeard)
         {
             var message = trace.Add(A, TraceEventKind.Send, "A sends B a message that carries its stamp.");
-            trace.AtMicroseconds = written;
+            trace.AtMicroseconds = writeOfBMicroseconds;
             trace.Receive(B, message, "B receives it before it writes.");
         }
 
-        trace.AtMicroseconds = written;
+        trace.AtMicroseconds = writeOfBMicroseconds;
         Write(
             trace,
             model,
@@ -51,7 +51,7 @@ internal static class LwwSkewTrace
         return trace.Build();
     }
 
-    /// <summary>B has A's write by now, so it drops a try with a lower timestamp at once.</summary>
+    /// <summary>Adds a retry by B. B already has A's write, so a retry with a lower timestamp is lost.</summary>
     private static void Retry(TraceBuilder trace, LwwTry attempt)
     {
         trace.AtMicroseconds = (long)(attempt.At * MicrosecondsPerSecond);

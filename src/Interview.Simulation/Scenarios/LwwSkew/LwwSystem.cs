@@ -15,7 +15,7 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
     private const int A = 0;
     private const int B = 1;
     private const int Owner = 2;
-    private const string Heard = "heard";
+    private const string StampMessage = "heard";
 
     public override LwwState Initial { get; } = new(
         HasWrittenA: false, HasHeard: false, HasWrittenB: false, LwwTransfer.Unsent, LwwTransfer.Unsent, Losses: 1);
@@ -103,7 +103,7 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         {
             TraceWrite(
                 writer, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at true time 0 s.");
-            writer.Send(A, Heard, "A sends B a message that carries its stamp.");
+            writer.Send(A, StampMessage, "A sends B a message that carries its stamp.");
         });
 
     private GuardedCommand<LwwState> DeliverMessage(LwwState state)
@@ -115,7 +115,7 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         }
 
         return Can(Name, state with { HasHeard = true }, writer =>
-            writer.Receive(B, Heard, "B receives the message of A before it writes."));
+            writer.Receive(B, StampMessage, "B receives the message of A before it writes."));
     }
 
     private GuardedCommand<LwwState> WriteB(LwwState state)

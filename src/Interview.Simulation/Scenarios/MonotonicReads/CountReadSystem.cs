@@ -14,8 +14,13 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     new Lane("client", "client"), new Lane("A", "replica"), new Lane("B", "replica"))
 {
     private const int Client = 0;
+    private const int LaneOfA = 1;
 
-    public override CountReadState Initial { get; } = new(0, 0, 0, IsDown: false, Losses: 1);
+    // A replica's lane is its index plus 1.
+    private const int ReplicaA = 0;
+    private const int ReplicaB = 1;
+
+    public override CountReadState Initial { get; } = new(Read: 0, Highest: 0, Seen: 0, IsDown: false, Losses: 1);
 
     public override ImmutableArray<Promise<CountReadState>> Promises { get; } =
     [
@@ -35,13 +40,13 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     public override IEnumerable<StateChange> Shown(CountReadState state, int lane) => lane switch
     {
         Client => [new("sees", $"{state.Seen}"), new("highest", $"{state.Highest}")],
-        1 => [new("lag", $"{model.LagOf(0)} s"), new("state", state.IsDown ? "down" : "up")],
-        _ => [new("lag", $"{model.LagOf(1)} s")],
+        LaneOfA => [new("lag", $"{model.LagOf(ReplicaA)} s"), new("state", state.IsDown ? "down" : "up")],
+        _ => [new("lag", $"{model.LagOf(ReplicaB)} s")],
     };
 
     public override IEnumerable<GuardedCommand<CountReadState>> Commands(CountReadState state)
     {
-        const string Fails = "A fails";
+        const string CrashName = "A fails";
         if (state.Read == MonotonicReadsModel.Reads)
         {
             yield break;
@@ -58,12 +63,12 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         if (!state.IsDown)
         {
             yield return CanFail
-                ? Can(Fails, state with { IsDown = true }, 1, TraceEventKind.Crash)
-                : Cannot(Fails, state, "With this routing, A stays up.");
+                ? Can(CrashName, state with { IsDown = true }, LaneOfA, TraceEventKind.Crash)
+                : Cannot(CrashName, state, "With this routing, A stays up.");
         }
     }
 
-    private static string Name(int replica) => replica == 0 ? "A" : "B";
+    private static string Name(int replica) => replica == ReplicaA ? "A" : "B";
 
     private static CountReadState After(CountReadState state, int value) =>
         state with { Read = state.Read + 1, Seen = value, Highest = Math.Max(state.Highest, value) };
@@ -73,8 +78,8 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     /// <summary>Returns the replica for the next read under a fixed routing policy.</summary>
     private int RouteOf(CountReadState state) => model.Routing switch
     {
-        MonotonicReadsScenario.Sticky => 0,
-        MonotonicReadsScenario.StickyFailover => state.IsDown ? 1 : 0,
+        MonotonicReadsScenario.Sticky => ReplicaA,
+        MonotonicReadsScenario.StickyFailover => state.IsDown ? ReplicaB : ReplicaA,
         _ => state.Read % 2,
     };
 
@@ -82,7 +87,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
     {
         var second = SecondOf(state.Read);
         var name = $"the client reads from {Name(replica)} at second {second}";
-        var isDown = state.IsDown && replica == 0;
+        var isDown = state.IsDown && replica == ReplicaA;
         var isRoutedElsewhere = !CanPickReplica && RouteOf(state) != replica;
         if (isDown || isRoutedElsewhere)
         {
@@ -91,18 +96,18 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         }
 
         var localCount = second - model.LagOf(replica);
-        var passesOn = model.Routing == MonotonicReadsScenario.MaxPosition && localCount < state.Highest;
-        if (passesOn && state.IsDown)
+        var forwards = model.Routing == MonotonicReadsScenario.MaxPosition && localCount < state.Highest;
+        if (forwards && state.IsDown)
         {
             yield return Can(name, state with { Read = state.Read + 1 }, writer => writer.Exchange(
                 Client, replica + 1, "The client asks B.", "B is behind and can't reach A, so the read times out."));
             yield break;
         }
 
-        var value = passesOn ? second - model.LagOf(1 - replica) : localCount;
+        var value = forwards ? second - model.LagOf(1 - replica) : localCount;
         yield return Can(name, After(state, value), writer =>
         {
-            TraceRead(writer, replica, passesOn, value);
+            TraceRead(writer, replica, forwards, value);
             writer.Receive(Client, string.Empty, $"The client sees {value}.");
         });
 
@@ -115,7 +120,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
 
         yield return Can(lost, state with { Read = state.Read + 1, Losses = 0 }, writer =>
         {
-            TraceRead(writer, replica, passesOn, value);
+            TraceRead(writer, replica, forwards, value);
             writer.Drop(Client, string.Empty, "The answer does not reach the client.");
         });
     }
@@ -124,14 +129,14 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         ? $"Reads alternate between the replicas, and it's {Name(1 - replica)}'s turn."
         : "The client is pinned to A.";
 
-    private static void TraceRead(TraceWriter writer, int replica, bool passesOn, int value)
+    private static void TraceRead(TraceWriter writer, int replica, bool forwards, int value)
     {
         var asked = Name(replica);
         var other = Name(1 - replica);
-        var onReceipt = passesOn ? $"{asked} is behind what the client has seen." : $"{asked} looks up the count.";
+        var onReceipt = forwards ? $"{asked} is behind what the client has seen." : $"{asked} looks up the count.";
         writer.Exchange(Client, replica + 1, $"The client asks {asked}.", onReceipt);
-        var responder = passesOn ? 1 - replica : replica;
-        if (passesOn)
+        var responder = forwards ? 1 - replica : replica;
+        if (forwards)
         {
             writer.Exchange(
                 replica + 1, responder + 1, $"{asked} passes the read on to {other}.", $"{other} looks up the count.");

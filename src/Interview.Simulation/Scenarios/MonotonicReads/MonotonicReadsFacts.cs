@@ -33,13 +33,16 @@ internal static class MonotonicReadsFacts
     private const int Pairs = MonotonicReadsModel.Reads - 1;
     private const int Trials = 10_000;
 
+    /// <summary>The number of ways to route two consecutive reads to two replicas.</summary>
+    private const int RoutesPerPair = 4;
+
     public static void AddFacts(RunBuilder run, MonotonicReadsModel model, ulong seed)
     {
-        var lagStep = Difference(model);
-        var (drops, counted) = CountDrops(model);
+        var lagStep = ExplainLagDifference(model);
+        var (drops, countStep) = CountDrops(model);
         FactValue values = new WordValue(model.IsRandom ? "drawn anew in each run" : model.Values);
         run.Fact(Values.Name, values, new FormulaStep("At second t a replica shows t - lag.", Example(model)))
-            .Fact(Drops.Name, Number(drops), lagStep, counted)
+            .Fact(Drops.Name, Number(drops), lagStep, countStep)
             .Fact(CanGoBack.Name, new YesNoValue(!model.Verdict.Holds), lagStep)
             .Fact(PassedOn.Name, new WholeValue(model.Shown.Count(read => read.Asked != read.Answers)), lagStep);
         AddPairDrop(run, model, drops, lagStep, seed);
@@ -53,7 +56,7 @@ internal static class MonotonicReadsFacts
             return (count, new("Reads that show less than the one just before.", $"{model.Values}: {count}"));
         }
 
-        var mean = Fraction.Of(model.CanPairDrop ? Pairs : 0, 4);
+        var mean = Fraction.Of(model.CanPairDrop ? Pairs : 0, RoutesPerPair);
         var chancePerPair = model.CanPairDrop ? "1/4" : "0";
         return (mean, new("The mean over nine pairs.", $"{Pairs} * {chancePerPair} = {mean}"));
     }
@@ -64,8 +67,8 @@ internal static class MonotonicReadsFacts
         var share = Fraction.Of(drops.Numerator, drops.Denominator * Pairs);
         if (!model.IsRandom)
         {
-            var counted = new FormulaStep("Drops among the nine pairs.", $"{drops} / {Pairs} = {share}");
-            run.Fact(PairDrop.Name, new FractionValue(share), [lagStep, counted], null);
+            var countStep = new FormulaStep("Drops among the nine pairs.", $"{drops} / {Pairs} = {share}");
+            run.Fact(PairDrop.Name, new FractionValue(share), [lagStep, countStep], null);
             return;
         }
 
@@ -96,7 +99,7 @@ internal static class MonotonicReadsFacts
         return new Estimate(drops, Trials);
     }
 
-    private static FormulaStep Difference(MonotonicReadsModel model) => new(
+    private static FormulaStep ExplainLagDifference(MonotonicReadsModel model) => new(
         "Switching to the staler replica goes backward if the lags differ by more than the time between reads.",
         $"|{model.LagOf(0)} - {model.LagOf(1)}| = {model.LagDifference} {(model.CanPairDrop ? ">" : "<=")} "
         + $"{model.IntervalSeconds}");

@@ -79,9 +79,9 @@ internal sealed class MonotonicReadsModel
                 _ => i % 2,
             };
             var isBehind = Routing == MonotonicReadsScenario.MaxPosition && second - _lags[asked] < highest;
-            var answers = isBehind ? 1 - asked : asked;
-            highest = Math.Max(highest, second - _lags[answers]);
-            yield return new CountRead(second, asked, answers, second - _lags[answers]);
+            var responder = isBehind ? 1 - asked : asked;
+            highest = Math.Max(highest, second - _lags[responder]);
+            yield return new CountRead(second, asked, responder, second - _lags[responder]);
         }
     }
 }
