@@ -11,8 +11,8 @@ internal sealed partial record ChatRequest(
     string SystemMessage, string UserMessage, int MaxTokens, string? Schema = null)
 {
     /// <summary>A lower bound on the prompt's tokens. Its length isn't one: a row of dashes can be one token.</summary>
-    public int CountWords() => Word().Count(SystemMessage) + Word().Count(UserMessage);
+    public int CountWords() => WordRegex().Count(SystemMessage) + WordRegex().Count(UserMessage);
 
     [GeneratedRegex(@"[\w']+", RegexOptions.None, 1000)]
-    private static partial Regex Word();
+    private static partial Regex WordRegex();
 }

@@ -15,7 +15,7 @@ internal static class AssistantRound
     {
         var dives = ListDives(round);
         var curveballs = Enumerable.Range(0, round.Script.Curveballs.Length)
-            .Where(number => !dives.Contains(round.Script.Curveballs[number].Dive ?? -1))
+            .Where(number => round.Script.Curveballs[number].Dive is not { } dive || !dives.Contains(dive))
             .OrderBy(number => RoundHistory.CountRoundsWith(round, number))
             .Take(Math.Max(MinCurveballs, round.Session.Minutes / MinutesPerCurveball));
         return
@@ -69,7 +69,7 @@ internal static class AssistantRound
         return [.. events];
     }
 
-    /// <summary>Makes the notes and the drawing the result to copy.</summary>
+    /// <summary>Offers the notes and the drawing as the next text to copy into the assistant's chat.</summary>
     public static NewMockEvent[] Share(Round round)
     {
         if (!round.IsAssistantLed || round.Lines[^1].Cue?.Move == CueKind.Shared)

@@ -69,7 +69,7 @@ internal sealed record CurveballChoice(int Curveball, ChoiceKind Kind, Immutable
         var cue = option < 0
             ? new Cue(CueKind.Predicted, place.Number)
             : new Cue(CueKind.Predicted, $"{place.Number}+{option}");
-        var remark = cue.Say(DescribePrediction(label, options[0]));
+        var remark = cue.Say(DescribePrediction(label, correct: options[0]));
         if (RoundHistory.FindVariant(round, place.Number) is null)
         {
             return [remark, .. Curveballs.ShowRun(round, place.Number)];

@@ -86,7 +86,7 @@ internal static class Curveballs
             return false;
         }
 
-        // With a partner, the answers are spoken, so the question has to stand for them.
+        // With a partner, the answers are spoken and not recorded, so it's enough that the question was asked.
         return round.Session.IsAlone
             ? round.Lines.Any(line => line is { IsCandidates: true, IsRemark: false } && line.Dive == dive)
             : round.GetLines(CueKind.Dive).Any(line => line.Cue!.Number == dive && line.Words.Length > 0);
@@ -114,7 +114,7 @@ internal static class Curveballs
     /// <summary>The remaining curveballs that the drawing invites, and then others that apply.</summary>
     private static IEnumerable<int> ListApplicable(Round round)
     {
-        // What the interviewer's own question about the board brought up isn't part of the design yet.
+        // A reply to the interviewer's question about the board doesn't count as part of the design yet.
         var design = round.Lines
             .Where(line => line.IsCandidates)
             .Where(line => line.RepliesTo is null or { Cue.Move: not (CueKind.Board or CueKind.Then) })

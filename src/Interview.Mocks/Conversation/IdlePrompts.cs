@@ -27,9 +27,10 @@ internal static class IdlePrompts
     /// <param name="idle">For how long the candidate hasn't typed, drawn, or spoken.</param>
     public static NewMockEvent[] GetDue(Round round, TimeSpan now, TimeSpan idle)
     {
-        var sinceLine = now - round.Lines.Last(line => line.Cue is not { Move: CueKind.Wait, About: "" }).At;
-        var silence = idle < sinceLine ? idle : sinceLine;
-        var isThinking = sinceLine < ThinkingTime && RemarkResponder.FindKind(round.Lines[^1].Cue) == RemarkKind.Moment;
+        var sinceLastLine = now - round.Lines.Last(line => line.Cue is not { Move: CueKind.Wait, About: "" }).At;
+        var silence = idle < sinceLastLine ? idle : sinceLastLine;
+        var isThinking =
+            sinceLastLine < ThinkingTime && RemarkResponder.FindKind(round.Lines[^1].Cue) == RemarkKind.Moment;
         if (silence < MinIdleTime || isThinking || round.GetLines(CueKind.Over).Any())
         {
             return [];
@@ -40,9 +41,9 @@ internal static class IdlePrompts
             return [timeUp];
         }
 
-        // One question at a time; only the deep dives always have one open.
+        // A reminder waits while a question is open. A deep dive always has one open, so a pause is enough there.
         var isPausedInDive = round.Dive is not null && silence >= QuestionDelay;
-        var canInterrupt = round.Open is null || sinceLine >= ThinkingTime || isPausedInDive;
+        var canInterrupt = round.Open is null || sinceLastLine >= ThinkingTime || isPausedInDive;
         if (canInterrupt && TimeReminders.FindDue(round, now) is { } reminder)
         {
             return [reminder];
@@ -53,8 +54,9 @@ internal static class IdlePrompts
 
     private static NewMockEvent[] BreakSilence(Round round, TimeSpan now, TimeSpan silence)
     {
-        var canBegin = round.Open is null && TimeReminders.GetRemainingTime(round, now) > TimeReminders.WrapUpDuration;
-        if (!canBegin)
+        var canStartTopic =
+            round.Open is null && TimeReminders.GetRemainingTime(round, now) > TimeReminders.WrapUpDuration;
+        if (!canStartTopic)
         {
             return Nudge(round, silence);
         }

@@ -48,15 +48,13 @@ internal static class InterviewerPrompter
     public static NewMockEvent[] Finish(Round round)
     {
         var marks = MockGrades.Of(round.Session.Events);
-        return
-        [
-            .. from point in round.Script.Points
-               let place = RuleFindings.GetPosition(point)
-               where round.Session.Match is not null && WasAsked(round, point)
-                   && marks.GetGrade(MockRole.Interviewer, place) is null
-               select new NewMockEvent(MockRole.Interviewer, MockEventKind.Marked, $"{place} {MockGrades.Missed}"),
-            new(MockRole.Interviewer, MockEventKind.Ended),
-        ];
+        var missedMarks =
+            from point in round.Script.Points
+            let place = RuleFindings.GetPosition(point)
+            where round.Session.Match is not null && WasAsked(round, point)
+            where marks.GetGrade(MockRole.Interviewer, place) is null
+            select new NewMockEvent(MockRole.Interviewer, MockEventKind.Marked, $"{place} {MockGrades.Missed}");
+        return [.. missedMarks, new(MockRole.Interviewer, MockEventKind.Ended)];
     }
 
     private static bool WasAsked(Round round, RubricPoint point)
@@ -124,11 +122,9 @@ internal static class InterviewerPrompter
     private static IEnumerable<ScriptLine?> ListQuestionLines(Round round)
     {
         var marks = MockGrades.Of(round.Session.Events);
-        var points = RoundAgenda.ListOpenPoints(round).Where(point => !IsMet(point)).Take(1).Select(point =>
-            CreateLine(
-                new Cue(CueKind.Point, $"{RuleFindings.GetPosition(point)}"),
-                "If they don't bring it up, ask",
-                point.Ask));
+        var firstUnmet = RoundAgenda.ListOpenPoints(round).Where(point => !IsMet(point)).Take(1);
+        var points = firstUnmet.Select(point => CreateLine(
+            new Cue(CueKind.Point, $"{RuleFindings.GetPosition(point)}"), "If they don't bring it up, ask", point.Ask));
         if (round.Stage == round.DiveStage)
         {
             var isCovered = round.Script.Points.Where(point => point.Dive == round.Dive).All(IsMet);
@@ -188,7 +184,7 @@ internal static class InterviewerPrompter
                 new Cue(CueKind.Price, open), "If they haven't mentioned the cost, ask", "What does that cost us?");
         }
 
-        foreach (var (number, prompt) in prompts.Index().Where(each => !Curveballs.RepeatsDive(round, each.Index)))
+        foreach (var (number, prompt) in prompts.Index().Where(entry => !Curveballs.RepeatsDive(round, entry.Index)))
         {
             yield return new(
                 new Cue(CueKind.Curveball, number),

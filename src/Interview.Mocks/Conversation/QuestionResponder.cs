@@ -13,7 +13,8 @@ internal static partial class QuestionResponder
     /// </summary>
     private const int MaxKeywordQueryWords = 8;
 
-    private const int FollowUpWords = 4;
+    private const int MaxFollowUpWords = 4;
+    private const int ClarifyStage = 0;
 
     /// <summary>Phrases that identify a spoken question, which has no question mark.</summary>
     private static readonly Phrases QuestionPhrases =
@@ -44,27 +45,27 @@ internal static partial class QuestionResponder
         }
 
         var movesOn = MessagePatterns.RefersBack(message) || MessagePatterns.AsksToSkip(message);
-        if (movesOn || Interpret(round, message) is not { } asked)
+        if (movesOn || Interpret(round, message) is not { } match)
         {
             return null;
         }
 
-        if (round.Stage > 0 && asked.Answers.IsEmpty && MessagePatterns.AsksForDefinition(message))
+        if (round.Stage > ClarifyStage && match.Answers.IsEmpty && MessagePatterns.AsksForDefinition(message))
         {
             return [new Cue(CueKind.Remark).Say("I don't explain terms during the interview. Go with what you know.")];
         }
 
-        if (round.Stage > 0 && asked.Answers is [{ Id: "hint" }])
+        if (round.Stage > ClarifyStage && match.Answers is [{ Id: "hint" }])
         {
             return Hints.Give(round, new Cue(CueKind.Remark, nameof(RemarkKind.Hint)));
         }
 
-        if (round.Open is not null && (asked.Answers.IsEmpty || AsksForFeedback(round, asked)))
+        if (round.Open is not null && (match.Answers.IsEmpty || AsksForFeedback(round, match)))
         {
             return [DeclineAndWait(message)];
         }
 
-        return AnswerOrSuggest(round, message, asked, offered);
+        return AnswerOrSuggest(round, message, match, offered);
     }
 
     /// <summary>Gives the scripted answers.</summary>
@@ -80,18 +81,18 @@ internal static partial class QuestionResponder
         new Cue(CueKind.Pass).Say(round.PickLeastUsed(round.Script.Replies.Unknown));
 
     private static NewMockEvent[] AnswerOrSuggest(
-        Round round, Utterance message, Understanding asked, ImmutableArray<Intent> offered) => asked switch
+        Round round, Utterance message, Understanding match, ImmutableArray<Intent> offered) => match switch
         {
-            { Answers: [], Offers: [] } => [DeclineUnknown(round, asked)],
-            { Answers: [] } when offered.Contains(asked.Offers[0]) => [GiveAnswers(round, [asked.Offers[0]], message)],
-            { Answers: [] } => [Suggest(asked.Offers)],
-            { Offers: [] } => [GiveAnswers(round, asked.Answers, message)],
-            _ => [GiveAnswers(round, asked.Answers, message), Suggest(asked.Offers)],
+            { Answers: [], Offers: [] } => [DeclineUnknown(round, match)],
+            { Answers: [] } when offered.Contains(match.Offers[0]) => [GiveAnswers(round, [match.Offers[0]], message)],
+            { Answers: [] } => [Suggest(match.Offers)],
+            { Offers: [] } => [GiveAnswers(round, match.Answers, message)],
+            _ => [GiveAnswers(round, match.Answers, message), Suggest(match.Offers)],
         };
 
-    private static NewMockEvent DeclineUnknown(Round round, Understanding asked)
+    private static NewMockEvent DeclineUnknown(Round round, Understanding match)
     {
-        if (asked.Questions > 1 && round.Script.Find("several") is { } several)
+        if (match.Questions > 1 && round.Script.Find("several") is { } several)
         {
             return new Cue(CueKind.Pass).Say(several.Says);
         }
@@ -120,7 +121,7 @@ internal static partial class QuestionResponder
         }
 
         var previousQuestion = round.Lines.LastOrDefault(line => line.IsQuestion)?.Words ?? "";
-        if (round.Stage == 0 && round.Open is null)
+        if (round.Stage == ClarifyStage && round.Open is null)
         {
             return InterpretInClarify(round, message, previousQuestion);
         }
@@ -130,12 +131,12 @@ internal static partial class QuestionResponder
 
     private static Understanding? InterpretInClarify(Round round, Utterance message, string previousQuestion)
     {
-        var asked = round.Script.Understand(message.Text, previousQuestion);
+        var match = round.Script.Understand(message.Text, previousQuestion);
         var isReply = round.Dialogue.Last(line => !line.IsCandidates).Words.EndsWith('?')
-            && message.Length > FollowUpWords;
-        var isUnderstood = !asked.Answers.IsEmpty || (!asked.Offers.IsEmpty && message.Length <= MaxKeywordQueryWords);
+            && message.Length > MaxFollowUpWords;
+        var isUnderstood = !match.Answers.IsEmpty || (!match.Offers.IsEmpty && message.Length <= MaxKeywordQueryWords);
         var isAsked = message.Sentences.Any(utterance => utterance.IsQuestion) || QuestionPhrases.AreIn(message);
-        return isAsked || (isUnderstood && !isReply) ? asked : null;
+        return isAsked || (isUnderstood && !isReply) ? match : null;
     }
 
     private static Understanding? InterpretAfterClarify(Round round, Utterance message, string previousQuestion)
@@ -143,25 +144,25 @@ internal static partial class QuestionResponder
         // Later, people ask themselves questions while they explain, and answer with a question mark when unsure.
         var last = message.Sentences[^1];
         var questions = message.Sentences.Reverse().TakeWhile(MessagePatterns.IsDirectQuestion).Reverse().ToList();
-        var isSure = round.Open is null && questions.Count > 0 && last.Text.EndsWith('?');
-        if (!isSure && !questions.Exists(MessagePatterns.AsksInterviewer))
+        var isClearlyQuestion = round.Open is null && questions.Count > 0 && last.Text.EndsWith('?');
+        if (!isClearlyQuestion && !questions.Exists(MessagePatterns.AsksInterviewer))
         {
             return null;
         }
 
         var text = string.Join(' ', questions.Select(utterance => utterance.Text));
-        var asked = round.Script.Understand(text, previousQuestion);
+        var match = round.Script.Understand(text, previousQuestion);
         if (round.Open is not null && MessagePatterns.OnlyAsks(message))
         {
-            return asked;
+            return match;
         }
 
-        var isQuestion = last.Text.EndsWith('?') || !asked.Answers.IsEmpty;
+        var isQuestion = last.Text.EndsWith('?') || !match.Answers.IsEmpty;
         var endsAnswer = round.Open is not null && RemarkPatterns.Classify(last) == RemarkKind.Critique;
-        return isQuestion && !endsAnswer && !AsksForFeedback(round, asked) ? asked : null;
+        return isQuestion && !endsAnswer && !AsksForFeedback(round, match) ? match : null;
     }
 
-    private static bool AsksForFeedback(Round round, Understanding asked) => asked.Answers.Any(
+    private static bool AsksForFeedback(Round round, Understanding match) => match.Answers.Any(
         intent => intent.Id == "hint" || (round.Stage >= round.DesignStage && intent.Id is "confirm" or "summary"));
 
     /// <summary>The suggestions that a short reply picks: empty for "no", and null for any other message.</summary>
@@ -213,7 +214,7 @@ internal static partial class QuestionResponder
             return intent.Says;
         }
 
-        if (answers[^1].Cue!.Subjects.Contains(intent.Id) && question.Length <= FollowUpWords)
+        if (answers[^1].Cue!.Subjects.Contains(intent.Id) && question.Length <= MaxFollowUpWords)
         {
             return round.PickLeastUsed(replies.More);
         }
@@ -230,7 +231,7 @@ internal static partial class QuestionResponder
             || intents.Skip(index + 1).Any(later => Covers(later, intent) && !Covers(intent, later));
     }
 
-    /// <summary>Determines whether another answer contains numbers, all of which the first answer includes.</summary>
+    /// <summary>Whether the other answer has numbers, and the first answer states all of them.</summary>
     private static bool Covers(Intent first, Intent other)
     {
         var numbers = StatedNumber.FindAll(other.Says);

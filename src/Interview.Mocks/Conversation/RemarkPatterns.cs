@@ -35,6 +35,7 @@ internal static partial class RemarkPatterns
         """.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries),
         StringComparer.Ordinal);
 
+    /// <summary>If several patterns match, the first one decides the kind.</summary>
     private static readonly (RemarkKind Kind, Regex Pattern)[] Patterns =
     [
         (RemarkKind.Hint, Hint), (RemarkKind.Time, Time), (RemarkKind.Repeat, Repeat), (RemarkKind.Reason, Reason),
@@ -71,16 +72,16 @@ internal static partial class RemarkPatterns
     public static bool MayBeRemark(Utterance text, Lexicon lexicon)
     {
         var words = Stems.SplitWords(text.Text);
-        var others = words.Where(word => !SmallTalk.Contains(word)).Select(Stems.Stem).ToList();
+        var contentStems = words.Where(word => !SmallTalk.Contains(word)).Select(Stems.Stem).ToList();
         var isShort = text is { Length: <= MessagePatterns.MaxRemarkWords, Sentences.Length: 1 };
-        var isMostlySmallTalk = others.Count * 2 <= words.Length;
+        var isMostlySmallTalk = contentStems.Count * 2 <= words.Length;
         if (!isShort || !isMostlySmallTalk)
         {
             return false;
         }
 
         var isPersonal = words.Any(word => word is "me" or "my" or "im" or "sorry" or "please");
-        return isPersonal && !lexicon.Terms.SelectMany(Stems.Extract).Any(others.Contains);
+        return isPersonal && !lexicon.Terms.SelectMany(Stems.Extract).Any(contentStems.Contains);
     }
 
     /// <summary>In small talk that's about the two speakers, one word is enough to tell what's wanted.</summary>

@@ -47,7 +47,7 @@ internal sealed class Round
     /// <summary>Whether it was started in data format 3 or earlier, and so keeps that release's grading.</summary>
     public bool IsLegacy => GradingVersion == "";
 
-    /// <summary>Whether it was started in data format 4 or earlier, where what wasn't asked counted, too.</summary>
+    /// <summary>Whether it was started in data format 4 or earlier, which also graded unasked points.</summary>
     public bool HasEarlierRules => GradingVersion is "" or "2";
 
     private string? GradingVersion =>
@@ -171,6 +171,6 @@ internal sealed class Round
     public bool HasCue(Cue cue) => GetLines(cue.Move).Any(line => line.Cue!.About == cue.About);
 
     /// <summary>Picks the first of the least-used phrasings.</summary>
-    public string PickLeastUsed(params IEnumerable<string> ways) => ways.MinBy(way =>
-        Lines.Count(line => !line.IsCandidates && line.Words.Contains(way, StringComparison.Ordinal)))!;
+    public string PickLeastUsed(params IEnumerable<string> ways) => ways.MinBy(phrasing =>
+        Lines.Count(line => !line.IsCandidates && line.Words.Contains(phrasing, StringComparison.Ordinal)))!;
 }

@@ -32,9 +32,8 @@ internal abstract class StepNarrator : Narrator
     /// <param name="happens">What happens.</param>
     /// <param name="why">Why it matters.</param>
     /// <param name="actions">
-    /// What the stage shows, as a story writes it in backticks. Several nodes can do the same, as in <c>S1, S2
-    /// down</c>.
-    /// An empty text does nothing.
+    /// What the stage shows, as a story writes it in backticks. An action can name several nodes, as in
+    /// <c>S1, S2 down</c>. Empty strings are skipped.
     /// </param>
     protected static Moment CreateStep(
         RunEvent? last, string happens, string why, params IEnumerable<string> actions) =>

@@ -5,7 +5,7 @@ using System.Text;
 
 namespace Interview.Playback.Playground;
 
-/// <summary>Encodes text for a URL: compressed, using only characters that no program alters.</summary>
+/// <summary>Compresses text for a URL, using only characters that need no escaping.</summary>
 internal static class UrlTextCodec
 {
     /// <summary>Chat apps truncate longer URLs, and proxies reject them.</summary>
@@ -15,12 +15,14 @@ internal static class UrlTextCodec
     public const int MaxFragmentLength = 60_000;
 
     private const int MaxBytes = 64 * 1024;
+    private const int FastQuality = 5;
+    private const int CompactQuality = 9;
 
     /// <summary>Encodes text for a URL. Returns null if it's too long.</summary>
     public static string? Encode(string text, int maxLength = MaxLength)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
-        var quality = bytes.Length > MaxBytes ? 5 : 9;
+        var quality = bytes.Length > MaxBytes ? FastQuality : CompactQuality;
 
         // Base64 turns every three bytes into four characters.
         var packed = new byte[maxLength / 4 * 3];

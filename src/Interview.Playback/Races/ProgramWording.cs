@@ -23,18 +23,18 @@ internal static partial class ProgramWording
 
     private static long? FindValue(ProgramSystem system, string name, ProgramState state, int? thread)
     {
-        if (thread is { } own)
+        if (thread is { } threadIndex)
         {
-            var local = system.Program.Locals[own].IndexOf(name);
+            var local = system.Program.Locals[threadIndex].IndexOf(name);
             if (local >= 0)
             {
-                return state.Threads[own].Locals[local];
+                return state.Threads[threadIndex].Locals[local];
             }
 
             var row = system.Program.Variable(name);
             if (row >= 0)
             {
-                return Rows.Newest(state, own, row);
+                return Rows.Newest(state, threadIndex, row);
             }
         }
 

@@ -141,15 +141,15 @@ internal sealed class RaceBoard
         return command with { KeyClause = command.KeyClause ?? command.Text };
     }
 
-    private string Describe(string earlier, List<ExecutedStatement> finished)
+    private string Describe(string earlierResult, List<ExecutedStatement> finished)
     {
-        if (finished is [.., { Result.Error: not null } failed])
+        if (finished.Count > 0 && finished[^1].Result.Error is not null)
         {
-            return new CommandFormatter(Program, failed).Error!;
+            return new CommandFormatter(Program, finished[^1]).Error!;
         }
 
         var parts = finished.Select(executed => new StatementDescriber(Run.System, executed).Describe());
-        return string.Join(". ", parts.Prepend(earlier).Where(part => part.Length > 0));
+        return string.Join(". ", parts.Prepend(earlierResult).Where(part => part.Length > 0));
     }
 
     /// <summary>Records what a client has read, and which Redis locks it takes.</summary>
@@ -198,8 +198,8 @@ internal sealed class RaceBoard
             if (hasRead && seen != state.Values[column] && !Program.HasEnded(state, client))
             {
                 var sharesOneNumber = Program.Variables.Length == 1 && Program.Labels.Texts.IsEmpty;
-                var copy = sharesOneNumber ? Program.FormatValue(seen) : "read";
-                AddNote(client, $"{Program.GetName(client)}'s {copy} is now stale");
+                var staleValue = sharesOneNumber ? Program.FormatValue(seen) : "read";
+                AddNote(client, $"{Program.GetName(client)}'s {staleValue} is now stale");
             }
         }
     }

@@ -71,8 +71,8 @@ internal sealed partial class RaceBoardWriter(RaceBoard board)
             Element("code", null, column.Name),
             ScreenReaderText(" starts at "),
             Element("b", "race-value", column.Read(board.Run.System.Initial).Text));
-        yield return Element("i", "race-spine", PlaceInColumn(index, 2, board.LastRow + 1));
-        foreach (var (client, firstRow, lastRow) in board.ListLocks(index).Where(held => !IsUnplayed(held.FirstRow)))
+        yield return Element("i", "race-spine", PlaceInColumn(index, firstRow: 2, lastRow: board.LastRow + 1));
+        foreach (var (client, firstRow, lastRow) in board.ListLocks(index).Where(span => !IsUnplayed(span.FirstRow)))
         {
             var shownUntil = NextRow is { } nextRow ? Math.Min(lastRow, nextRow - 1) : lastRow;
             yield return Element(

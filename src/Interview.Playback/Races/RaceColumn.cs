@@ -9,6 +9,9 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
 {
     private const string Empty = "–";
 
+    /// <summary>Matches no thread, so <see cref="Rows.Holder"/> doesn't exclude any.</summary>
+    private const int NoThread = -1;
+
     /// <summary>Lists the columns. Each variable's column has the same index as the variable.</summary>
     public static IEnumerable<RaceColumn> ListAll(ConcurrentProgram program)
     {
@@ -44,7 +47,7 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
         var writer = FindThread(state.Threads, thread => thread.Open is { } open && Rows.Has(open.Written, row));
         return new RaceValue(Format(state.Values[row]))
         {
-            Holder = Rows.Holder(state, thread: -1, row),
+            Holder = Rows.Holder(state, NoThread, row),
             Writer = writer,
             Uncommitted = writer is { } thread ? Format(Rows.Newest(state, thread, row)) : null,
         };
@@ -66,11 +69,13 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
     private static RaceValue ReadQueue(EventQueue queue)
     {
         var inserted = queue.Clients.SelectMany(client => client.Inserted).ToList();
-        var all = queue.Committed.Concat(inserted).Order().Select(id => inserted.Contains(id) ? $"({id})" : $"{id}");
+        var withUncommitted = queue.Committed.Concat(inserted)
+            .Order()
+            .Select(id => inserted.Contains(id) ? $"({id})" : $"{id}");
         return new RaceValue(FormatEvents(queue.Committed.Order().Select(id => $"{id}")))
         {
             Writer = FindThread(queue.Clients, client => client.Inserted.Count > 0),
-            Uncommitted = inserted.Count > 0 ? FormatEvents(all) : null,
+            Uncommitted = inserted.Count > 0 ? FormatEvents(withUncommitted) : null,
         };
     }
 

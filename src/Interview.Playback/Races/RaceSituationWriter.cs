@@ -15,6 +15,9 @@ internal sealed class RaceSituationWriter(
     private const int BlankRounds = 2;
     private const int MaxCards = 6;
 
+    /// <summary>Grid rows count from 1, and the first has the headings.</summary>
+    private const int FirstCardRow = 2;
+
     private int LeftLanes => clients.Count / 2;
 
     public static IEnumerable<string> ListClients(RaceRun run) =>
@@ -32,8 +35,9 @@ internal sealed class RaceSituationWriter(
             Attribute("style", layout),
             Attribute("data-crowded", clients.Count > 2 || columns.Count > 2),
             clients.Select((name, client) => Element("b", "race-client", Place(client, row: 1), name)),
-            columns.Select((column, index) => WriteColumn(column.Name, column.Value, index, lastRow: cards.Count + 2)),
-            cards.Select((card, index) => WriteCard(card, row: index + 2)));
+            columns.Select((column, index) =>
+                WriteColumn(column.Name, column.Value, index, lastRow: FirstCardRow + cards.Count)),
+            cards.Select((card, index) => WriteCard(card, row: FirstCardRow + index)));
     }
 
     private static XAttribute?[] Place(int client, int row) =>

@@ -40,7 +40,7 @@ internal sealed class RaceSummary(Race race, RaceRun run)
 
     private bool IsDeadlocked => !race.System.AllEnded(run.Last);
 
-    private Condition Broken => Program.Promise.First(condition => !condition.Holds(GetValue));
+    private Condition BrokenCondition => Program.Promise.First(condition => !condition.Holds(GetValue));
 
     public static Outcome ToOutcome(RaceOutcome outcome) => outcome switch
     {
@@ -68,21 +68,21 @@ internal sealed class RaceSummary(Race race, RaceRun run)
         var total = SearchText.FormatNumber(race.Total);
         var all = race.Total == 2 ? $"Both {Noun}s" : $"All {total} {Noun}s";
         var count = race.Count(race.Outcome);
-        var some = SearchText.FormatNumber(count);
+        var countText = SearchText.FormatNumber(count);
         var verb = GetVerb(race.Outcome, count);
         var (sentence, detail) = race.Outcome switch
         {
             RaceOutcome.Works when Program.Promise.IsEmpty =>
                 ($"{all} finish.", "No client gets an error or waits forever. There's no promise to check."),
             RaceOutcome.NeedsRetry when Program.Promise.IsEmpty => (
-                $"In {some} of {total} {Noun}s, a client gets an error.",
+                $"In {countText} of {total} {Noun}s, a client gets an error.",
                 RunOutcome == RaceOutcome.Works ? "In this one, none does." : DescribeRun()),
             RaceOutcome.Works => ($"{all} work.", Fill(Program.Labels.Success)),
             RaceOutcome.Fails when RunOutcome == RaceOutcome.Works =>
-                ($"This {Noun} happened to work.", $"{some} of {total} possible {Noun}s still {verb}."),
-            RaceOutcome.Fails => (DescribeRun(), $"{some} of {total} possible {Noun}s {verb}."),
+                ($"This {Noun} happened to work.", $"{countText} of {total} possible {Noun}s still {verb}."),
+            RaceOutcome.Fails => (DescribeRun(), $"{countText} of {total} possible {Noun}s {verb}."),
             _ => (
-                $"{all} are safe, but {(count == race.Total ? "they" : some)} {verb}.",
+                $"{all} are safe, but {(count == race.Total ? "they" : countText)} {verb}.",
                 RunOutcome == RaceOutcome.Works ? "This one doesn't." : DescribeRun()),
         };
         return new ScenarioResult(DesignOutcome, sentence, detail);
@@ -100,8 +100,8 @@ internal sealed class RaceSummary(Race race, RaceRun run)
     private string DescribeViolation()
     {
         var rejected = Race.ListRejected(run.Last).ToList();
-        var name = ProgramText.Format(Broken.Left);
-        var value = IsMissingKey(name) ? "nil" : Format(Broken.Left);
+        var name = ProgramText.Format(BrokenCondition.Left);
+        var value = IsMissingKey(name) ? "nil" : Format(BrokenCondition.Left);
         var violation = $"In the end, {name} is {value}, but it {FormatRequirement()}.";
         if (rejected.Count == 0)
         {
@@ -121,24 +121,24 @@ internal sealed class RaceSummary(Race race, RaceRun run)
 
     private string DescribeExpectation()
     {
-        if (Broken.Left.Names.Any(Program.Labels.HiddenCounters.Contains))
+        if (BrokenCondition.Left.Names.Any(Program.Labels.HiddenCounters.Contains))
         {
             return "this run fails";
         }
 
-        return Broken.Left switch
+        return BrokenCondition.Left switch
         {
             Named when RaceColumn.ListAll(Program).Count() == 1 => FormatRequirement(),
             Named { Name: "reordered" } when Program.Queue is not null => "out of order",
             Named { Name: "published" } when Program.Queue is not null =>
-                $"{Format(Broken.Left)} of {Format(Broken.Right)} published",
-            _ => $"{ProgramText.Format(Broken.Left)} {FormatRequirement()}",
+                $"{Format(BrokenCondition.Left)} of {Format(BrokenCondition.Right)} published",
+            _ => $"{ProgramText.Format(BrokenCondition.Left)} {FormatRequirement()}",
         };
     }
 
     private string FormatRequirement()
     {
-        var comparison = Broken.Sign switch
+        var comparison = BrokenCondition.Sign switch
         {
             Comparison.Equal => "should be",
             Comparison.NotEqual => "shouldn't be",
@@ -147,8 +147,8 @@ internal sealed class RaceSummary(Race race, RaceRun run)
             Comparison.Greater => "should be above",
             _ => "should be at least",
         };
-        var requirement = $"{comparison} {Format(Broken.Right)}";
-        if (Broken.Alternative is { } alternative)
+        var requirement = $"{comparison} {Format(BrokenCondition.Right)}";
+        if (BrokenCondition.Alternative is { } alternative)
         {
             requirement += $" unless {ProgramText.Format(alternative)}";
         }

@@ -11,6 +11,9 @@ namespace Interview.Playback.Races;
 /// <summary>Writes a tile for each order, or for each group of orders if there are too many.</summary>
 internal sealed class RaceTilesWriter(RaceView view)
 {
+    private const int ShapeLaneWidth = 10;
+    private const int ShapeRowHeight = 4;
+
     private Race Race => view.Race;
 
     private string Noun => Race.Program.Labels.Noun;
@@ -83,11 +86,11 @@ internal sealed class RaceTilesWriter(RaceView view)
     /// <summary>The board in miniature: a bar in its client's lane for each step.</summary>
     private XElement WriteShape(Sequence<int> order)
     {
-        var bars = order.Select((client, row) => $"M{(client * 10) + 1} {row * 4}h8v3h-8z");
+        var bars = order.Select((client, row) => $"M{(client * ShapeLaneWidth) + 1} {row * ShapeRowHeight}h8v3h-8z");
         return Element(
             "svg",
             null,
-            Attribute("viewBox", $"0 0 {Race.Program.Threads.Length * 10} {order.Count * 4}"),
+            Attribute("viewBox", $"0 0 {Race.Program.Threads.Length * ShapeLaneWidth} {order.Count * ShapeRowHeight}"),
             Attribute("aria-hidden", value: true),
             Element("path", null, Attribute("d", string.Concat(bars))));
     }

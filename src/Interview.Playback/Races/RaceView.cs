@@ -43,11 +43,11 @@ internal sealed class RaceView
 
     /// <summary>The order that results from moving each card, where that's possible.</summary>
     public IReadOnlyList<(RaceSelection? Earlier, RaceSelection? Later)> Moves =>
-        field ??= [.. Run.Order.Select((_, card) => (Move(card, -1), Move(card, 1)))];
+        field ??= [.. Run.Order.Select((_, card) => (Move(card, direction: -1), Move(card, direction: 1)))];
 
     public RaceSelection PreviousStep => Selection with { Step = Selection.Step > 1 ? Selection.Step - 1 : null };
 
-    /// <summary>The first step follows the result, which follows the last step.</summary>
+    /// <summary>Stepping wraps around: after the last step comes the result, and then the first step.</summary>
     public RaceSelection NextStep =>
         Selection with { Step = Selection.Step == Run.Order.Count ? null : (Selection.Step ?? 0) + 1 };
 

@@ -33,14 +33,16 @@ internal static class RaceLinks
             return (settings, selection);
         }
 
-        var (writer, reader) = chosen.Order.IndexOf(1) switch
+        // The reader is client 1. The writer's steps lock the row, write after 2 seconds, and commit after 5.
+        var writerStepsBeforeRead = chosen.Order.IndexOf(1);
+        var (writerStart, readerStart) = writerStepsBeforeRead switch
         {
             0 => ("1", "0"),
             1 => ("0", "1"),
             2 => ("0", "3"),
             _ => ("0", "5"),
         };
-        var timed = settings.With([new("writer", writer), new("reader", reader)]).Settings;
+        var timed = settings.With([new("writer", writerStart), new("reader", readerStart)]).Settings;
         return (timed, $"{chosen with { Order = [] }}");
     }
 

@@ -36,8 +36,8 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
 
         if (ScenarioPageUrl.ParseNumber(query[ScenarioPageUrl.RandomKey].FirstOrDefault()) is { } seed)
         {
-            var drawn = playable.Model(address.State.Settings).Run(new SeededChooser((ulong)seed), RandomSteps);
-            return new(address with { State = address.State.WithChoices(drawn.Choices, at: 0) })
+            var randomRun = playable.Model(address.State.Settings).Run(new SeededChooser((ulong)seed), RandomSteps);
+            return new(address with { State = address.State.WithChoices(randomRun.Choices, at: 0) })
             {
                 Plays = true,
                 Opening = ("Each step of this run is chosen at random.", "Pause at any step to take over from there."),
@@ -91,7 +91,7 @@ internal sealed record ResolvedRun(ScenarioPageUrl Address)
         var run = address.State.CreatePlayback();
         var from = run.Step;
         SteeringChoices.ContinueWithoutFaults(run, address.DelayedMessages);
-        var extendsRun = address.State.Choices is { } made && run.Choices.AsSpan().StartsWith(made.AsSpan());
+        var extendsRun = address.State.Choices is { } choices && run.Choices.AsSpan().StartsWith(choices.AsSpan());
         var finished = extendsRun ? address : address.WithRunInHistory();
         var state = address.State.WithChoices(run.Choices, Math.Min(from + 1, run.Length));
         return new(finished with { State = state }) { Plays = true };

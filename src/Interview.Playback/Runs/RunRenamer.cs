@@ -69,13 +69,13 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
             return name;
         }
 
-        // With "n{0}: S{1}", n2 is S3.
+        // A name can be a numbered template. "n{0}: S{1}" maps n0 to S1, so it maps n2 to S3.
         var stem = id.TrimEnd("0123456789".ToCharArray());
         var (key, value) = _names.FirstOrDefault(pair => pair.Key.StartsWith($"{stem}{{", StringComparison.Ordinal));
         if (key is not null && int.TryParse(id.AsSpan(stem.Length), CultureInfo.InvariantCulture, out var number))
         {
-            var offset = number - ParseCount(CountRegex().Match(key));
-            return CountRegex().Replace(value, first => $"{ParseCount(first) + offset}");
+            var offset = number - ParseTemplateNumber(TemplateNumberRegex().Match(key));
+            return TemplateNumberRegex().Replace(value, first => $"{ParseTemplateNumber(first) + offset}");
         }
 
         return null;
@@ -96,18 +96,19 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
     /// <summary>Some models give only the name of the violated invariant.</summary>
     private string DescribeEvent(TraceEvent traceEvent)
     {
-        if (traceEvent.Kind != TraceEventKind.Violation || traceEvent.Text.Split("Broken: ") is not ["", var what])
+        if (traceEvent.Kind != TraceEventKind.Violation
+            || traceEvent.Text.Split("Broken: ") is not ["", var invariantName])
         {
             return traceEvent.Text;
         }
 
         var named = ScenarioCatalog.Find(story?.Slug ?? "")?.Invariants.FirstOrDefault(
-            invariant => $"{invariant.Name}." == what);
-        return $"That breaks the invariant: “{named?.Text ?? Prose.Capitalize(what)}”";
+            invariant => $"{invariant.Name}." == invariantName);
+        return $"That breaks the invariant: “{named?.Text ?? Prose.Capitalize(invariantName)}”";
     }
 
-    private static int ParseCount(Match count) =>
-        count.Success ? int.Parse(count.Groups["number"].Value, CultureInfo.InvariantCulture) : 0;
+    private static int ParseTemplateNumber(Match match) =>
+        match.Success ? int.Parse(match.Groups["number"].Value, CultureInfo.InvariantCulture) : 0;
 
     private string RewriteValue(string value)
     {
@@ -137,20 +138,22 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
         var startsSentence = before is "" or [.., '.' or '?', ' '];
         var word = WordBeforeRegex().Match(before).Value.TrimEnd();
 
-        // "A reads" is a name, and "A read" isn't. "Account A" is another thing, and "replica A" has its name already.
+        // The A in "A reads" is a process, but in "A read" it's an article, and in "account A" it names something else.
         var isArticle = id.Value == "A" && startsSentence && NounRegex().IsMatch(text.AsSpan(id.Index + 1));
         if (isArticle || QualifierRegex().IsMatch(word))
         {
             return found.Value;
         }
 
-        var isNamed = word.Length > 0 && name.StartsWith($"{word} ", StringComparison.OrdinalIgnoreCase);
-        if (isNamed)
+        // In "replica A", the text already has the first word of the name.
+        var followsFirstWord = word.Length > 0 && name.StartsWith($"{word} ", StringComparison.OrdinalIgnoreCase);
+        if (followsFirstWord)
         {
             return name[(word.Length + 1)..];
         }
 
-        if (startsSentence || found.Value.StartsWith("Th", StringComparison.Ordinal))
+        var hasCapitalArticle = found.Value.StartsWith("Th", StringComparison.Ordinal);
+        if (startsSentence || hasCapitalArticle)
         {
             return Prose.Capitalize(name);
         }
@@ -179,5 +182,5 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
     private static partial Regex QualifierRegex();
 
     [GeneratedRegex(@"\{(?<number>\d{1,6})\}", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex CountRegex();
+    private static partial Regex TemplateNumberRegex();
 }

@@ -50,9 +50,9 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
     /// <summary>Parses a URL, ignoring any invalid preserved state.</summary>
     public static ScenarioPageUrl Parse(IScenario scenario, ILookup<string, string> query, SettingWords words)
     {
-        var own = query.Where(group => !IsPageKey(group.Key))
+        var stateParameters = query.Where(group => !IsPageKey(group.Key))
             .SelectMany(group => group.Select(value => KeyValuePair.Create(group.Key, value)));
-        return new ScenarioPageUrl(ScenarioState.Parse(scenario, own, words))
+        return new ScenarioPageUrl(ScenarioState.Parse(scenario, stateParameters, words))
         {
             PreviousRuns = [.. query[PreviousRunKey].Take(MaxPreviousRuns)
                 .Select(text => ParseRunId(scenario, text)).OfType<RunId>()],

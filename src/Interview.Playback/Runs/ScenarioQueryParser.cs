@@ -17,7 +17,7 @@ internal sealed class ScenarioQueryParser(
         ScenarioState.SteeredKey, ScenarioState.AtKey, ScenarioState.ComparisonKey, ScenarioState.SelectionKey,
     };
 
-    private readonly ILookup<string, string> _given =
+    private readonly ILookup<string, string> _parameters =
         query.ToLookup(pair => pair.Key, pair => pair.Value, StringComparer.Ordinal);
 
     private ImmutableArray<string> _notices = [];
@@ -28,13 +28,13 @@ internal sealed class ScenarioQueryParser(
         var link = ParseRunId();
         var reading = link is null ? words.Read(scenario, ListSettings()) : Settings.Read(scenario, link.Parameters);
         _notices = reading.Notices.AddRange(_notices);
-        var guess = _given[ScenarioState.PredictedKey].FirstOrDefault(text => !string.IsNullOrWhiteSpace(text));
+        var guess = _parameters[ScenarioState.PredictedKey].FirstOrDefault(text => !string.IsNullOrWhiteSpace(text));
         var state = new ScenarioState(scenario, words, reading)
         {
             Seed = link?.Seed ?? ParseSeed(),
-            Selection = _given[ScenarioState.SelectionKey].FirstOrDefault() ?? "",
+            Selection = _parameters[ScenarioState.SelectionKey].FirstOrDefault() ?? "",
             Prediction = ParsePrediction(),
-            IsAsked = _given.Contains(ScenarioState.AskKey),
+            IsAsked = _parameters.Contains(ScenarioState.AskKey),
             PredictedValue = guess,
             HasRun = guess is not null || link is not null || Has(ScenarioState.RunKey, ScenarioState.Yes),
         };
@@ -44,14 +44,14 @@ internal sealed class ScenarioQueryParser(
         return state with { Notices = _notices };
     }
 
-    private IEnumerable<KeyValuePair<string, string>> ListSettings() => _given
+    private IEnumerable<KeyValuePair<string, string>> ListSettings() => _parameters
         .Where(group => !ReservedKeys.Contains(group.Key))
         .Where(group => !ScenarioLink.IsSlot(group.Key)) // The page's text uses the scenario's own words.
         .SelectMany(group => group.Select(value => KeyValuePair.Create(group.Key, value)));
 
     private RunId? ParseRunId()
     {
-        var text = _given[ScenarioState.RunKey].FirstOrDefault();
+        var text = _parameters[ScenarioState.RunKey].FirstOrDefault();
         if (string.IsNullOrEmpty(text) || text == ScenarioState.Yes)
         {
             return null;
@@ -118,7 +118,7 @@ internal sealed class ScenarioQueryParser(
 
     private ScenarioState ApplyStep(ScenarioState state)
     {
-        var text = _given[ScenarioState.AtKey].FirstOrDefault();
+        var text = _parameters[ScenarioState.AtKey].FirstOrDefault();
         if (!state.HasRun || text is null)
         {
             return state;
@@ -136,7 +136,7 @@ internal sealed class ScenarioQueryParser(
 
     private ScenarioState ApplyComparison(ScenarioState state)
     {
-        var text = _given[ScenarioState.ComparisonKey].FirstOrDefault();
+        var text = _parameters[ScenarioState.ComparisonKey].FirstOrDefault();
         if (!state.HasRun || string.IsNullOrEmpty(text))
         {
             return state;
@@ -149,7 +149,7 @@ internal sealed class ScenarioQueryParser(
         if (parts.Length == 1 && parameter is not null)
         {
             // A form sends the setting's name, and its value under that name.
-            value = _given[name].FirstOrDefault() ?? ComparisonDefaults.GetAlternative(parameter, state.Settings);
+            value = _parameters[name].FirstOrDefault() ?? ComparisonDefaults.GetAlternative(parameter, state.Settings);
         }
 
         var compared = state.WithComparison(name, value);
@@ -165,7 +165,7 @@ internal sealed class ScenarioQueryParser(
 
     private Prediction ParsePrediction()
     {
-        var asked = _given[ScenarioState.AskKey].FirstOrDefault();
+        var asked = _parameters[ScenarioState.AskKey].FirstOrDefault();
         var prediction = scenario.Predictions.FirstOrDefault(known => known.Fact == asked);
         if (asked is not null && prediction is null)
         {
@@ -178,7 +178,7 @@ internal sealed class ScenarioQueryParser(
     private ulong ParseSeed()
     {
         const ulong DefaultSeed = 1;
-        var text = _given[ScenarioState.SeedKey].FirstOrDefault();
+        var text = _parameters[ScenarioState.SeedKey].FirstOrDefault();
         if (text is null)
         {
             return DefaultSeed;
@@ -194,8 +194,9 @@ internal sealed class ScenarioQueryParser(
         return DefaultSeed;
     }
 
-    private bool Has(string key, string value) => _given[key].Contains(value, StringComparer.Ordinal);
+    private bool Has(string key, string value) => _parameters[key].Contains(value, StringComparer.Ordinal);
 
+    /// <summary>Removes the "(Parameter …)" suffix from an argument exception's message.</summary>
     private static string TrimDetails(string text) => text.Split('(', 2)[0].TrimEnd();
 
     private static string Truncate(string text) => text.Length <= 40 ? text : $"{text.AsSpan(0, 40)}…";

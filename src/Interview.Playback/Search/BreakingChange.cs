@@ -36,7 +36,7 @@ internal sealed record BreakingChange(string Text, string Url)
         return null;
     }
 
-    /// <summary>A setting that one of the scenario's fixes changes is part of the design, so it stays.</summary>
+    /// <summary>Lists the settings to try. A setting that a fix changes is part of the design, not a fault.</summary>
     private static IEnumerable<Settings> ListCandidates(WidgetDefinition widget, Settings current)
     {
         var design = widget.Scenario.Fixes
@@ -46,11 +46,11 @@ internal sealed record BreakingChange(string Text, string Url)
         var presets = widget.Presets.Select(preset => Settings.Read(widget.Scenario, preset.Query).Settings);
         var presetFaults = presets.Select(preset => CopyValues(faults, preset, current));
 
-        // A number such as a delay can be both a fix and a fault, so those come last.
+        // A number such as a delay can be both a fix and a fault, so it's tried too, after the plain faults.
         var numbers = widget.Controls.Except(faults).Where(control => control.IsSlider);
-        return presetFaults
-            .Concat(faults.Concat(numbers).SelectMany(control => ListChanges(control, current)))
-            .Concat(faults.SelectMany(control => ListChanges(control, presetFaults.First())));
+        var changesToCurrent = faults.Concat(numbers).SelectMany(control => ListChanges(control, current));
+        var changesToFirstPreset = faults.SelectMany(control => ListChanges(control, presetFaults.First()));
+        return presetFaults.Concat(changesToCurrent).Concat(changesToFirstPreset);
     }
 
     private static Settings CopyValues(List<WidgetControl> controls, Settings source, Settings target)

@@ -59,32 +59,32 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
     /// </summary>
     public static RunSearch Execute(ScenarioView view, IModel model, CancellationToken cancel)
     {
-        var sought = ListTargetProperties(view, model);
+        var targets = ListTargetProperties(view, model);
         var bounds = ParseBounds(view.Query);
         if (view.Query.Contains(CountKey))
         {
-            var count = model.Count(sought[0].Name, bounds.States, cancel);
-            return new(sought[0], SearchText.BuildAnswer(count), From: 0, count.States);
+            var count = model.Count(targets[0].Name, bounds.States, cancel);
+            return new(targets[0], SearchText.BuildAnswer(count), From: 0, count.States);
         }
 
-        ImmutableArray<ushort> begin = [];
+        ImmutableArray<ushort> prefix = [];
         if (view.Query[FromKey].FirstOrDefault() == Here && view.State.ChoicesToMoment is { } choices)
         {
-            begin = choices;
+            prefix = choices;
         }
 
         var assumptions = view.Story?.Assumptions;
-        var best = sought.Select(Search)
+        var best = targets.Select(Search)
             .OrderBy(search => search.Answer.Choices?.Length ?? int.MaxValue)
             .ThenBy(search => search.IsProof)
             .First();
-        return best.Answer.Choices is null ? best.ExplainLuck(view, sought, cancel) : best;
+        return best.Answer.Choices is null ? best.ExplainLuck(view, targets, cancel) : best;
 
         RunSearch Search(ModelProperty property)
         {
-            var found = model.SearchFrom(begin, property.Name, bounds.Options, cancel);
-            var answer = SearchText.BuildAnswer(property.Kind, found, begin.Length, bounds, assumptions);
-            return new RunSearch(property, answer, begin.Length, found.States)
+            var found = model.SearchFrom(prefix, property.Name, bounds.Options, cancel);
+            var answer = SearchText.BuildAnswer(property.Kind, found, prefix.Length, bounds, assumptions);
+            return new RunSearch(property, answer, prefix.Length, found.States)
             {
                 IsProof = found.Outcome == Outcome.Holds,
                 Assumptions = assumptions,
@@ -92,10 +92,10 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
         }
     }
 
-    /// <summary>The search keeps the settings, so it can't prove a design that only these settings spare.</summary>
-    private RunSearch ExplainLuck(ScenarioView view, ImmutableArray<ModelProperty> sought, CancellationToken cancel)
+    /// <summary>The search never varies the settings, so it proves nothing if the design fails under others.</summary>
+    private RunSearch ExplainLuck(ScenarioView view, ImmutableArray<ModelProperty> targets, CancellationToken cancel)
     {
-        var invariants = sought.Select(property => property.Name).ToList();
+        var invariants = targets.Select(property => property.Name).ToList();
         var shown = view.Story?.Invariant;
         if (shown is not null && !invariants.Contains(shown))
         {
@@ -104,7 +104,7 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
 
         if (view.Narrator.RareFailure is { } rare)
         {
-            // A page opens on its failure.
+            // With its default settings, the scenario's page shows the failure.
             return this with
             {
                 Answer = new SearchAnswer("remark", "Not proved", $"{rare} The search only tries the typical case."),

@@ -30,7 +30,8 @@ internal static class SearchText
     {
         var caveat = assumptions is null ? "" : $" {assumptions}";
         var states = $"{FormatStates(found.States)} searched.";
-        var (following, fewest) = (from, found.Choices?.Length == from) switch
+        var isFoundAtStart = found.Choices?.Length == from;
+        var (following, fewest) = (from, isFoundAtStart) switch
         {
             (0, _) => ("", ", the fewest possible"),
             (_, true) => ("", ""),
@@ -132,8 +133,8 @@ internal static class SearchText
     private static string DescribeCollisionOdds(SearchExtent extent)
     {
         var power = (int)Math.Floor(-Math.Log10(extent.CollisionOdds));
-        var raised = power.ToString(CultureInfo.InvariantCulture).Select(digit => "⁰¹²³⁴⁵⁶⁷⁸⁹"[digit - '0']);
+        var superscript = power.ToString(CultureInfo.InvariantCulture).Select(digit => "⁰¹²³⁴⁵⁶⁷⁸⁹"[digit - '0']);
         return "States are told apart by 64-bit fingerprints; the chance that two had the same one is at most 1 in "
-            + $"10{string.Concat(raised)}.";
+            + $"10{string.Concat(superscript)}.";
     }
 }

@@ -18,12 +18,12 @@ public sealed record LaneHeader(double X, string Name, ImmutableArray<string> Ro
             line.Start.X, lane.Id, WrapLines(lane.Role, (int)(laneDistance / CharWidth)))),
     ];
 
-    private static ImmutableArray<string> WrapLines(string text, int letters)
+    private static ImmutableArray<string> WrapLines(string text, int maxLength)
     {
         var lines = ImmutableArray.CreateBuilder<string>();
         foreach (var word in text.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
-            if (lines.Count > 0 && lines[^1].Length + word.Length < letters)
+            if (lines.Count > 0 && lines[^1].Length + word.Length < maxLength)
             {
                 lines[^1] += $" {word}";
             }

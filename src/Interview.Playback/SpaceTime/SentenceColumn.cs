@@ -20,6 +20,9 @@ internal sealed class SentenceColumn
     private const int MaxLineLength = 64;
     private const double LineHeight = 12;
 
+    /// <summary>How far the text's baseline is below the middle of its row.</summary>
+    private const double BaselineOffset = 4;
+
     private readonly Trace _trace;
     private readonly SpaceTimeStyle _style;
     private readonly double _stampX;
@@ -64,7 +67,7 @@ internal sealed class SentenceColumn
             : "";
         var lines = WrapLines(TraceEventText.Describe(traceEvent));
         var kind = lines.Length > 1 ? " class=\"long\"" : "";
-        var top = y + 4 - (LineHeight / 2 * (lines.Length - 1));
+        var top = y + BaselineOffset - (LineHeight / 2 * (lines.Length - 1));
         var sentence = string.Concat(lines.Select(RenderLine));
         return Invariant($"<g{broken}><text{kind} y=\"{top:0.#}\">{time}{stamp}{sentence}</text></g>");
     }

@@ -6,7 +6,9 @@ namespace Interview.Playback.SpaceTime;
 /// <summary>The parts of a space-time diagram that don't change during playback.</summary>
 public sealed class SpaceTimeDrawing
 {
+    private const double NameHeight = 28;
     private const double RoleLineHeight = 14;
+    private const double PartitionInset = 4;
 
     private readonly Trace _trace;
     private readonly SentenceColumn _column;
@@ -32,7 +34,7 @@ public sealed class SpaceTimeDrawing
     public ImmutableArray<LaneHeader> Heads { get; }
 
     /// <summary>The height of the lane headers.</summary>
-    public double HeadsHeight => 28 + (RoleLineHeight * Heads.Max(head => head.Role.Length));
+    public double HeadsHeight => NameHeight + (RoleLineHeight * Heads.Max(head => head.Role.Length));
 
     /// <summary>The total width of the lanes, where the text column begins.</summary>
     public double LanesWidth { get; }
@@ -42,12 +44,12 @@ public sealed class SpaceTimeDrawing
 
     /// <summary>The event marks, with one path per kind.</summary>
     public IEnumerable<(EventMark Mark, string Path)> BuildMarkPaths() =>
-        from happened in _trace.Events.Index()
-        let mark = EventMark.Of(happened.Item.Kind)
+        from entry in _trace.Events.Index()
+        let mark = EventMark.Of(entry.Item.Kind)
         where mark is not null
-        group happened.Index by mark into alike
-        select (alike.Key, string.Concat(alike.Select(index =>
-            new SvgPath().AddShape(Layout.Events[index], alike.Key.Shape))));
+        group entry.Index by mark into indexes
+        let shapes = indexes.Select(index => new SvgPath().AddShape(Layout.Events[index], indexes.Key.Shape))
+        select (indexes.Key, string.Concat(shapes));
 
     /// <summary>The markup shown next to the events.</summary>
     public string RenderSentenceSvg() => _column.Render(Layout);
@@ -67,7 +69,8 @@ public sealed class SpaceTimeDrawing
     public string BuildPartitionPath() => string.Concat(
         from span in Layout.Spans
         where span.Kind == TraceEventKind.Partition
-        select new SvgPath().AddRectangle(new Point(4, span.Start.Y), new Point(LanesWidth - 4, span.End.Y)));
+        select new SvgPath().AddRectangle(
+            new Point(PartitionInset, span.Start.Y), new Point(LanesWidth - PartitionInset, span.End.Y)));
 
     /// <summary>The vertical center of an event's row.</summary>
     /// <param name="index">The index of the event; -1 for the time before the first.</param>

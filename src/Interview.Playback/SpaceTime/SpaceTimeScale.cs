@@ -20,7 +20,7 @@ internal static class SpaceTimeScale
     /// </summary>
     public static SpaceTimeOptions CreateOptions(Trace trace, double labelWidth)
     {
-        var times = trace.Events.Select(happened => happened.AtMicroseconds).OfType<long>().ToArray();
+        var times = trace.Events.Select(traceEvent => traceEvent.AtMicroseconds).OfType<long>().ToArray();
         var seconds = times.Length == 0 ? 0 : (times.Max() - times.Min()) / MicrosecondsInSecond;
         return new SpaceTimeOptions
         {

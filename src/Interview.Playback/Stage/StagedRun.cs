@@ -60,8 +60,9 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
     {
         var narrator = Narrator.Create(story, settings, run, selection);
         var isStandard = run.Id.Seed == SituationRunCache.Seed && selection.Length == 0;
-        var written = isStandard ? story?.FindSituation(scenario, settings) : null;
-        var situation = written is { Moments.IsEmpty: false } ? written : narrator.Narrate(CustomSettingsName);
+        var storySituation = isStandard ? story?.FindSituation(scenario, settings) : null;
+        var situation =
+            storySituation is { Moments.IsEmpty: false } ? storySituation : narrator.Narrate(CustomSettingsName);
         var guess = situation == story?.Situations[0] ? Shuffle(story.Guess) : null;
         var promise = story?.Promise ?? narrator.Verdict.Invariant.Text.TrimEnd('.');
         return new StagedRun(promise, situation, guess).WithScene(narrator);

@@ -85,6 +85,8 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
             .Where(change => change != new StateChange("voted for", node))
             .Take(MaxVariables)
             .ToArray();
+
+        // If the only value is a set, such as {a, b}, it's shown as cells.
         return shown is [{ Value: ['{', .. var items, '}'] }]
             ? $"[{items}]"
             : string.Join(", ", shown.Select(FormatChange));

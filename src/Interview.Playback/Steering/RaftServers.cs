@@ -15,9 +15,9 @@ internal sealed class RaftServers
 
     private RaftServers(Trace trace)
     {
-        foreach (var (lane, shown) in trace.Lanes.Index().Where(entry => IsServer(entry.Item)))
+        foreach (var (index, lane) in trace.Lanes.Index().Where(entry => IsServer(entry.Item)))
         {
-            _servers[lane] = new RaftServerView(shown.Id) { Log = ParseLog(shown.Role) };
+            _servers[index] = new RaftServerView(lane.Id) { Log = ParseLog(lane.Role) };
         }
 
         foreach (var traceEvent in trace.Events.Where(traceEvent => _servers.ContainsKey(traceEvent.Lane)))
@@ -67,8 +67,8 @@ internal sealed class RaftServers
     private RaftServerView ReplaceLog(RaftServerView server, ImmutableArray<int> log)
     {
         var lost = server.Log.Index()
-            .Where(old => old.Index >= log.Length || log[old.Index] != old.Item)
-            .Select(old => new LostEntry(old.Index, old.Item, _committed.Contains((old.Index, old.Item))));
+            .Where(entry => entry.Index >= log.Length || log[entry.Index] != entry.Item)
+            .Select(entry => new LostEntry(entry.Index, entry.Item, _committed.Contains((entry.Index, entry.Item))));
         return server with { Log = log, Lost = [.. server.Lost, .. lost] };
     }
 

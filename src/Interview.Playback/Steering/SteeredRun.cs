@@ -98,9 +98,12 @@ internal sealed class SteeredRun
             [.. first.Options.Select(option => option.Name), .. first.Disabled.Select(action => action.Name)];
         return example.Events.TakeWhile(traceEvent => traceEvent.Kind == TraceEventKind.Crash)
             .Select(traceEvent => example.Lanes[traceEvent.Lane].Id)
-            .Where(id => Raw.Lanes.Any(lane => lane.Id == id)
-                && !names.Any(name => name.StartsWith($"{id} ", StringComparison.Ordinal)))
+            .Where(id => HasLane(id) && !HasStep(id))
             .Select(Names.GetNodeName);
+
+        bool HasLane(string nodeId) => Raw.Lanes.Any(lane => lane.Id == nodeId);
+
+        bool HasStep(string nodeId) => names.Any(name => name.StartsWith($"{nodeId} ", StringComparison.Ordinal));
     }
 
     private ImmutableArray<int> CountEventsAfterEachStep()

@@ -79,7 +79,7 @@ internal static partial class SteeredStepText
         .. events.Select(index => trace.Events[index])
             .Select(traceEvent => SplitAtReceiver(trace, traceEvent))
             .GroupBy(entry => (entry.Before, entry.After), entry => entry.Receiver)
-            .Select(alike => JoinReceivers(alike.Key.Before, [.. alike], alike.Key.After)),
+            .Select(receivers => JoinReceivers(receivers.Key.Before, [.. receivers], receivers.Key.After)),
     ];
 
     private static string JoinReceivers(string before, string[] receivers, string after)
@@ -103,21 +103,22 @@ internal static partial class SteeredStepText
     /// </summary>
     private static List<string> DescribeResults(Trace trace, int first, int end)
     {
-        var work = trace.Events[first + 1];
+        // The first event sends the statements, and the store runs them in the next one.
+        var execution = trace.Events[first + 1];
         var reply = trace.Events[end - 1];
-        var read = NodeLabelTracker.ParseReads(work).Select(FormatChange).ToArray();
+        var read = NodeLabelTracker.ParseReads(execution).Select(FormatChange).ToArray();
         var results = new List<string>();
         if (read.Length > 0)
         {
             results.Add($"It sees {Prose.FormatList(read)}.");
         }
 
-        if (!work.Changes.IsEmpty)
+        if (!execution.Changes.IsEmpty)
         {
-            results.Add($"Now {Prose.FormatList(work.Changes.Select(FormatChange))}.");
+            results.Add($"Now {Prose.FormatList(execution.Changes.Select(FormatChange))}.");
         }
 
-        if (reply != work && !AcknowledgmentRegex().IsMatch(reply.Text))
+        if (reply != execution && !AcknowledgmentRegex().IsMatch(reply.Text))
         {
             results.Add(reply.Text);
         }
@@ -127,7 +128,7 @@ internal static partial class SteeredStepText
             return results;
         }
 
-        if (work.Text.Contains(" locks ", StringComparison.Ordinal))
+        if (execution.Text.Contains(" locks ", StringComparison.Ordinal))
         {
             return ["No one else gets that lock for now."];
         }

@@ -43,8 +43,8 @@ internal sealed partial class SteeringChoices
     /// <param name="delayed">The messages that go last.</param>
     public static void ContinueWithoutFaults(IPlayback run, ImmutableArray<int> delayed)
     {
-        var broken = CountViolations();
-        for (var step = 0; step < MaxStepsAhead && CountViolations() == broken; step++)
+        var initialViolations = CountViolations();
+        for (var step = 0; step < MaxStepsAhead && CountViolations() == initialViolations; step++)
         {
             var next = SortOptions(run.Options, delayed).FirstOrDefault(IsFaultFree);
             if (next is null)
@@ -92,6 +92,7 @@ internal sealed partial class SteeringChoices
 
     private static Match MatchName(string text, string name)
     {
+        // A short ID is case-sensitive, so that a node named A doesn't match the article "a".
         var options = name.Length > 2 ? RegexOptions.IgnoreCase : RegexOptions.None;
         return Regex.Match(text, $@"\b{Regex.Escape(name)}\b", options, TimeSpan.FromSeconds(1));
     }
@@ -146,9 +147,9 @@ internal sealed partial class SteeringChoices
     private SteeringChoice? CreateDelayChoice(InFlightMessage flight, PlayOption[] options)
     {
         var others = options.Where(option => IsFaultFree(option) && FindMessage(option) != flight.Message);
-        var waits = options.Any(
+        var canBeDelivered = options.Any(
             option => GetKind(option) == SteeringChoiceKind.Deliver && FindMessage(option) == flight.Message);
-        if (waits && others.FirstOrDefault() is { } next)
+        if (canBeDelivered && others.FirstOrDefault() is { } next)
         {
             return new SteeringChoice(SteeringChoiceKind.Delay, "Delay it", flight.To)
             {

@@ -85,6 +85,7 @@ internal sealed class WidgetDefinition
             main.AddRange(Scenario.Parameters.Take(DefaultMainControls));
         }
 
+        // The controls must offer each value in the presets, the defaults (an empty query), and the solutions.
         var required = Presets.Select(preset => preset.Query).Append("")
             .Select(query => Settings.Read(Scenario, query).Settings)
             .Concat(Challenges.Select(challenge => challenge.Solution))

@@ -46,10 +46,10 @@ internal sealed class LastItemNarrator : RaceNarrator
         var level = LastItemProgram.GetLevel(Settings);
         var begin = level is null ? "" : $"begin {level}; ";
         var commit = level is null ? "" : "\ncommit";
-        var takes = $"\"{Prose.Capitalize(Verb.ThirdPerson)} one\"";
+        var takeLabel = $"\"{Prose.Capitalize(Verb.ThirdPerson)} one\"";
         var check = $"\"Sees {{seen}} left\"; require seen >= 1 else \"{Refusal.Label}\"";
-        var decrement = $"update qty = qty - 1 {takes}{commit}";
-        var guarded = $"update qty = qty - 1 when qty >= 1 {takes} else \"0 rows: {Refusal}\"";
+        var decrement = $"update qty = qty - 1 {takeLabel}{commit}";
+        var guarded = $"update qty = qty - 1 when qty >= 1 {takeLabel} else \"0 rows: {Refusal}\"";
         var keyed = "begin read-committed; *insert processed \"\" else \"Known key: rolls back, and confirms\"; "
             + $"{guarded}; commit \"\"; count Taken";
         const string LosesReply = "skip \"The reply is lost, so it retries\"";
@@ -58,6 +58,8 @@ internal sealed class LastItemNarrator : RaceNarrator
             "check-then-decrement" => [$"{begin}read qty -> seen {check}", decrement],
             "for-update" => [$"{begin}*read qty -> seen for update {check}", decrement],
             "guarded-update" => [$"{begin}*{guarded}", commit],
+
+            // In the remaining styles, only the first client loses its reply and retries.
             _ when client > 0 => [guarded, ""],
             "lost-reply" => [$"{guarded}; count Taken; {LosesReply}", $"{guarded}; count Taken; count Confirmed"],
             _ => [$"{keyed}; {LosesReply}", keyed],

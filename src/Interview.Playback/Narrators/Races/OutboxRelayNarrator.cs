@@ -6,6 +6,7 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
 {
     public override IReadOnlyList<Slot> Slots => [Actor, Item];
 
+    /// <summary>When polling, each transaction is a client, and the relay is the last one.</summary>
     protected override int ClientCount => IsPolling ? EventCount + 1 : EventCount;
 
     protected override string Declarations => $"""

@@ -18,6 +18,7 @@ internal abstract class RaceNarrator : Narrator
 {
     /// <summary>More than enough turns for any retries that the model does within a client's last step.</summary>
     private const int ExtraTurns = 8;
+    private const int MaxSceneCards = 3;
 
     public string Program => Declarations + string.Concat(Clients.Select(FormatThread));
 
@@ -65,7 +66,7 @@ internal abstract class RaceNarrator : Narrator
     public override StageScene Draw(Situation situation) => new RaceScene(
         [.. Clients.Select(GetName)],
         [
-            .. View.Board.Cards.Take(3).Select(card => new RaceSceneCard(
+            .. View.Board.Cards.Take(MaxSceneCards).Select(card => new RaceSceneCard(
                 card.Client, string.Join(' ', card.Commands.Select(command => command.Text)), card.Result)),
         ]);
 
@@ -87,6 +88,7 @@ internal abstract class RaceNarrator : Narrator
         var remaining = Clients.Select(client => new Queue<string>(ListSteps(client))).ToList();
         foreach (var choice in choices)
         {
+            // A choice is an index among the clients that have steps left.
             var (client, steps) = remaining.Index().Where(entry => entry.Item.Count > 0).ElementAt(choice);
             var cards = steps.Dequeue().Split('\n', StringSplitOptions.RemoveEmptyEntries).Length;
             yield return (client, steps.Count == 0 ? cards + ExtraTurns : cards);

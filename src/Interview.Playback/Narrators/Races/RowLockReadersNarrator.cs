@@ -5,6 +5,9 @@ namespace Interview.Playback.Narrators.Races;
 
 internal sealed class RowLockReadersNarrator : RaceNarrator
 {
+    private const int SecondsUntilWrite = 2;
+    private const int SecondsUntilCommit = 5;
+
     public override IReadOnlyList<Slot> Slots => [Row, Update, OldValue, NewValue, FinalValue];
 
     protected override int ClientCount => 2;
@@ -47,8 +50,8 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
             return
             [
                 $"begin read-committed; read {Column} -> seen for update \"Locks the {Row} at {start} s\"",
-                $"write {Column} = seen + {amount} \"Writes {{{Column}}} at {start + 2} s\"",
-                $"commit \"At {start + 5} s\"; count Added by {amount}",
+                $"write {Column} = seen + {amount} \"Writes {{{Column}}} at {start + SecondsUntilWrite} s\"",
+                $"commit \"At {start + SecondsUntilCommit} s\"; count Added by {amount}",
             ];
         }
 
@@ -68,7 +71,7 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
         var verb = HasSetting("statement", "update") ? Update.Text : "reads";
         var action = $"{verb} {(outcome == "new value" ? NewValue : OldValue)}";
         var start = GetInt("reader");
-        var commit = GetInt("writer") + 5;
+        var commit = GetInt("writer") + SecondsUntilCommit;
         if (outcome == "error 40001")
         {
             return new(

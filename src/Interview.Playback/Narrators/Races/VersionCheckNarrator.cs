@@ -24,7 +24,7 @@ internal sealed class VersionCheckNarrator : RaceNarrator
 
     protected override bool MatchesModel => ExcerptNote is null && (MaxRetries == 0 || InvariantHolds);
 
-    /// <summary>The clients take turns, which is what rounds are.</summary>
+    /// <summary>An empty order makes the clients take turns, as they do in the scenario's rounds.</summary>
     protected override Sequence<int>? OpeningOrder => Sequence.Of<int>([]);
 
     protected override string? ExcerptNote

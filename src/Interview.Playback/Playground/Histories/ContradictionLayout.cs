@@ -31,15 +31,15 @@ internal sealed record ContradictionLayout(ImmutableArray<ContradictionRow> Rows
             .Select(item => (Time: history[item].Return!.Value, IsReturn: true));
         var moments = calls.Concat(returns).Distinct().Order().ToArray();
         var gap = (double)Width / moments.Length;
-        var rows = shown.Index().Select(row =>
+        var rows = shown.Select((operationIndex, row) =>
         {
-            var operation = history[row.Item];
+            var operation = history[operationIndex];
             return new ContradictionRow(
                 TryPageText.Truncate(HistoryVerdictText.FormatShort(file, operation), MaxLabelLength),
-                core.Operations.Contains(row.Item),
-                Array.IndexOf(moments, (operation.Call, false)) * gap,
-                operation.Return is { } end ? Array.IndexOf(moments, (end, true)) * gap : Width,
-                (row.Index * RowHeight) + LabelHeight);
+                IsCore: core.Operations.Contains(operationIndex),
+                From: Array.IndexOf(moments, (operation.Call, false)) * gap,
+                To: operation.Return is { } end ? Array.IndexOf(moments, (end, true)) * gap : Width,
+                Y: (row * RowHeight) + LabelHeight);
         });
         return new ContradictionLayout([.. rows]);
     }

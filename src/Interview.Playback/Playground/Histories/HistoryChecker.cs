@@ -13,6 +13,7 @@ internal sealed class HistoryChecker<TState>(
 {
     /// <summary>Shrinking a history to its contradiction takes at least quadratic time.</summary>
     private const int MaxOperationsToShrink = 500;
+    private const int MaxRecentOperations = MaxOperationsToShrink / 5;
 
     /// <summary>A register with few values is shrunk using a state table, which is fast.</summary>
     private const int MaxTableValues = 16;
@@ -31,7 +32,7 @@ internal sealed class HistoryChecker<TState>(
     public ImmutableArray<ObjectVerdict> CheckObjects(ConsistencyResult whole)
     {
         var objects = Enumerable.Range(0, _history.Length).ToLookup(GetKey, StringComparer.Ordinal);
-        var faultyKey = whole.BlockingOperation is { } stuck ? GetKey(stuck) : null;
+        var faultyKey = whole.BlockingOperation is { } blocking ? GetKey(blocking) : null;
         var faultyResult = faultyKey is null ? null : Explain([.. objects[faultyKey]], whole);
         var wholeCoversEachObject =
             whole.Outcome == Outcome.Legal || (objects.Count == 1 && whole.Outcome == Outcome.Unknown);
@@ -63,7 +64,7 @@ internal sealed class HistoryChecker<TState>(
 
         var isShort = _history.Length <= MaxOperationsToShrink;
 
-        // Each state holds all objects.
+        // Each state holds all objects, so a long history with more objects gets fewer states.
         var objects = _history.DistinctBy(operation => operation.Input.Key, StringComparer.Ordinal).Count();
         var states = isShort ? TryLimits.MaxStates : TryLimits.MaxStates / Math.Max(10, objects);
         return RunUntilCanceled(
@@ -97,7 +98,7 @@ internal sealed class HistoryChecker<TState>(
         {
             Order = ToHistoryIndexes(result.Order),
             LongestPrefix = ToHistoryIndexes(result.LongestPrefix),
-            BlockingOperation = result.BlockingOperation is { } stuck ? part[stuck] : null,
+            BlockingOperation = result.BlockingOperation is { } blocking ? part[blocking] : null,
             Core = result.Core is { } core
                 ? core with { Operations = ToHistoryIndexes(core.Operations), Context = ToHistoryIndexes(core.Context) }
                 : null,
@@ -137,7 +138,7 @@ internal sealed class HistoryChecker<TState>(
             return objectOperations;
         }
 
-        return blockingOperation is { } stuck ? ListNearby(stuck, objectOperations) : [];
+        return blockingOperation is { } blocking ? ListNearby(blocking, objectOperations) : [];
     }
 
     /// <summary>
@@ -148,20 +149,20 @@ internal sealed class HistoryChecker<TState>(
     /// A legal history stays legal after removing a read, or a write whose value is never observed. A contradiction in
     /// this subset is therefore one in the whole history. A failed CAS can observe any value but one, so it's omitted.
     /// </remarks>
-    private int[] ListNearby(int stuck, int[] objectOperations)
+    private int[] ListNearby(int blocking, int[] objectOperations)
     {
         var usable = objectOperations
             .Where(item => _history[item] is not { Input.Verb: Verb.CompareAndSet, Result: "no" })
             .ToArray();
         var writesByValue = usable.Where(item => _history[item].Input.Verb != Verb.Read)
             .ToLookup(item => _history[item].Input.Value, StringComparer.Ordinal);
-        var end = _history[stuck].Return ?? long.MaxValue;
+        var end = _history[blocking].Return ?? long.MaxValue;
         var recent = usable.Where(item => _history[item].Call <= end)
             .OrderBy(item => _history[item].Call)
-            .TakeLast(MaxOperationsToShrink / 5);
-        var nearby = recent.Append(stuck).Intersect(usable).ToHashSet();
-        var open = new Queue<int>(nearby);
-        while (nearby.Count <= MaxOperationsToShrink && open.TryDequeue(out var next))
+            .TakeLast(MaxRecentOperations);
+        var nearby = recent.Append(blocking).Intersect(usable).ToHashSet();
+        var unvisited = new Queue<int>(nearby);
+        while (nearby.Count <= MaxOperationsToShrink && unvisited.TryDequeue(out var next))
         {
             var operation = _history[next];
             var observed = operation.Input.Verb switch
@@ -179,7 +180,7 @@ internal sealed class HistoryChecker<TState>(
             {
                 if (nearby.Add(source))
                 {
-                    open.Enqueue(source);
+                    unvisited.Enqueue(source);
                 }
             }
         }

@@ -21,6 +21,10 @@ internal sealed record HistoryLayout(
     private const int LineHeight = 36;
     private const int Margin = 12;
     private const int MaxLabelLength = 40;
+    private const int MaxClientLength = MaxLabelLength / 2;
+    private const int LabelEndPadding = 8;
+    private const int MinGap = 12;
+    private const int MaxGap = 64;
 
     /// <summary>The width available to a short history. A long one takes as much as it needs.</summary>
     private const int DefaultWidth = 560;
@@ -32,26 +36,26 @@ internal sealed record HistoryLayout(
     public static HistoryLayout Compute(ImmutableArray<Operation<Request, string>> history)
     {
         var clients = history.Select(operation => operation.Client).Distinct(StringComparer.Ordinal).ToArray();
-        var left = Margin + (clients.Max(name => Truncate(name, MaxLabelLength / 2).Length) * CharWidth) + Margin;
+        var left = Margin + (clients.Max(name => Truncate(name, MaxClientLength).Length) * CharWidth) + Margin;
         var (moments, end) = ComputePositions(history, left);
         var bars = new OperationBar[history.Length];
         var rows = ImmutableArray.CreateBuilder<HistoryClientRow>();
         var top = Margin;
         foreach (var client in clients)
         {
-            rows.Add(new HistoryClientRow(Truncate(client, MaxLabelLength / 2), top));
-            var taken = new List<double>();
+            rows.Add(new HistoryClientRow(Truncate(client, MaxClientLength), top));
+            var lineEnds = new List<double>();
             var operations =
                 history.Index().Where(entry => entry.Item.Client == client).OrderBy(entry => entry.Item.Call);
             foreach (var (index, operation) in operations)
             {
                 var from = moments[(operation.Call, false)];
                 var to = operation.Return is { } at ? moments[(at, true)] : end;
-                var y = top + (AllocateLine(taken, from, to) * LineHeight);
+                var y = top + (AllocateLine(lineEnds, from, to) * LineHeight);
                 bars[index] = new OperationBar(index, from, to - from, y, FormatLabel(operation));
             }
 
-            top += taken.Count * LineHeight;
+            top += lineEnds.Count * LineHeight;
         }
 
         return new HistoryLayout(end + Margin, top, rows.ToImmutable(), [.. bars]);
@@ -77,7 +81,7 @@ internal sealed record HistoryLayout(
         var calls = history.Select(operation => (Time: operation.Call, IsReturn: false));
         var returns = returning.Select(group => (Time: group.Key, IsReturn: true));
         var moments = calls.Concat(returns).Distinct().Order().ToArray();
-        var gap = Math.Clamp(DefaultWidth / moments.Length, 12, 64);
+        var gap = Math.Clamp(DefaultWidth / moments.Length, MinGap, MaxGap);
         var at = left - gap;
         foreach (var moment in moments)
         {
@@ -93,27 +97,27 @@ internal sealed record HistoryLayout(
             places.Add(moment, at);
         }
 
-        var open = history.Where(operation => operation.Return is null)
+        var unansweredEnds = history.Where(operation => operation.Return is null)
             .Select(operation => places[(operation.Call, false)] + GetWidth(operation)).DefaultIfEmpty(at);
-        return (places, Math.Max(at, open.Max()) + Margin);
+        return (places, Math.Max(at, unansweredEnds.Max()) + Margin);
     }
 
     /// <summary>The first free line. A client's operations may overlap if one never got a response.</summary>
-    private static int AllocateLine(List<double> taken, double from, double to)
+    private static int AllocateLine(List<double> lineEnds, double from, double to)
     {
-        var free = taken.FindIndex(until => until < from);
+        var free = lineEnds.FindIndex(until => until < from);
         if (free >= 0)
         {
-            taken[free] = to;
+            lineEnds[free] = to;
             return free;
         }
 
-        taken.Add(to);
-        return taken.Count - 1;
+        lineEnds.Add(to);
+        return lineEnds.Count - 1;
     }
 
     private static double GetWidth(Operation<Request, string> operation) =>
-        OperationBar.TextStart + (FormatLabel(operation).Length * CharWidth) + 8;
+        OperationBar.TextStart + (FormatLabel(operation).Length * CharWidth) + LabelEndPadding;
 }
 
 /// <summary>The row of a client.</summary>

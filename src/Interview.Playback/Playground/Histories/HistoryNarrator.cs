@@ -10,6 +10,9 @@ namespace Interview.Playback.Playground.Histories;
 /// <remarks>Only the order of calls and answers counts, so the picture's clock is the step.</remarks>
 internal sealed class HistoryNarrator
 {
+    private const int ReadHue = 0;
+    private const int WriteHue = 1;
+
     private readonly HistoryReport _report;
     private readonly HistoryExcerpt _excerpt;
     private readonly ImmutableArray<(int Operation, bool IsReturn)> _steps;
@@ -85,7 +88,7 @@ internal sealed class HistoryNarrator
                 end = _steps.IndexOf((index, true)) + 1;
             }
 
-            var hue = FetchesValue(item) ? 0 : 1;
+            var hue = FetchesValue(item) ? ReadHue : WriteHue;
             picture.Bars.Add(new(GetLane(index), call + 0.25, end, FormatLabels(item), hue, GetLook(index))
             {
                 Lost = item.End == OperationEnd.Failed ? end : null,

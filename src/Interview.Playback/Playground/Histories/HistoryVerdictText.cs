@@ -11,6 +11,8 @@ internal static class HistoryVerdictText
     /// <summary>The maximum number of operations or objects in a list.</summary>
     public const int MaxListed = 20;
 
+    private const int MaxShortTimestampLength = 8;
+
     /// <summary>The verdict in a word or two.</summary>
     public static string FormatVerdict(Outcome outcome) => outcome switch
     {
@@ -87,7 +89,7 @@ internal static class HistoryVerdictText
 
     /// <summary>An operation on one line, omitting long timestamps.</summary>
     public static string FormatShort(HistoryFile file, Operation<Request, string> operation) =>
-        file.TimeOf(operation.Call).Length > 8
+        file.TimeOf(operation.Call).Length > MaxShortTimestampLength
             ? $"{TryPageText.Truncate(operation.Client, 20)}: {HistoryLayout.FormatLabel(operation)}"
             : FormatOperation(operation);
 

@@ -29,17 +29,18 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
             int[] lanes = HasStamps
                 ? [.. Enumerable.Range(0, Whole.Lanes.Length)]
                 : [.. events.Select(traceEvent => traceEvent.Lane).Distinct().Order()];
-            var answered = events.Select(traceEvent => traceEvent.Cause).OfType<int>().ToHashSet();
+            var receivedSends = events.Select(traceEvent => traceEvent.Cause).OfType<int>().ToHashSet();
             var shownLanes = lanes.Select(index => Whole.Lanes[index])
                 .Select(lane => lane with { Id = TryPageText.Truncate(lane.Id, 60) });
             return new Trace([.. shownLanes], [.. events.Select(ToShownEvent)]);
 
             TraceEvent ToShownEvent(TraceEvent traceEvent, int place)
             {
-                var isUnansweredSend = traceEvent.Kind == TraceEventKind.Send && !answered.Contains(Part.First + place);
+                var isUnreceivedSend =
+                    traceEvent.Kind == TraceEventKind.Send && !receivedSends.Contains(Part.First + place);
                 return new TraceEvent(
                     Array.IndexOf(lanes, traceEvent.Lane),
-                    isUnansweredSend ? TraceEventKind.Local : traceEvent.Kind,
+                    isUnreceivedSend ? TraceEventKind.Local : traceEvent.Kind,
                     TryPageText.Truncate(traceEvent.Text, MaxTextLength),
                     traceEvent.Cause >= Part.First ? traceEvent.Cause - Part.First : null,
                     [.. lanes.Select(lane => traceEvent.Stamp[lane])]);

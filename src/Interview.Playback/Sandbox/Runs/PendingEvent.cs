@@ -22,8 +22,10 @@ internal sealed class PendingEvent(int id, int to, int since)
 
     public int Due { get; set; }
 
+    /// <summary>When the user first delayed the message.</summary>
     public int Held { get; set; }
 
+    /// <summary>The total delay that the user added, in milliseconds.</summary>
     public int Delay { get; set; }
 
     /// <summary>When it arrived, fired, or was dropped or canceled.</summary>

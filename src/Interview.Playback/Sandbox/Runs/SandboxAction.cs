@@ -15,7 +15,7 @@ internal sealed partial record SandboxAction(int AtMs, SandboxActionKind Kind, i
     public bool IsOnMessage => Kind is SandboxActionKind.Drop or SandboxActionKind.Delay;
 
     [GeneratedRegex(
-        @"^(?<at>[0-9]{1,7})((?<kind>[cstdg])(?<one>[0-9]{1,7})|(?<kind>[xh])(?<one>[0-9])-(?<other>[0-9]))\z",
+        @"^(?<at>[0-9]{1,7})((?<kind>[cstdg])(?<target>[0-9]{1,7})|(?<kind>[xh])(?<target>[0-9])-(?<other>[0-9]))\z",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 1000)]
     private static partial Regex Pattern { get; }
@@ -31,7 +31,7 @@ internal sealed partial record SandboxAction(int AtMs, SandboxActionKind Kind, i
         return new(
             ParseGroup("at"),
             (SandboxActionKind)match.Groups["kind"].ValueSpan[0],
-            ParseGroup("one"),
+            ParseGroup("target"),
             ParseGroup("other"));
 
         int ParseGroup(string name) =>

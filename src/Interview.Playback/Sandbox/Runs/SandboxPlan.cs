@@ -14,7 +14,8 @@ internal sealed record SandboxPlan(
     public const int MaxRunMs = 600_000;
     public const int MaxSegmentMs = 20_000;
 
-    public static SandboxPlan Default { get; } = new(SystemKind.All[0], 5, SystemKind.CorrectRule, 7, []);
+    public static SandboxPlan Default { get; } =
+        new(SystemKind.All[0], Servers: 5, SystemKind.CorrectRule, Seed: 7, Acts: []);
 
     /// <summary>The plan in a URL, or the reason it was rejected. Nothing runs before validation.</summary>
     public static (SandboxPlan? Plan, string? Refusal) Parse(Func<string, string?> query)

@@ -3,8 +3,10 @@ namespace Interview.Playback.Sandbox.Runs;
 // Recording for the page. Before the segment starts, only the latest caption and the leader changes are kept.
 internal sealed partial class SandboxRun
 {
+    private const int NoLeader = -1;
+
     private readonly List<LeaderChange> _leaderChanges = [];
-    private LeaderChange _leader = new(0, -1, 0);
+    private LeaderChange _leader = new(At: 0, NoLeader, Hue: 0);
     private SandboxCaption? _caption;
     private RunSegment? _segment;
     private List<PendingEvent>? _flights;
@@ -58,7 +60,7 @@ internal sealed partial class SandboxRun
     {
         if (_leader.Node == node)
         {
-            SetLeader(-1, 0);
+            SetLeader(NoLeader, hue: 0);
         }
     }
 

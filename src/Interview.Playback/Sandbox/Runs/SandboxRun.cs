@@ -9,6 +9,8 @@ namespace Interview.Playback.Sandbox.Runs;
 internal sealed partial class SandboxRun
 {
     private const int DelayMs = 1000;
+    private const int MinLatencyMs = 100;
+    private const int MaxLatencyMs = 160;
 
     private readonly SandboxPlan _plan;
     private readonly SandboxSystem _system;
@@ -51,7 +53,7 @@ internal sealed partial class SandboxRun
     public void Send(int from, int to, object message, int tag = 0)
     {
         var flight = new PendingEvent(_sent++, to, Now) { From = from, Message = message, Tag = tag };
-        Schedule(flight, Now + _random[from].NextInclusive(100, 160));
+        Schedule(flight, Now + _random[from].NextInclusive(MinLatencyMs, MaxLatencyMs));
         _flights?.Add(flight);
     }
 
@@ -110,7 +112,7 @@ internal sealed partial class SandboxRun
         _down.CopyTo(fork._down, 0);
         Array.Copy(_cut, fork._cut, _cut.Length);
 
-        // A delayed message is on the agenda twice, and a timer is also in its node's list. Each needs just one copy.
+        // A delayed message is in the queue twice, and a timer is also in its node's list. Each needs just one copy.
         var events = _queue.UnorderedItems.Select(item => item.Element).Distinct()
             .ToDictionary(pending => pending, pending => pending.Clone());
         fork._queue.EnqueueRange(_queue.UnorderedItems.Select(item => (events[item.Element], item.Priority)));
@@ -159,6 +161,7 @@ internal sealed partial class SandboxRun
                 continue;
             }
 
+            // Skip an event that was dropped or canceled, and the earlier queue entry of a delayed message.
             _queue.Dequeue();
             if (next!.End is null && next.Due == Now)
             {

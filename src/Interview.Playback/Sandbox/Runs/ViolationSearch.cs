@@ -7,6 +7,12 @@ internal static class ViolationSearch
     private const int MaxSteps = 1_500_000;
     private const int RunMs = 9_000;
 
+    /// <summary>What each run costs from the budget, in addition to its own steps.</summary>
+    private const int OverheadStepsPerRun = 50;
+
+    /// <summary>How much longer a cut link stays cut than a crashed node stays down.</summary>
+    private const int ExtraCutMs = 900;
+
     public static ViolationSearchResult Find(SandboxPlan settings, CancellationToken cancel)
     {
         var random = new SandboxRandom(1);
@@ -17,7 +23,7 @@ internal static class ViolationSearch
             tried++;
             var plan = CreateRandomPlan(settings with { Seed = tried }, random);
             var run = new SandboxRun(plan).RunUntil(RunMs);
-            steps += run.Steps + 50;
+            steps += run.Steps + OverheadStepsPerRun;
             if (run.Broken is not null)
             {
                 plan = Shrink(plan);
@@ -33,11 +39,11 @@ internal static class ViolationSearch
     {
         var acts = new List<SandboxAction>();
         var members = plan.Servers + plan.System.MoreMembers;
-        var around = random.NextInclusive(800, 4000);
-        var spread = random.NextInclusive(0, 1) == 0 ? 150 : 2500;
+        var earliestMs = random.NextInclusive(800, 4000);
+        var spreadMs = random.NextInclusive(0, 1) == 0 ? 150 : 2500;
         for (var left = random.NextInclusive(1, 4); left > 0; left--)
         {
-            var at = around + random.NextInclusive(0, spread);
+            var at = earliestMs + random.NextInclusive(0, spreadMs);
             var node = random.NextInclusive(0, members - 1);
             var isBrief = random.NextInclusive(0, 1) == 0;
             var (shortestMs, longestMs) = isBrief ? (1, 20) : (300, 5000);
@@ -63,7 +69,7 @@ internal static class ViolationSearch
             foreach (var other in others)
             {
                 acts.Add(new(at, SandboxActionKind.Cut, node, other));
-                acts.Add(new(end + 900, SandboxActionKind.Reconnect, node, other));
+                acts.Add(new(end + ExtraCutMs, SandboxActionKind.Reconnect, node, other));
             }
         }
 

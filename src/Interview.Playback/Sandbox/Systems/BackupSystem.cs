@@ -8,6 +8,7 @@ namespace Interview.Playback.Sandbox.Systems;
 /// <summary>A primary that waits for one backup, a monitor that replaces it, and a client that keeps writing.</summary>
 internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSystem<ReplicationMessage>(plan, run)
 {
+    private const int WriteTimer = 0;
     private const int SuspicionTimer = 2;
     private const int SuspicionMs = 1200;
 
@@ -29,7 +30,11 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     public override string Score => $"{FormatCount(_saved.Count, "write")} saved";
 
-    private Monitor MonitorState => (Monitor)_states[Servers];
+    private int MonitorIndex => Servers;
+
+    private int WriterIndex => Servers + 1;
+
+    private Monitor MonitorState => (Monitor)_states[MonitorIndex];
 
     public override void CopyFrom(SandboxSystem source)
     {
@@ -44,7 +49,7 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         ApplyEffects(self);
         if (self == 0)
         {
-            Run.SetLeader(0, 1);
+            Run.SetLeader(self, hue: 1);
             Run.Narrate(
                 "S1 is the primary.", "It ships its log to the backups. The monitor, M, listens for heartbeats.");
         }
@@ -67,14 +72,14 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         else if (message.Kind == ReplicationMessageKind.Heartbeat && NeedsRedirectTo(flight.From))
         {
             var moved = new ReplicationMessage(ReplicationMessageKind.Moved, MonitorState.Epoch, MonitorState.Primary);
-            Run.Send(Servers, Servers + 1, moved);
+            Run.Send(MonitorIndex, WriterIndex, moved);
         }
     }
 
     public override void FireTimer(int self, int timer)
     {
-        Step(self, CreateTimerInput(self, timer), 0);
-        if (self == Servers)
+        Step(self, CreateTimerInput(self, timer), epoch: 0);
+        if (self == MonitorIndex)
         {
             // The library's monitor asks once. This one tries again if an answer is missing.
             Run.SetTimer(self, SuspicionTimer, SuspicionMs, SuspicionMs);
@@ -89,7 +94,7 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     public override void Restart(int self)
     {
         _states[self] = _node.Restart(self, _states[self], Effects);
-        if (self == Servers)
+        if (self == MonitorIndex)
         {
             Run.SetTimer(self, SuspicionTimer, SuspicionMs, SuspicionMs);
         }
@@ -127,7 +132,7 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
     }
 
     public override string GetTimerName(int self, int timer) =>
-        timer switch { 0 => "write", SuspicionTimer => "suspicion", _ => "heartbeat" };
+        timer switch { WriteTimer => "write", SuspicionTimer => "suspicion", _ => "heartbeat" };
 
     public override string DescribeCrash(int self) => _states[self] switch
     {
@@ -140,7 +145,7 @@ internal sealed class BackupSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         self < Servers ? "It still has its log, and it starts as a backup." : "It listens for heartbeats again.";
 
     private bool NeedsRedirectTo(int server) =>
-        server == MonitorState.Primary && ((ReplicationClient)_states[^1]).Target != server;
+        server == MonitorState.Primary && ((ReplicationClient)_states[WriterIndex]).Target != server;
 
     private string GetClientLabel(ReplicationClient client)
     {

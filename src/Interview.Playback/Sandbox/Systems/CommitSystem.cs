@@ -9,8 +9,17 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 {
     /// <summary>Each transaction has the protocol's three timers, plus one that starts the next transaction.</summary>
     private const int TimersPerTransaction = 4;
+    private const int SendTimer = 0;
+    private const int VoteTimer = 1;
     private const int DecisionTimer = 2;
     private const int NextTransactionTimer = 3;
+
+    private const int CoordinatorIndex = 0;
+
+    private const int CoordinatorHue = 1;
+    private const int AbortHue = 4;
+    private const int InDoubtHue = 6;
+    private const int CommitHue = 7;
 
     private readonly List<CommitProcess?[]> _transactions = [];
 
@@ -28,7 +37,7 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     public override string Score => $"{Format(_committed.Count)} committed";
 
-    public override bool HasLink(int first, int other) => first == 0 || other == 0;
+    public override bool HasLink(int first, int other) => first == CoordinatorIndex || other == CoordinatorIndex;
 
     public override void CopyFrom(SandboxSystem source)
     {
@@ -40,7 +49,7 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     public override void Start(int self)
     {
-        if (self == 0)
+        if (self == CoordinatorIndex)
         {
             Begin();
         }
@@ -76,7 +85,7 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         }
         else if (kind == DecisionTimer && Plan.HasRule("guess"))
         {
-            Step(self, number, CreateDelivery(0, new(CommitMessageKind.Decide, CommitDecision.Abort)));
+            Step(self, number, CreateDelivery(CoordinatorIndex, new(CommitMessageKind.Decide, CommitDecision.Abort)));
         }
         else
         {
@@ -92,69 +101,71 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 
     public override void Restart(int self)
     {
-        var number = self == 0 ? _transactions.Count - 1 : _locked[self];
+        var number = self == CoordinatorIndex ? _transactions.Count - 1 : _locked[self];
         var crashed = _transactions[number][self];
         if (crashed is null)
         {
             return;
         }
 
-        var stored = self == 0 && Plan.HasRule("forget") ? new Coordinator(0, -1, CommitDecision.None) : crashed;
-        ApplyTransition(self, number, null, _node.Restart(self, stored, Effects));
+        var losesLog = self == CoordinatorIndex && Plan.HasRule("forget");
+        var stored = losesLog ? new Coordinator(Promised: 0, LoggedIn: -1, CommitDecision.None) : crashed;
+        ApplyTransition(self, number, before: null, _node.Restart(self, stored, Effects));
     }
 
     public override NodeAppearance GetAppearance(int self)
     {
-        var look = self == 0
-            ? new NodeAppearance("coordinator", $"txn {Format(_transactions.Count)}", 1) { Leads = true }
+        var look = self == CoordinatorIndex
+            ? new NodeAppearance("coordinator", $"txn {Format(_transactions.Count)}", CoordinatorHue) { Leads = true }
             : GetParticipantAppearance(self);
         return WithLog(look, _transactions.Count, number => _transactions[number][self] switch
         {
             Coordinator { Outcome: CommitDecision.Commit } or Participant { Phase: ParticipantPhase.Committed } =>
-                new("✓", 7, Full: true),
+                new("✓", CommitHue, Full: true),
             Coordinator { Outcome: CommitDecision.Abort } or Participant { Phase: ParticipantPhase.Aborted } =>
-                new("✕", 4, Full: true),
-            Participant { IsInDoubt: true } => new("?", 6, Full: false),
-            _ => new("", 0, Full: false),
+                new("✕", AbortHue, Full: true),
+            Participant { IsInDoubt: true } => new("?", InDoubtHue, Full: false),
+            _ => new("", Hue: 0, Full: false),
         });
     }
 
     public override MessageBadge GetBadge(PendingEvent flight) => (CommitMessage)flight.Message! switch
     {
-        { Kind: CommitMessageKind.Prepare } => new("prepare request", "?", 1),
-        { Kind: CommitMessageKind.Yes } => new("yes vote", "yes", 6),
-        { Kind: CommitMessageKind.No } => new("no vote", "no", 4),
-        { Kind: CommitMessageKind.Ask } => new("question", "?", 6),
-        { Decision: CommitDecision.Commit } => new("commit", "✓", 7),
-        _ => new("abort", "✕", 4),
+        { Kind: CommitMessageKind.Prepare } => new("prepare request", "?", CoordinatorHue),
+        { Kind: CommitMessageKind.Yes } => new("yes vote", "yes", InDoubtHue),
+        { Kind: CommitMessageKind.No } => new("no vote", "no", AbortHue),
+        { Kind: CommitMessageKind.Ask } => new("question", "?", InDoubtHue),
+        { Decision: CommitDecision.Commit } => new("commit", "✓", CommitHue),
+        _ => new("abort", "✕", AbortHue),
     };
 
     public override string GetTimerName(int self, int timer) =>
         (timer % TimersPerTransaction) switch
         {
-            0 => "send",
-            1 => "vote",
+            SendTimer => "send",
+            VoteTimer => "vote",
             DecisionTimer => "decision",
             _ => "next transaction",
         };
 
-    public override string DescribeCrash(int self) => self == 0
+    public override string DescribeCrash(int self) => self == CoordinatorIndex
         ? "Each server that has voted yes is stuck with its locks until the coordinator is back."
         : "A commit needs every vote, so new transactions abort until it's back.";
 
-    public override string DescribeRestart(int self) =>
-        self == 0 ? "It looks for a decision in its log." : "A yes vote is on its disk, and still binds it.";
+    public override string DescribeRestart(int self) => self == CoordinatorIndex
+        ? "It looks for a decision in its log."
+        : "A yes vote is on its disk, and still binds it.";
 
     private bool IsInDoubt(int self) => _transactions[_locked[self]][self] is Participant { IsInDoubt: true };
 
     private NodeAppearance GetParticipantAppearance(int self) =>
-        IsInDoubt(self) ? new("participant", "locked", Hue: 6) : new("participant", "free");
+        IsInDoubt(self) ? new("participant", "locked", InDoubtHue) : new("participant", "free");
 
     private void Begin()
     {
         var number = _transactions.Count;
         _transactions.Add(new CommitProcess?[Servers]);
-        ApplyTransition(0, number, null, _node.Start(0, Effects));
+        ApplyTransition(CoordinatorIndex, number, before: null, _node.Start(CoordinatorIndex, Effects));
         Run.Narrate(
             $"The coordinator starts transaction {Format(number + 1)}.",
             "It asks each server to prepare. A server that votes yes locks its row and waits for the decision.");
@@ -173,7 +184,8 @@ internal sealed class CommitSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         var wasDecided = before is Coordinator { Outcome: not CommitDecision.None };
         if (!wasDecided && after is Coordinator { Outcome: not CommitDecision.None } coordinator)
         {
-            Run.SetTimer(0, (number * TimersPerTransaction) + NextTransactionTimer, 1300, 1900);
+            var timer = (number * TimersPerTransaction) + NextTransactionTimer;
+            Run.SetTimer(CoordinatorIndex, timer, shortestMs: 1300, longestMs: 1900);
             RecordDecision(number, coordinator.Outcome);
         }
         else if (after is Participant { HoldsLocks: false }

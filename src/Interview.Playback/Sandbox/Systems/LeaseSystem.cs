@@ -8,8 +8,14 @@ namespace Interview.Playback.Sandbox.Systems;
 /// <summary>Servers that grant a lease of three seconds, and two processes that want it.</summary>
 internal sealed class LeaseSystem(SandboxPlan plan, SandboxRun run) : SandboxSystem<LeaseMessage>(plan, run)
 {
-    private readonly LeaseProcess[] _states = new LeaseProcess[plan.Servers + 2];
-    private readonly LeaseNode _node = new(new LeaseOptions(plan.Servers, 2)
+    private const int Contenders = 2;
+    private const int RetryTimer = 0;
+
+    /// <summary>The value of a holder's grants that marks a finished round.</summary>
+    private const ulong RoundEnded = ulong.MaxValue;
+
+    private readonly LeaseProcess[] _states = new LeaseProcess[plan.Servers + Contenders];
+    private readonly LeaseNode _node = new(new LeaseOptions(plan.Servers, Contenders)
     {
         LengthMicroseconds = 3_000_000,
         DriftPartsPerMillion = 10_000,
@@ -53,7 +59,7 @@ internal sealed class LeaseSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
         LeaseHolder { IsHolding: true } => new("leaseholder", "leads", GetHue(self)) { Leads = true },
         LeaseHolder leaseHolder => new("contender", "waits", GetHue(self))
         {
-            Votes = leaseHolder.Grants == ulong.MaxValue ? 0 : BitOperations.PopCount(leaseHolder.Grants),
+            Votes = leaseHolder.Grants == RoundEnded ? 0 : BitOperations.PopCount(leaseHolder.Grants),
         },
         LeaseGrantor { Promised: >= 0 and var holder } => new("grantor", $"for {Names[holder]}", GetHue(holder))
         {
@@ -69,7 +75,7 @@ internal sealed class LeaseSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
         ? new("grant", "✓", GetHue(flight.To))
         : new("lease request", "?", GetHue(flight.From));
 
-    public override string GetTimerName(int self, int timer) => timer == 0 ? "retry" : "lease";
+    public override string GetTimerName(int self, int timer) => timer == RetryTimer ? "retry" : "lease";
 
     public override string DescribeCrash(int self) => self < Servers
         ? "Its grant was only in memory, but the leaseholder still counts on it."

@@ -8,6 +8,7 @@ namespace Interview.Playback.Sandbox.Systems;
 internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSystem<SynodMessage>(plan, run)
 {
     private const char None = SynodProcess.NoValue;
+    private const int RoundTimer = 0;
 
     private static readonly SynodProcess InitialState = new(0, 0, None, 0, IsAccepting: false, None);
 
@@ -38,8 +39,9 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
         if (self >= Servers)
         {
             _slots[self].Add(InitialState);
-            var (shortestMs, longestMs) = self == Servers ? (300, 600) : (1500, 3500);
-            Run.SetTimer(self, 0, shortestMs, longestMs);
+            var isFirstProposer = self == Servers;
+            var (shortestMs, longestMs) = isFirstProposer ? (300, 600) : (1500, 3500);
+            Run.SetTimer(self, RoundTimer, shortestMs, longestMs);
         }
     }
 
@@ -50,9 +52,9 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
         var last = _slots[self][^1];
         var round = last.Round == 0 ? self - Servers + 1 : last.Round + 2;
         var proposer = InitialState with { Round = round, Value = self == Servers ? SynodNode.X : SynodNode.Y };
-        _slots[self][slot] = _node.On(self, proposer, CreateTimerInput(self, 0), Effects);
+        _slots[self][slot] = _node.On(self, proposer, CreateTimerInput(self, RoundTimer), Effects);
         ApplyEffects(self, slot);
-        Run.SetTimer(self, 0, 900, 1800);
+        Run.SetTimer(self, RoundTimer, shortestMs: 900, longestMs: 1800);
         Run.Narrate(
             $"{Names[self]} asks for promises: slot {Format(slot + 1)}, round {Format(round)}.",
             $"With {Format(Majority)} promises, it may propose. If one reports an accepted value, "
@@ -84,7 +86,7 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
     {
         if (self >= Servers)
         {
-            Run.SetTimer(self, 0, 100, 600);
+            Run.SetTimer(self, RoundTimer, shortestMs: 100, longestMs: 600);
         }
         else if (Plan.HasRule("forget"))
         {
@@ -161,8 +163,8 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
             return;
         }
 
-        var isResult = flight.From >= Servers;
-        if (isResult)
+        var isFromOtherProposer = flight.From >= Servers;
+        if (isFromOtherProposer)
         {
             slots[slot] = slots[slot] with { Chosen = message.Value };
         }
@@ -177,16 +179,16 @@ internal sealed class PaxosSystem(SandboxPlan plan, SandboxRun run) : SandboxSys
             return;
         }
 
-        if (!isResult)
+        if (!isFromOtherProposer)
         {
             var otherProposer = self == Servers ? Servers + 1 : Servers;
             Run.Send(self, otherProposer, message, slot);
         }
 
-        var isBehind = !isResult && _chosen.ContainsKey(slot + 1);
+        var isBehind = !isFromOtherProposer && _chosen.ContainsKey(slot + 1);
         slots.Add(InitialState);
         var (shortestMs, longestMs) = isBehind ? (10, 10) : (400, 4000);
-        Run.SetTimer(self, 0, shortestMs, longestMs);
+        Run.SetTimer(self, RoundTimer, shortestMs, longestMs);
     }
 
     private void RecordAccept(int self, int slot, SynodMessage accept)

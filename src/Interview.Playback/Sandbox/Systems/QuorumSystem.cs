@@ -12,7 +12,9 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
 {
     /// <summary>The register stores a character, so numbers are offset past the value for "never written".</summary>
     private const int Zero = RegisterValue.Empty;
-    private const int TimeoutMs = 1300;
+    private const int ClientTimeoutMs = 1300;
+    private const int ServerTimeoutMs = 1000;
+    private const int RequestTimer = 0;
 
     private readonly AbdNode _node = new(plan.Servers);
     private readonly AbdServer[] _servers = new AbdServer[plan.Servers];
@@ -45,7 +47,7 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
             return;
         }
 
-        Run.SetTimer(self, 0, 200, 1200);
+        Run.SetTimer(self, RequestTimer, shortestMs: 200, longestMs: 1200);
     }
 
     public override void FireTimer(int self, int timer)
@@ -68,7 +70,7 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         // The writer's request IDs are even, and the reader's are odd.
         var request = (client.Serial * 2) + self - Servers;
         Run.Send(self, client.Target, new Message(kind, request, (char)(Zero + client.Serial), default));
-        Run.SetTimer(self, 0, TimeoutMs, TimeoutMs);
+        Run.SetTimer(self, RequestTimer, ClientTimeoutMs, ClientTimeoutMs);
     }
 
     public override void Deliver(PendingEvent flight)
@@ -167,18 +169,19 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         ApplyEffects(self);
         if (after.Phase is null)
         {
-            Run.CancelTimer(self, 0);
+            Run.CancelTimer(self, RequestTimer);
         }
         else if (before is null)
         {
-            Run.SetTimer(self, 0, 1000, 1000);
+            Run.SetTimer(self, RequestTimer, ServerTimeoutMs, ServerTimeoutMs);
         }
     }
 
     private void HandleReply(int self, int from, Message answer)
     {
         var client = _clients[self - Servers];
-        if (!client.IsWaiting || answer.Request / 2 != client.Serial)
+        var answeredSerial = answer.Request / 2;
+        if (!client.IsWaiting || answeredSerial != client.Serial)
         {
             return;
         }
@@ -188,7 +191,7 @@ internal sealed class QuorumSystem(SandboxPlan plan, SandboxRun run) : SandboxSy
         client.IsWaiting = false;
         client.Result = value;
         var (shortestMs, longestMs) = isWriter ? (500, 1500) : (50, 500);
-        Run.SetTimer(self, 0, shortestMs, longestMs);
+        Run.SetTimer(self, RequestTimer, shortestMs, longestMs);
         if (_versions[value] > _versions[_latest])
         {
             _latest = value;

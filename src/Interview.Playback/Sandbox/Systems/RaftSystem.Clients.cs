@@ -8,6 +8,7 @@ internal sealed partial class RaftSystem
 {
     private const int ThinkTimer = 0;
     private const int TimeoutTimer = 1;
+    private const int RequestTimeoutMs = 900;
 
     private SandboxClient[] _clients = [new(), new()];
     private long _saved;
@@ -41,7 +42,7 @@ internal sealed partial class RaftSystem
             ? new RaftCommand(RaftCommandKind.Write, client.Serial, self, client.Serial)
             : new RaftCommand(RaftCommandKind.Read, 0, self, client.Serial);
         Run.Send(self, client.Target, new ClientRequest(command));
-        Run.SetTimer(self, TimeoutTimer, 900, 900);
+        Run.SetTimer(self, TimeoutTimer, RequestTimeoutMs, RequestTimeoutMs);
     }
 
     private void HandleReply(int self, RaftMessage message)
@@ -72,7 +73,7 @@ internal sealed partial class RaftSystem
         client.IsWaiting = false;
         client.Result = reply.Value;
         Run.CancelTimer(self, TimeoutTimer);
-        Run.SetTimer(self, ThinkTimer, 500, 1100);
+        Run.SetTimer(self, ThinkTimer, shortestMs: 500, longestMs: 1100);
         if (self == Servers)
         {
             _saved = client.Serial;

@@ -18,9 +18,9 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
         Reads = plan.HasRule("local") ? ReadMode.Local : ReadMode.ReadIndex,
     });
 
-    private Dictionary<int, int> _leaders = [];
+    private Dictionary<int, int> _leadersByTerm = [];
     private int _latestTerm;
-    private long _committed;
+    private long _committedValue;
     private int _commitIndex;
 
     public override IReadOnlyList<string> Names { get; } = CreateNames("S", plan.Servers, "the writer", "the reader");
@@ -32,9 +32,9 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
         var other = (RaftSystem)source;
         other._servers.CopyTo(_servers, 0);
         _clients = Array.ConvertAll(other._clients, client => client.Clone());
-        _leaders = new(other._leaders);
+        _leadersByTerm = new(other._leadersByTerm);
         _latestTerm = other._latestTerm;
-        _committed = other._committed;
+        _committedValue = other._committedValue;
         _commitIndex = other._commitIndex;
         _saved = other._saved;
     }
@@ -43,7 +43,7 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
     {
         if (self >= Servers)
         {
-            Run.SetTimer(self, ThinkTimer, 1500, 2000);
+            Run.SetTimer(self, ThinkTimer, shortestMs: 1500, longestMs: 2000);
             return;
         }
 
@@ -63,6 +63,7 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
 
         if (message is VoteRequest request && Plan.HasRule("blind"))
         {
+            // With the highest possible term, the candidate's log never looks out of date.
             message = request with { LastTerm = int.MaxValue };
         }
         else if (message is ClientRequest { Command: { Kind: RaftCommandKind.Write } write }
@@ -178,18 +179,18 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
         if (after.Commit > _commitIndex)
         {
             _commitIndex = after.Commit;
-            _committed = after.Register.Value;
+            _committedValue = after.Register.Value;
             CheckSaved();
         }
     }
 
     private void RecordElection(int self, int term)
     {
-        if (!_leaders.TryAdd(term, self))
+        if (!_leadersByTerm.TryAdd(term, self))
         {
             Run.ReportViolation(
                 "One leader per term",
-                $"Term {Format(term)} has two leaders: {Names[_leaders[term]]} and {Names[self]}.",
+                $"Term {Format(term)} has two leaders: {Names[_leadersByTerm[term]]} and {Names[self]}.",
                 "A server forgot its vote and voted again. Now each leader can overwrite what the other saved.");
         }
         else if (term > _latestTerm)
@@ -210,17 +211,17 @@ internal sealed partial class RaftSystem(SandboxPlan plan, SandboxRun run) : San
     /// <summary>The writer counts up, so a log has every saved write if it has the last one.</summary>
     private void CheckSaved()
     {
-        var leader = _leaders[_latestTerm];
+        var leader = _leadersByTerm[_latestTerm];
         var log = _servers[leader].Log;
-        var isShort = log.LastIndex < _commitIndex;
+        var lacksCommittedEntry = log.LastIndex < _commitIndex;
         while (log.LastIndex > 0 && log[log.LastIndex].Command.Kind == RaftCommandKind.NoOp)
         {
             log = log.UpTo(log.LastIndex - 1);
         }
 
         var last = log.LastIndex == 0 ? 0 : log[log.LastIndex].Command.Value;
-        var saved = Math.Max(_saved, _committed);
-        if (last < saved || isShort)
+        var saved = Math.Max(_saved, _committedValue);
+        if (last < saved || lacksCommittedEntry)
         {
             var cause = Plan.HasRule("early")
                 ? "The old leader answered before a majority had a copy."

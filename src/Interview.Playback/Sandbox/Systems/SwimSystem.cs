@@ -7,6 +7,14 @@ namespace Interview.Playback.Sandbox.Systems;
 /// <summary>The SWIM membership protocol. No failure detector stays accurate through a long partition.</summary>
 internal sealed class SwimSystem(SandboxPlan plan, SandboxRun run) : SandboxSystem<SwimMessage>(plan, run)
 {
+    private const int PeriodTimer = 0;
+    private const int PingTimer = 1;
+
+    private const int AliveHue = 1;
+    private const int DeadHue = 4;
+    private const int SuspectedHue = 6;
+    private const int AnswerHue = 7;
+
     private readonly SwimMember[] _members = new SwimMember[plan.Servers];
     private readonly HashSet<int> _restarted = [];
     private readonly HashSet<int> _dead = [];
@@ -50,24 +58,24 @@ internal sealed class SwimSystem(SandboxPlan plan, SandboxRun run) : SandboxSyst
     }
 
     public override NodeAppearance GetAppearance(int self) => WithLog(
-        new("member", $"inc. {Format(_members[self].Views[self].Incarnation)}", 1),
+        new("member", $"inc. {Format(_members[self].Views[self].Incarnation)}", AliveHue),
         Servers,
         other => _members[self].Views[other].Status switch
         {
-            SwimStatus.Alive => new(Names[other], 1, Full: false),
-            SwimStatus.Suspected => new($"{Names[other]}?", 6, Full: true),
-            _ => new("✕", 4, Full: true),
+            SwimStatus.Alive => new(Names[other], AliveHue, Full: false),
+            SwimStatus.Suspected => new($"{Names[other]}?", SuspectedHue, Full: true),
+            _ => new("✕", DeadHue, Full: true),
         });
 
     public override MessageBadge GetBadge(PendingEvent flight) => (SwimMessage)flight.Message! switch
     {
-        { Kind: SwimMessageKind.Ping } => new("ping", "?", 1),
-        { Kind: SwimMessageKind.Answer } => new("answer", "✓", 7),
-        var request => new("ping request", $"{Names[request.Target]}?", 6),
+        { Kind: SwimMessageKind.Ping } => new("ping", "?", AliveHue),
+        { Kind: SwimMessageKind.Answer } => new("answer", "✓", AnswerHue),
+        var request => new("ping request", $"{Names[request.Target]}?", SuspectedHue),
     };
 
     public override string GetTimerName(int self, int timer) =>
-        timer switch { 0 => "period", 1 => "ping", _ => "suspicion" };
+        timer switch { PeriodTimer => "period", PingTimer => "ping", _ => "suspicion" };
 
     public override string DescribeCrash(int self) =>
         "The others find out when it's their turn to ping it, or by gossip.";
@@ -98,22 +106,23 @@ internal sealed class SwimSystem(SandboxPlan plan, SandboxRun run) : SandboxSyst
 
     private void ReportStatus(int self, int other, SwimStatus status)
     {
-        var judge = Names[self];
-        var judged = Names[other];
+        var observer = Names[self];
+        var subject = Names[other];
         if (status == SwimStatus.Suspected)
         {
-            Run.Narrate($"{judge} suspects {judged}.", "It got no answer for a whole period.");
+            Run.Narrate($"{observer} suspects {subject}.", "It got no answer for a whole period.");
         }
         else if (Run.IsUp(other) && !_restarted.Contains(other))
         {
             Run.ReportViolation(
                 "Only crashed members are declared dead",
-                $"{judge} declares {judged} dead, but it's alive.",
+                $"{observer} declares {subject} dead, but it's alive.",
                 "Silence and death look the same. Indirect pings and suspicion make this rare, not impossible.");
         }
         else if (_dead.Add(other))
         {
-            Run.Narrate($"{judge} declares {judged} dead.", "The suspicion wasn't refuted in time. The news spreads.");
+            Run.Narrate(
+                $"{observer} declares {subject} dead.", "The suspicion wasn't refuted in time. The news spreads.");
         }
     }
 }
