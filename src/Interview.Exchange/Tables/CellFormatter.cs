@@ -10,6 +10,12 @@ namespace Interview.Exchange.Tables;
 /// <summary>Converts a workbook's cells to the text that a spreadsheet shows.</summary>
 internal sealed class CellFormatter
 {
+    // The values of a cell's type attribute.
+    private const string SharedStringType = "s";
+    private const string BooleanType = "b";
+    private const string DateType = "d";
+    private const string NumberType = "n";
+
     private readonly NumberFormatter _numbers;
     private readonly List<CellStyle> _styles;
     private readonly List<TextRun[]> _sharedStrings;
@@ -37,7 +43,7 @@ internal sealed class CellFormatter
             return CellContent.Empty;
         }
 
-        if (type == "s")
+        if (type == SharedStringType)
         {
             return JoinRuns(_sharedStrings[int.Parse(value, CultureInfo.InvariantCulture)], style);
         }
@@ -48,10 +54,10 @@ internal sealed class CellFormatter
 
     private static List<CellStyle> ReadStyles(WorkbookStylesPart? part)
     {
-        var fonts = part?.ReadElements<Font>(depth: 2).Select(font => IsOn(font.Strike)).ToList() ?? [];
+        var isStruckByFont = part?.ReadElements<Font>(depth: 2).Select(font => IsOn(font.Strike)).ToList() ?? [];
         var formats = part?.ReadElements<CellFormats>(depth: 1).FirstOrDefault()?.Elements<CellFormat>() ?? [];
         return [.. formats.Select(format => new CellStyle(
-            format.NumberFormatId?.Value ?? 0, fonts.ElementAtOrDefault((int)(format.FontId?.Value ?? 0))))];
+            format.NumberFormatId?.Value ?? 0, isStruckByFont.ElementAtOrDefault((int)(format.FontId?.Value ?? 0))))];
     }
 
     private static bool IsOn(Strike? strike) => strike is not null && strike.Val?.Value != false;
@@ -139,17 +145,17 @@ internal sealed class CellFormatter
 
     private CellContent FormatValue(string? type, string value, uint formatId)
     {
-        if (type == "b")
+        if (type == BooleanType)
         {
             return new CellContent(value is "1" or "true" ? "TRUE" : "FALSE");
         }
 
-        if (type == "d" && DateTime.TryParse(value, CultureInfo.InvariantCulture, out var date))
+        if (type == DateType && DateTime.TryParse(value, CultureInfo.InvariantCulture, out var date))
         {
             return new CellContent(_numbers.Format(formatId, date) ?? value);
         }
 
-        if (type is "n" or null && double.TryParse(value, CultureInfo.InvariantCulture, out var number))
+        if (type is NumberType or null && double.TryParse(value, CultureInfo.InvariantCulture, out var number))
         {
             return _numbers.Format(formatId, number);
         }

@@ -18,22 +18,26 @@ internal static partial class SeparatorDetector
             .ToList();
 
         // In a tie, the character that's rarer in prose wins.
-        return "\t|;,".MaxBy(separator => Score(lines.ConvertAll(line => line.AsSpan().Count(separator) + 1)));
+        return "\t|;,".MaxBy(separator => Score(CountCells(lines, separator)));
     }
+
+    private static List<int> CountCells(List<string> lines, char separator) =>
+        lines.ConvertAll(line => line.AsSpan().Count(separator) + 1);
 
     private static int Score(List<int> cellCounts)
     {
         var belowTitle = cellCounts.SkipWhile(count => count == 1).ToList();
-        var split = belowTitle.FindAll(count => count > 1);
-        var isPunctuation = belowTitle.Count < cellCounts.Count
-            && (split.Count == 1 || split.Count * 2 <= belowTitle.Count);
-        if (split.Count == 0 || isPunctuation)
+        var splitRows = belowTitle.FindAll(count => count > 1);
+        var hasTitle = belowTitle.Count < cellCounts.Count;
+        var splitsFewRows = splitRows.Count == 1 || splitRows.Count * 2 <= belowTitle.Count;
+        var isPunctuation = hasTitle && splitsFewRows;
+        if (splitRows.Count == 0 || isPunctuation)
         {
             return 0;
         }
 
-        var rowsWithUsualCount = split.CountBy(count => count).Max(group => group.Value);
-        return split.Count + rowsWithUsualCount;
+        var rowsWithUsualCount = splitRows.CountBy(count => count).Max(group => group.Value);
+        return splitRows.Count + rowsWithUsualCount;
     }
 
     [GeneratedRegex("""(?<before>^|[\t|;,\n]) *"([^"]|"")*["]""",

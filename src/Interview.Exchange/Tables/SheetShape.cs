@@ -45,7 +45,8 @@ internal sealed class SheetShape
     private void ReadColumns(XmlReader element)
     {
         var width = double.Parse(element.GetAttribute("width") ?? "1", CultureInfo.InvariantCulture);
-        if (element.GetAttribute("hidden") is not ("1" or "true") && width > 0)
+        var isVisible = element.GetAttribute("hidden") is not ("1" or "true") && width > 0;
+        if (isVisible)
         {
             return;
         }

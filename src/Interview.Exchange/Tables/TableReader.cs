@@ -7,6 +7,9 @@ namespace Interview.Exchange.Tables;
 /// <summary>Reads CSV, TSV, pasted rows, and Excel workbooks, within the <see cref="TableLimits"/>.</summary>
 internal static class TableReader
 {
+    private const char ByteOrderMark = '\uFEFF';
+    private const char DosEndOfFile = '\u001A';
+
     /// <summary>Reads a file: one table for text, or one for each worksheet. Omits empty tables.</summary>
     /// <param name="bytes">The file.</param>
     /// <param name="warn">Receives a line number and a message if the encoding had to be guessed.</param>
@@ -49,7 +52,7 @@ internal static class TableReader
     /// <exception cref="UnreadableException">It's binary.</exception>
     public static string Normalize(string text)
     {
-        text = text.TrimStart('\uFEFF').TrimEnd('\u001A', '\0').ReplaceLineEndings("\n");
+        text = text.TrimStart(ByteOrderMark).TrimEnd(DosEndOfFile, '\0').ReplaceLineEndings("\n");
         if (text.Contains('\0', StringComparison.Ordinal))
         {
             throw new UnreadableException("This file has binary data. Save it as XLSX or CSV.");

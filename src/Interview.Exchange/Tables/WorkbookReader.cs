@@ -56,6 +56,8 @@ internal static class WorkbookReader
         var limits = new TableLimits();
         var formatter = new CellFormatter(workbook);
         var tables = new List<Table>();
+
+        // If several sheets refer to the same part, only the first is read.
         var sheets = workbook.ReadElements<Sheet>(depth: 2)
             .DistinctBy(sheet => sheet.Id?.Value is { Length: > 0 } id ? workbook.GetPartById(id) : null);
         foreach (var sheet in sheets)

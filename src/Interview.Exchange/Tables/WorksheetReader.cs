@@ -91,7 +91,8 @@ internal sealed class WorksheetReader(OpenXmlPart sheet, CellFormatter formatter
             }
             else if (cell.CellFormula is { } formula && cell.DataType?.InnerText != "str" && content.Struck.Length == 0)
             {
-                // A program that writes formulas doesn't always calculate them. "str" is an empty text as the result.
+                // A program that writes formulas doesn't always calculate them. A cell of the type "str" does have a
+                // result, which is an empty text.
                 Omit(address, $"={formula.Text}", UnusedReason.NoResult);
             }
         }

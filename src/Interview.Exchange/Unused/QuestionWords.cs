@@ -4,7 +4,8 @@ namespace Interview.Exchange.Unused;
 /// <remarks>The check knows nothing about the readers, so it also finds losses that they don't know about.</remarks>
 internal sealed class QuestionWords
 {
-    // "not" is a part of "another" by chance, but a longer word is a part of one only if markup had split them.
+    // A short word can be inside another by chance, like "not" in "another". If a longer word is inside another, markup
+    // had split the whole word in the file.
     private const int MinPartLength = 4;
 
     private readonly string _text;

@@ -72,7 +72,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     {
         var run = runs[index];
         var pick = index.ToString(CultureInfo.InvariantCulture);
-        var firstAlike = runs.TakeWhile(other => other != run && !ShowSameResult(other, run)).Count();
+        var firstIndexWithSameResult = runs.TakeWhile(other => other != run && !ShowSameResult(other, run)).Count();
         var label = run.Label.Length > 0 ? run.Label : $"Option {index + 1}";
         return new AnswerTab(label, question.Options[index].IsRight)
         {
@@ -80,7 +80,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
             Response = pick,
             Text = question.Options[index].Text,
             Grade = question.Mark(pick),
-            WidgetKey = firstAlike.ToString(CultureInfo.InvariantCulture),
+            WidgetKey = firstIndexWithSameResult.ToString(CultureInfo.InvariantCulture),
             Try = tries.FindLastIndex(response => response.Split(',').Contains(pick, StringComparer.Ordinal)),
         };
     }

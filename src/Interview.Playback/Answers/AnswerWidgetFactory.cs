@@ -19,7 +19,7 @@ using Interview.Simulation.Scenarios;
 namespace Interview.Playback.Answers;
 
 /// <summary>Creates the widget for an answer's run, in the question's words.</summary>
-/// <remarks>It's read-only. Its page URL leads to where the run can be changed, and is empty if it can't.</remarks>
+/// <remarks>The widget is read-only. Its URL is that of the page where the run can be changed, or empty.</remarks>
 /// <param name="isFinal">Whether the last try is over. Until then, the widget offers no hint of the fix.</param>
 internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, AnswerTab tab, bool isFinal)
 {
@@ -62,11 +62,11 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
         }
 
         var actual = (ScenarioSetup)Verdict.Evidence.Setup;
-        var other = (ScenarioSetup)whatIf.Cases.First(setup => setup.Case == actual.Case);
+        var hypothetical = (ScenarioSetup)whatIf.Cases.First(setup => setup.Case == actual.Case);
         return new RunComparison(
             headline.Split('\n')[0],
-            CreateHalf("What happens", actual.Link, other.Link),
-            CreateHalf("This answer would need", other.Link, actual.Link),
+            CreateHalf("What happens", actual.Link, hypothetical.Link),
+            CreateHalf("This answer would need", hypothetical.Link, actual.Link),
             $"/scenarios/{actual.Link}");
     }
 

@@ -89,7 +89,7 @@ internal sealed class ElectionSceneBuilder(ElectionCheck check)
             return new Bar(index, from, End, "down", Look: SceneStyle.Paused);
         }
 
-        var leaders = _steps[^1].After.Nodes.Count(node => node is RaftServer { Role: RaftRole.Leader });
+        var finalLeaderCount = _steps[^1].After.Nodes.Count(node => node is RaftServer { Role: RaftRole.Leader });
         var votes = BitOperations.PopCount(server.Votes);
         var bar = new Bar(index, from, End, "", Hue: Math.Max(0, server.VotedFor));
         return server switch
@@ -97,7 +97,7 @@ internal sealed class ElectionSceneBuilder(ElectionCheck check)
             { Role: RaftRole.Leader } => bar with
             {
                 Text = $"leads term {server.Term}|leads",
-                Look = leaders > 1 ? SceneStyle.Wrong : SceneStyle.Filled,
+                Look = finalLeaderCount > 1 ? SceneStyle.Wrong : SceneStyle.Filled,
             },
             { Role: RaftRole.Candidate } => bar with { Text = $"candidate, {votes} of 3 votes|candidate|{votes} of 3" },
             { VotedFor: < 0 } => bar with { Text = "has no vote|forgot|?", Look = SceneStyle.Wrong },

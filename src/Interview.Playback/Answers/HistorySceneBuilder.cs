@@ -77,7 +77,7 @@ internal sealed class HistorySceneBuilder
     private void AddValues(LanesScene scene, ImmutableArray<int> order)
     {
         var value = _setup.Initial;
-        var since = scene.Begin;
+        var valueStart = scene.Begin;
         var instant = 0.0;
         foreach (var (position, index) in order.Index())
         {
@@ -88,12 +88,12 @@ internal sealed class HistorySceneBuilder
             scene.Arrows.Add(new Arrow(_clients.IndexOf(operation.Client), RegisterLane, instant, instant));
             if (operation.Input.Verb == Verb.Write)
             {
-                scene.Bars.Add(new Bar(RegisterLane, since, instant, value, Hue: 4, SceneStyle.Filled));
+                scene.Bars.Add(new Bar(RegisterLane, valueStart, instant, value, Hue: 4, SceneStyle.Filled));
                 value = operation.Input.Value;
-                since = instant;
+                valueStart = instant;
             }
         }
 
-        scene.Bars.Add(new Bar(RegisterLane, since, scene.End, value, Hue: 0, SceneStyle.Filled));
+        scene.Bars.Add(new Bar(RegisterLane, valueStart, scene.End, value, Hue: 0, SceneStyle.Filled));
     }
 }

@@ -15,8 +15,8 @@ namespace Interview.Playback.Answers;
 
 /// <summary>Creates the picture that a question shows before it's answered.</summary>
 /// <remarks>
-/// Unless its author asks for more, it has only what all options' runs start from, so it's the same whichever one is
-/// correct. It's built from those parts, so the page's source has no outcome either.
+/// Unless the question's author asks for more, the picture has only what all options' runs start from, so it's the same
+/// whichever option is correct. It's built from those parts alone, so the page's source has no outcome either.
 /// </remarks>
 internal sealed class SituationFactory(QuestionBank bank, Question question)
 {

@@ -15,7 +15,7 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
 
     private const int ArrowheadSize = 9;
 
-    /// <summary>Other arrows are farther from a label than its own, so that it's clear whose it is.</summary>
+    /// <summary>The space between a label and other arrows, so that it's clear which arrow it belongs to.</summary>
     private const int Clearance = 10;
 
     /// <summary>If the label doesn't fit on the shortest route, it often fits on one that starts up or down.</summary>
@@ -28,7 +28,8 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
     ];
 
     private readonly ArrowRouter _router = new(columns.Lines, rows.Lines, boxes);
-    private readonly List<Rectangle> _covered = [.. boxes.Select(box => Rectangle.Inflate(box, 4 - Clearance, 2))];
+    private readonly List<Rectangle> _occupiedAreas =
+        [.. boxes.Select(box => Rectangle.Inflate(box, 4 - Clearance, 2))];
 
     /// <summary>How far a label can extend beyond the outermost parts.</summary>
     public required int Overhang { get; init; }
@@ -70,12 +71,13 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
         }
 
         _router.Reserve(route);
-        _covered.AddRange(DiagramBounds.GetSegmentBoxes(route.Corners, 2));
-        _covered.Add(DiagramBounds.GetBox(route.Corners[^1], route.Corners[^1], 6));
+        var tip = route.Corners[^1];
+        _occupiedAreas.AddRange(DiagramBounds.GetSegmentBoxes(route.Corners, margin: 2));
+        _occupiedAreas.Add(DiagramBounds.GetBox(tip, tip, margin: 6));
         if (label is { IsEmpty: false } area)
         {
             _router.Avoid(Rectangle.Inflate(area, Clearance, 0));
-            _covered.Add(area);
+            _occupiedAreas.Add(area);
         }
 
         return new PlacedArrow(arrow, [.. route.Corners], label ?? Rectangle.Empty);
@@ -112,7 +114,7 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
         var left = boxes.Min(box => box.Left) - Overhang;
         var right = boxes.Max(box => box.Right) + Overhang;
         var size = new Size(width, DiagramTextMetrics.LineHeight);
-        var legs = DiagramBounds.GetSegmentBoxes(line, 0).ToArray();
+        var legs = DiagramBounds.GetSegmentBoxes(line, margin: 0).ToArray();
         foreach (var leg in legs.OrderByDescending(leg => leg.Width + leg.Height))
         {
             foreach (var corner in ListLabelCorners(leg, size))
@@ -129,17 +131,19 @@ internal sealed class ArrowPlacer(MockDiagram diagram, Rectangle[] boxes, GridTr
         return null;
     }
 
-    private bool IsCovered(Rectangle place) => _covered.Any(Rectangle.Inflate(place, Clearance - 2, 0).IntersectsWith);
+    private bool IsCovered(Rectangle place) =>
+        _occupiedAreas.Any(Rectangle.Inflate(place, Clearance - 2, 0).IntersectsWith);
 
     private static bool TouchesOtherLeg(Rectangle place, Rectangle ownLeg, Rectangle[] legs) =>
         legs.Any(leg => leg != ownLeg && Rectangle.Inflate(leg, 3, 3).IntersectsWith(place));
 
-    /// <summary>Next to a segment if possible, otherwise on it.</summary>
+    /// <summary>Lists the possible top left corners of a label beside or on a segment, best first.</summary>
     private static Point[] ListLabelCorners(Rectangle leg, Size size)
     {
         var x = GetCenter(leg).X - (size.Width / 2);
         var y = GetCenter(leg).Y - (size.Height / 2);
-        if (leg.Height > 2 * DiagramTextMetrics.LineHeight)
+        var isLongVerticalLeg = leg.Height > 2 * DiagramTextMetrics.LineHeight;
+        if (isLongVerticalLeg)
         {
             return [new(leg.X + LabelGap, y), new(leg.X - LabelGap - size.Width, y), new(x, y)];
         }

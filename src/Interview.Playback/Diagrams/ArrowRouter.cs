@@ -21,14 +21,15 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
 
     private static readonly Size[] Directions = [new(1, 0), new(0, 1), new(-1, 0), new(0, -1)];
 
+    /// <summary>For each track intersection, row by row, the index of the box that contains it, or -1.</summary>
     private readonly int[] _boxAt =
     [
         .. from y in ys from x in xs select boxes.ToList().FindIndex(box => box.Contains(x, y)),
     ];
 
     /// <summary>For each track intersection, one bit per direction whose adjacent segment is occupied.</summary>
-    private readonly int[] _taken = new int[xs.Length * ys.Length];
-    private readonly bool[] _isPassed = new bool[xs.Length * ys.Length];
+    private readonly int[] _blockedDirections = new int[xs.Length * ys.Length];
+    private readonly bool[] _hasArrow = new bool[xs.Length * ys.Length];
 
     public static bool IsHorizontal(int direction) => direction is Right or Left;
 
@@ -64,7 +65,7 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
 
             seen[seenIndex] = true;
             EnqueueNeighbor(queue, path, path.Direction, to);
-            if (!_isPassed[path.Node])
+            if (!_hasArrow[path.Node])
             {
                 EnqueueNeighbor(queue, path, TurnClockwise(path.Direction), to);
                 EnqueueNeighbor(queue, path, TurnCounterclockwise(path.Direction), to);
@@ -80,7 +81,7 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
         foreach (var (node, direction) in route.Stretches)
         {
             BlockEdge(node, direction);
-            _isPassed[node] = true;
+            _hasArrow[node] = true;
         }
     }
 
@@ -92,7 +93,7 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
             for (var direction = Right; direction <= Down; direction++)
             {
                 if (FindNeighbor(node, direction) is { } next
-                    && DiagramBounds.GetBox(GetPoint(node), GetPoint(next), 2).IntersectsWith(area))
+                    && DiagramBounds.GetBox(GetPoint(node), GetPoint(next), margin: 2).IntersectsWith(area))
                 {
                     BlockEdge(node, direction);
                 }
@@ -124,7 +125,7 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
         {
             cost += GetOffsetCost(next, direction);
         }
-        else if (_isPassed[next])
+        else if (_hasArrow[next])
         {
             cost += CrossingCost;
         }
@@ -184,12 +185,12 @@ internal sealed class ArrowRouter(int[] xs, int[] ys, IReadOnlyList<Rectangle> b
         _ => GetPoint(inside.Node) with { Y = box.Top },
     };
 
-    private bool IsEdgeBlocked(int node, int direction) => (_taken[node] & (1 << direction)) != 0;
+    private bool IsEdgeBlocked(int node, int direction) => (_blockedDirections[node] & (1 << direction)) != 0;
 
     private void BlockEdge(int node, int direction)
     {
-        _taken[node] |= 1 << direction;
-        _taken[FindNeighbor(node, direction)!.Value] |= 1 << Reverse(direction);
+        _blockedDirections[node] |= 1 << direction;
+        _blockedDirections[FindNeighbor(node, direction)!.Value] |= 1 << Reverse(direction);
     }
 
     private int? FindNeighbor(int node, int direction)

@@ -14,6 +14,9 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
     private const int FinalistCount = 5;
     private const int MaxSpread = 3;
     private const int Padding = 4;
+    private const int ColumnGapPerSpread = 12;
+    private const int RowGapPerSpread = 14;
+    private const int LabelPadding = 20;
 
     // Layouts are ranked by their routing cost, plus their placement's cost and their height with these weights.
     private const int PlacementCostWeight = 30;
@@ -84,9 +87,10 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
         // Labels can use the width of the columns that a small diagram leaves empty.
         var spare = (screen.Columns - 1 - lastColumn) * (screen.PartWidth + screen.ColumnGap);
         var columnSpread = spread / 2;
-        var columnGaps = Enumerable.Range(0, lastColumn).Select(column => GetGapAfter(column) + (12 * columnSpread));
+        var columnGaps = Enumerable.Range(0, lastColumn)
+            .Select(column => GetGapAfter(column) + (ColumnGapPerSpread * columnSpread));
         var columns = GridTracks.Compute(size.Width, [.. columnGaps], perGap: columnSpread + 1);
-        var rowGaps = Enumerable.Repeat(screen.RowGap + (14 * spread), lastRow);
+        var rowGaps = Enumerable.Repeat(screen.RowGap + (RowGapPerSpread * spread), lastRow);
         var rows = GridTracks.Compute(size.Height, [.. rowGaps], perGap: spread + 1);
         Rectangle[] boxes = [.. cells.Select(at => new Rectangle(new(columns.Starts[at.X], rows.Starts[at.Y]), size))];
         var overhang = columns.Starts.Length == 1 ? Padding + (spare / 2) : Padding;
@@ -96,13 +100,16 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
         return (layout, arrowPlacer.Cost);
 
         int GetGapAfter(int column) => diagram.Arrows
-            .Where(arrow => cells[arrow.From].Y == cells[arrow.To].Y
-                && cells[arrow.From].X + cells[arrow.To].X == (2 * column) + 1)
-            .Select(arrow => DiagramTextMetrics.MeasureWidest(arrow.Mentions) + 20)
+            .Where(arrow => IsCenteredOnGap(cells[arrow.From], cells[arrow.To], column))
+            .Select(arrow => DiagramTextMetrics.MeasureWidest(arrow.Mentions) + LabelPadding)
             .Select(gap => screen.IsWide ? gap : Math.Min(gap, screen.ColumnGap + spare))
             .Append(screen.ColumnGap)
             .Max();
     }
+
+    /// <summary>Whether two cells share a row, and the gap after a column is halfway between them.</summary>
+    private static bool IsCenteredOnGap(Point from, Point to, int column) =>
+        from.Y == to.Y && from.X + to.X == (2 * column) + 1;
 
     /// <summary>Every part is as large as the one with the most text.</summary>
     private static Size ComputePartSize(MockDiagram diagram, DiagramViewport screen, ImmutableArray<string>[] names)

@@ -19,14 +19,14 @@ internal static class DiagramShapes
         var rim = Invariant($"a{w / 2.0} 6 0 0 1");
         return part.Part.Shape switch
         {
-            PartShape.Client => BuildRoundedBox(part.Box, 22),
-            PartShape.External => BuildRoundedBox(part.Box, 2),
+            PartShape.Client => BuildRoundedBox(part.Box, radius: 22),
+            PartShape.External => BuildRoundedBox(part.Box, radius: 2),
             PartShape.Database => Invariant($"M{x} {y + 6}{rim} {w} 0v{h - 12}{rim} {-w} 0zm{w} 0{rim} {-w} 0"),
-            PartShape.Queue => BuildRoundedBox(part.Box, 6)
+            PartShape.Queue => BuildRoundedBox(part.Box, radius: 6)
                 + Invariant($"M{x + 5} {y + 10}v{h - 20}m4 0v{20 - h}m{w - 18} 0v{h - 20}m4 0v{20 - h}"),
-            PartShape.Cache => BuildRoundedBox(new Rectangle(x, y + 5, w - 5, h - 5), 10)
+            PartShape.Cache => BuildRoundedBox(new Rectangle(x, y + 5, w - 5, h - 5), radius: 10)
                 + Invariant($"M{x + 6} {y + 5}q2-5 9-5h{w - 25}q10 0 10 10v{h - 25}q0 7-5 9v{16 - h}q0-10-10-10z"),
-            _ => BuildRoundedBox(part.Box, 10),
+            _ => BuildRoundedBox(part.Box, radius: 10),
         };
     }
 
@@ -61,18 +61,19 @@ internal static class DiagramShapes
         return $"M{FormatPoint(tip + back)} {FormatPoint(foot + side)} {FormatPoint(foot - side)}z";
     }
 
+    /// <summary>Moves a point toward another one, at most halfway.</summary>
     private static Point MoveToward(Point from, Point to, int maxDistance) =>
         from + new Size(
             Math.Clamp((to.X - from.X) / 2, -maxDistance, maxDistance),
             Math.Clamp((to.Y - from.Y) / 2, -maxDistance, maxDistance));
 
-    private static string BuildRoundedBox(Rectangle box, int r)
+    private static string BuildRoundedBox(Rectangle box, int radius)
     {
-        var w = box.Width - (2 * r);
-        var h = box.Height - (2 * r);
-        var arc = Invariant($"a{r} {r} 0 0 1");
-        return Invariant($"M{box.X + r} {box.Y}h{w}{arc} {r} {r}v{h}{arc} {-r} {r}")
-            + Invariant($"h{-w}{arc} {-r} {-r}v{-h}{arc} {r} {-r}z");
+        var w = box.Width - (2 * radius);
+        var h = box.Height - (2 * radius);
+        var arc = Invariant($"a{radius} {radius} 0 0 1");
+        return Invariant($"M{box.X + radius} {box.Y}h{w}{arc} {radius} {radius}v{h}{arc} {-radius} {radius}")
+            + Invariant($"h{-w}{arc} {-radius} {-radius}v{-h}{arc} {radius} {-radius}z");
     }
 
     private static string FormatPoint(Point point) => Invariant($"{point.X} {point.Y}");

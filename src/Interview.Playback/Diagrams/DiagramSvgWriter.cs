@@ -44,15 +44,15 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
     private void WriteLabel(PlacedArrow arrow)
     {
         var label = arrow.Label;
-        var beside = DiagramBounds.GetSegmentBoxes(arrow.Line, 0)
+        var verticalLegXs = DiagramBounds.GetSegmentBoxes(arrow.Line, margin: 0)
             .Where(leg => leg.Width == 0 && leg.Top <= label.Top && leg.Bottom >= label.Bottom)
             .Select(leg => leg.X).ToArray();
         var baseline = label.Bottom - 3;
-        if (beside.Contains(label.Left - ArrowPlacer.LabelGap))
+        if (verticalLegXs.Contains(label.Left - ArrowPlacer.LabelGap))
         {
             WriteText(arrow.Arrow.Mentions, label.Left, baseline, " starts");
         }
-        else if (beside.Contains(label.Right + ArrowPlacer.LabelGap))
+        else if (verticalLegXs.Contains(label.Right + ArrowPlacer.LabelGap))
         {
             WriteText(arrow.Arrow.Mentions, label.Right, baseline, " ends");
         }
@@ -68,7 +68,7 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
         OpenGroup($"node {part.Shape.ToString().ToLowerInvariant()}", part.Mentions, isMarked);
         _svg.Append(Invariant($"<path d=\"{DiagramShapes.BuildPath(placed)}\"/>"));
 
-        // A name is in the middle while there is no note, and moves up for one.
+        // The name is centered while the part has no note, and moves up when a note appears.
         var offset = GetTextOffset(part.Shape);
         var nameHeight = lines.Length * DiagramTextMetrics.LineHeight;
         var x = box.X + (box.Width / 2) + offset.X;
@@ -115,8 +115,8 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
             return;
         }
 
-        var all = view.CanGrow ? mentions.Select(mention => mention.Words) : [GetTextAt(mentions, view.Step)];
-        foreach (var words in all.Distinct(StringComparer.Ordinal).Where(words => words.Length > 0))
+        var texts = view.CanGrow ? mentions.Select(mention => mention.Words) : [GetTextAt(mentions, view.Step)];
+        foreach (var words in texts.Distinct(StringComparer.Ordinal).Where(words => words.Length > 0))
         {
             _svg.Append(Invariant($"<text class=\"note{anchor}\" x=\"{x}\" y=\"{y}\""))
                 .Append(FormatStateAttributes(step => GetTextAt(mentions, step) == words ? 's' : 'l'))

@@ -10,6 +10,7 @@ internal static class DiagramTextMetrics
 
     private const double NameSize = 13;
     private const double NoteSize = 11.5;
+    private const char FirstCjkCharacter = '\u2e80';
 
     public static int MeasureName(string text) => MeasureText(text, NameSize);
 
@@ -44,7 +45,7 @@ internal static class DiagramTextMetrics
     {
         'i' or 'j' or 'l' or 'I' or ' ' or '.' or ',' or ':' or '\'' => 0.28,
         'f' or 'r' or 't' or '/' or '-' or '1' => 0.4,
-        'm' or 'w' or 'M' or 'W' or '%' or > '\u2e7f' => 0.94,
+        'm' or 'w' or 'M' or 'W' or '%' or >= FirstCjkCharacter => 0.94,
         >= 'A' and <= 'Z' => 0.7,
         >= 'a' and <= 'z' => 0.59,
         _ => 0.64,

@@ -13,12 +13,16 @@ internal sealed class GridPlacer
 {
     private const int SwapCount = 2400;
     private const int MinCells = 12;
+    private const int NoPart = -1;
+    private const int CrossingCost = 3;
+    private const double FinalTemperature = 0.3;
+    private const double TemperatureDrop = 2.7;
 
     private readonly MockDiagram _diagram;
     private readonly DiagramViewport _viewport;
     private readonly bool[] _isLabeled;
-    private readonly Point[] _cells;
-    private readonly int[] _parts;
+    private readonly Point[] _cellByPart;
+    private readonly int[] _partByCell;
     private uint _randomState;
 
     private GridPlacer(MockDiagram diagram, DiagramViewport screen, int seed)
@@ -27,12 +31,12 @@ internal sealed class GridPlacer
         _viewport = screen;
         _randomState = (uint)seed;
         _isLabeled = [.. diagram.Arrows.Select(arrow => DiagramTextMetrics.MeasureWidest(arrow.Mentions) > 0)];
-        _cells = new Point[diagram.Parts.Length];
+        _cellByPart = new Point[diagram.Parts.Length];
 
         // Every third try has two spare cells, even if that takes one more row.
         var spareCells = seed % 3 == 2 ? 2 : 0;
         var rows = (diagram.Parts.Length + spareCells + screen.Columns - 1) / screen.Columns;
-        _parts = [.. Enumerable.Repeat(-1, Math.Max(rows * screen.Columns, MinCells))];
+        _partByCell = [.. Enumerable.Repeat(NoPart, Math.Max(rows * screen.Columns, MinCells))];
         foreach (var (cell, part) in SortByLayer(diagram).Index())
         {
             Assign(part, cell);
@@ -56,13 +60,14 @@ internal sealed class GridPlacer
 
     private static List<int> SortByLayer(MockDiagram diagram)
     {
-        var all = Enumerable.Range(0, diagram.Parts.Length).ToArray();
-        var order = all.Where(part => diagram.Arrows.All(arrow => arrow.To != part)).ToList();
-        for (var i = 0; i < all.Length; i++)
+        // This is a breadth-first search from the parts that no arrow points to.
+        var parts = Enumerable.Range(0, diagram.Parts.Length).ToArray();
+        var order = parts.Where(part => diagram.Arrows.All(arrow => arrow.To != part)).ToList();
+        for (var i = 0; i < parts.Length; i++)
         {
             if (i == order.Count)
             {
-                order.Add(all.Except(order).First());
+                order.Add(parts.Except(order).First());
             }
 
             var next = diagram.Arrows.Where(arrow => arrow.From == order[i]).Select(arrow => arrow.To);
@@ -75,13 +80,15 @@ internal sealed class GridPlacer
     private (Point[] Cells, double Cost) Improve()
     {
         var cost = ComputeCost(double.MaxValue);
-        var best = (Cells: _cells.ToArray(), Cost: cost);
+        var best = (Cells: _cellByPart.ToArray(), Cost: cost);
         for (var trade = 0; trade < SwapCount; trade++)
         {
-            var first = GetIndex(_cells[GetRandom(_cells.Length)]);
-            var other = GetRandom(_parts.Length);
+            var first = GetIndex(_cellByPart[GetRandom(_cellByPart.Length)]);
+            var other = GetRandom(_partByCell.Length);
             Swap(first, other);
-            var temperature = 0.3 + (2.7 * (SwapCount - trade) / SwapCount);
+
+            // A swap may raise the cost by a random amount, which shrinks as the temperature falls.
+            var temperature = FinalTemperature + (TemperatureDrop * (SwapCount - trade) / SwapCount);
             var limit = cost - (temperature * Math.Log((GetRandom(1000) + 1) / 1000.0));
             var newCost = ComputeCost(limit);
             if (newCost > limit)
@@ -93,7 +100,7 @@ internal sealed class GridPlacer
             cost = newCost;
             if (cost < best.Cost)
             {
-                best = (_cells.ToArray(), cost);
+                best = (_cellByPart.ToArray(), cost);
             }
         }
 
@@ -104,7 +111,7 @@ internal sealed class GridPlacer
     private double ComputeCost(double limit)
     {
         var cost = 0.0;
-        for (var i = 0; i < _cells.Length; i++)
+        for (var i = 0; i < _cellByPart.Length; i++)
         {
             cost += ComputePositionCost(i);
         }
@@ -116,7 +123,8 @@ internal sealed class GridPlacer
 
         for (var i = 0; i < _isLabeled.Length && cost <= limit; i++)
         {
-            cost += 3 * CountCrossings(_cells[_diagram.Arrows[i].From], _cells[_diagram.Arrows[i].To]);
+            var arrow = _diagram.Arrows[i];
+            cost += CrossingCost * CountCrossings(_cellByPart[arrow.From], _cellByPart[arrow.To]);
         }
 
         return cost;
@@ -125,7 +133,7 @@ internal sealed class GridPlacer
     private double ComputePositionCost(int part)
     {
         // People read from the top left, so requests begin there.
-        var cell = _cells[part];
+        var cell = _cellByPart[part];
         var along = _viewport.IsWide ? cell.X : cell.Y;
         var across = _viewport.IsWide ? cell.Y : cell.X;
         var cost = 0.0;
@@ -144,8 +152,8 @@ internal sealed class GridPlacer
 
     private double ComputeArrowCost(int index)
     {
-        var from = _cells[_diagram.Arrows[index].From];
-        var to = _cells[_diagram.Arrows[index].To];
+        var from = _cellByPart[_diagram.Arrows[index].From];
+        var to = _cellByPart[_diagram.Arrows[index].To];
         var right = to.X - from.X;
         var down = to.Y - from.Y;
         var length = Math.Abs(right) + Math.Abs(down);
@@ -207,8 +215,8 @@ internal sealed class GridPlacer
         var count = 0;
         for (var i = 0; i < _isLabeled.Length; i++)
         {
-            var start = _cells[_diagram.Arrows[i].From];
-            var end = _cells[_diagram.Arrows[i].To];
+            var start = _cellByPart[_diagram.Arrows[i].From];
+            var end = _cellByPart[_diagram.Arrows[i].To];
             var isCrossed = ComputeSide(from, to, start) * ComputeSide(from, to, end) < 0
                 && ComputeSide(start, end, from) * ComputeSide(start, end, to) < 0;
             if (isCrossed)
@@ -220,6 +228,7 @@ internal sealed class GridPlacer
         return count;
     }
 
+    /// <summary>The cross product, whose sign says on which side of a line a point is.</summary>
     private static int ComputeSide(Point from, Point to, Point point) =>
         ((to.X - from.X) * (point.Y - from.Y)) - ((to.Y - from.Y) * (point.X - from.X));
 
@@ -228,7 +237,7 @@ internal sealed class GridPlacer
     {
         for (var at = from; at != to;)
         {
-            if (at != from && _parts[GetIndex(at)] >= 0)
+            if (at != from && _partByCell[GetIndex(at)] >= 0)
             {
                 return false;
             }
@@ -248,17 +257,17 @@ internal sealed class GridPlacer
 
     private void Swap(int first, int other)
     {
-        var part = _parts[first];
-        Assign(_parts[other], first);
+        var part = _partByCell[first];
+        Assign(_partByCell[other], first);
         Assign(part, other);
     }
 
     private void Assign(int part, int cell)
     {
-        _parts[cell] = part;
+        _partByCell[cell] = part;
         if (part >= 0)
         {
-            _cells[part] = new Point(cell % _viewport.Columns, cell / _viewport.Columns);
+            _cellByPart[part] = new Point(cell % _viewport.Columns, cell / _viewport.Columns);
         }
     }
 

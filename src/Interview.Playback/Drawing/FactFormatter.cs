@@ -15,7 +15,7 @@ internal static class FactFormatter
         var other => other.Text,
     };
 
-    /// <summary>Formats a fraction of one as a percentage.</summary>
+    /// <summary>Formats a number with its unit, or as a percentage if it has no unit and is between 0 and 1.</summary>
     private static string FormatNumber(double number, FactDefinition definition) =>
         definition.Unit.Length == 0 && number is > 0 and < 1
             ? Prose.FormatPercent(number)

@@ -8,6 +8,11 @@ internal static class Prose
     private const int SignificantDigits = 3;
     private const int MaxDigits = 12;
 
+    // The lengths of time units, in seconds.
+    private const int Minute = 60;
+    private const int Hour = 60 * Minute;
+    private const int Day = 24 * Hour;
+
     /// <summary>Formats a number for prose, such as "12,010" or "0.163".</summary>
     public static string FormatNumber(double number) => FormatRounded(number, number);
 
@@ -58,11 +63,11 @@ internal static class Prose
     public static string FormatTime(double seconds) => seconds switch
     {
         > 0 and < 1 => $"{FormatNumber(seconds * 1000)} ms",
-        < 120 => FormatCount(seconds, "second"),
-        < 600 when seconds % 60 != 0 => FormatCount(seconds, "second"),
-        < 7200 => FormatCount(seconds / 60, "minute"),
-        < 172_800 => FormatCount(seconds / 3600, "hour"),
-        _ => FormatCount(seconds / 86_400, "day"),
+        < 2 * Minute => FormatCount(seconds, "second"),
+        < 10 * Minute when seconds % Minute != 0 => FormatCount(seconds, "second"),
+        < 2 * Hour => FormatCount(seconds / Minute, "minute"),
+        < 2 * Day => FormatCount(seconds / Hour, "hour"),
+        _ => FormatCount(seconds / Day, "day"),
     };
 
     /// <summary>Formats an interval, such as "every second" or "every 5 seconds".</summary>
@@ -71,6 +76,7 @@ internal static class Prose
 
     public static string Capitalize(string words) => char.ToUpperInvariant(words[0]) + words[1..];
 
+    /// <summary>Formats a number with as many decimals as the measure needs to show its significant digits.</summary>
     private static string FormatRounded(double number, double measure)
     {
         var digits = measure == 0 ? 0 : SignificantDigits - 1 - (int)Math.Floor(Math.Log10(Math.Abs(measure)));

@@ -105,6 +105,7 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
 
     private Moment NarrateLock(RunEvent runEvent, string who)
     {
+        // The event's text ends with the account's letter and a period.
         var account = $"{Row.Label} {char.ToUpperInvariant(runEvent.Text[^2])}";
         _holders[account] = who;
         return CreateStep(

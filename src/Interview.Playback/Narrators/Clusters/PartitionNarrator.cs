@@ -176,9 +176,11 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
         var wasCut = cuts.Remove(nodesBefore);
         if (!wasCut)
         {
-            cuts = [nodesBefore, .. cuts.OrderBy(cut => Math.Abs(cut - nodesBefore)).TakeLast(1)];
+            var farthestCut = cuts.OrderBy(cut => Math.Abs(cut - nodesBefore)).TakeLast(1);
+            cuts = [nodesBefore, .. farthestCut];
         }
 
+        // These are the ends of sides A and B. A side without a cut after it ends at the last server.
         int[] ends = [.. cuts.Order(), Servers.Length, Servers.Length];
         var nodes = Servers[(nodesBefore - 1)..(nodesBefore + 1)];
         var verb = wasCut ? "Reconnect" : "Cut";

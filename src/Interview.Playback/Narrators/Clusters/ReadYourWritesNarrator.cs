@@ -77,11 +77,7 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
             $"Leader, {JoinNames(Replicas)}: old");
         yield return NarrateWrite(lag);
         var reads = GetEvents(TraceEventKind.Receive, "client").Where(runEvent => runEvent.Mentions("sees")).ToArray();
-        var narrated = reads.Where(
-            (runEvent, index) => index == 0
-                || Classify(runEvent) != Classify(reads[index - 1])
-                || runEvent.Seconds == lag)
-            .ToList();
+        var narrated = reads.Where((read, index) => DiffersFromPrevious(reads, index) || read.Seconds == lag).ToList();
         var firstAfterCopy = narrated.Find(runEvent => runEvent.Seconds >= lag);
         foreach (var read in narrated)
         {
@@ -197,6 +193,9 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
         "position-token" => "A replica that doesn't have your last write yet forwards your read to the leader.",
         _ => "So do all your reads.",
     };
+
+    private static bool DiffersFromPrevious(RunEvent[] reads, int index) =>
+        index == 0 || Classify(reads[index]) != Classify(reads[index - 1]);
 
     private static (bool IsOld, bool IsFromLeader) Classify(RunEvent read) =>
         (read.Mentions("old"), read.Cause!.Lane == "leader");

@@ -38,6 +38,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
 
     private string[] Servers => CreateNames("S", Model.Servers);
 
+    /// <summary>The servers that are down. A selection of S1 or S2 is ignored: each has its own fault.</summary>
     private DownReplicas Down => field ??= DownReplicas.Parse(
         string.Join('.', Selection.Split('.').Where(number => number is not ("1" or "2"))), Model.Servers, Model.Down);
 
@@ -81,7 +82,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
             $"{Prose.Capitalize(Client.WithArticle)} needs a yes from {GetFact("majority")} of them. "
                 + $"The TTL is {Prose.FormatTime(GetInt("ttl") / 1000.0)}.",
             $"{JoinNames(ModelServers[..Model.Live])}: free", $"{JoinNames(ModelServers[Model.Live..])} down");
-        var counts = Events.First(runEvent => runEvent.Event.Name == "counts its grants");
+        var grantsCounted = Events.First(runEvent => runEvent.Event.Name == "counts its grants");
         if (GetFact("acquired") == 0)
         {
             yield return CreateStep(
@@ -95,7 +96,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
         }
 
         yield return CreateStep(
-            counts,
+            grantsCounted,
             $"{GetFact("first-grants")} servers say yes, so {Client} 1 has the lock.",
             $"It's good for another {Prose.FormatTime(GetFact("validity") / 1000)}.",
             BuildLockActions(1, "has lock"));

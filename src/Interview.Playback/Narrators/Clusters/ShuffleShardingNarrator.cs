@@ -7,6 +7,9 @@ namespace Interview.Playback.Narrators.Clusters;
 
 internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
 {
+    /// <summary>The index of tenant A, whose request crashes its servers.</summary>
+    private const int BadTenant = 0;
+
     private TenantShards Shards => field ??= new TenantShards(Settings);
 
     private string[] Tenants => [.. Run.Trace.Lanes.Where(lane => lane.Role == "tenant").Select(lane => lane.Id)];
@@ -46,7 +49,7 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var dead = GetServers(0);
+        var dead = GetServers(BadTenant);
         var states = Events.Where(runEvent => runEvent["state"] is not null).ToArray();
         yield return CreateStep(
             null,
@@ -64,7 +67,7 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
             GetEvents(TraceEventKind.Crash)[^1],
             "A request from tenant A crashes every server that it reaches.",
             "Its retries make sure that it reaches all of A's servers.",
-            $"{Tenants[0]} -> {JoinNames(dead)}: bad", $"{JoinNames(dead)} down", $"{Tenants[0]}: bad");
+            $"{Tenants[BadTenant]} -> {JoinNames(dead)}: bad", $"{JoinNames(dead)} down", $"{Tenants[BadTenant]}: bad");
         yield return CreateStep(
             null,
             $"Requests fail for {Odds} of the other tenants, which is {GoalComparison} your 5%.",
@@ -74,7 +77,7 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
             [
                 .. states.SelectMany(
                     (runEvent, index) => BuildRequestActions(runEvent.Lane, GetServers(index + 1), runEvent["state"]!)),
-                $"{Tenants[0]}: bad{MarkWrong(!InvariantHolds)}",
+                $"{Tenants[BadTenant]}: bad{MarkWrong(!InvariantHolds)}",
             ]);
     }
 
@@ -86,8 +89,8 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
 
     private string[] BuildRequestActions(string tenant, string[] servers, string state) =>
     [
-        $"{tenant} -x {JoinNames(servers.Intersect(GetServers(0), StringComparer.Ordinal))}:",
-        $"{tenant} -> {JoinNames(servers.Except(GetServers(0), StringComparer.Ordinal))}:",
+        $"{tenant} -x {JoinNames(servers.Intersect(GetServers(BadTenant), StringComparer.Ordinal))}:",
+        $"{tenant} -> {JoinNames(servers.Except(GetServers(BadTenant), StringComparer.Ordinal))}:",
         $"{tenant}: {state}{MarkWrong(!InvariantHolds && (state is "down" or "errors"))}",
     ];
 

@@ -15,7 +15,7 @@ internal sealed class StaleLeaderNarrator : ClusterSceneNarrator
 
     protected override string Stage => $"Reader | Writer / S1 (leader) | {JoinRow(Minority.Skip(1).Concat(Majority))}";
 
-    /// <summary>Stops before the election. Whether S1 still leads after it is what a question may ask.</summary>
+    /// <summary>Stops before the election, because a question may ask whether S1 still leads after it.</summary>
     protected override int StartMoments => 1;
 
     private string[] Minority => HasSetting("n", "5") ? ["S1", "S4"] : ["S1"];

@@ -8,6 +8,8 @@ namespace Interview.Playback.Narrators.Lanes;
 
 internal sealed class ArrivalOrderNarrator : LanesNarrator
 {
+    private const int StoreLane = 2;
+
     protected override (string Id, string Name)[] Lanes =>
         [("tablet", FirstSender.Label), ("phone", SecondSender.Label), ("store", Store.Label)];
 
@@ -68,28 +70,26 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
         {
             var sent = runEvent.Cause!;
             var number = (int)runEvent.Numbers[0];
-            var timestamp = HasSetting("store", "wall-clock") ? $"at {sent.Numbers[2]} s" : "";
+            var timestamp = HasSetting("store", "wall-clock") ? $"at {GetTimestamp(sent)} s" : "";
             picture.Marks.Add(new Mark(GetLane(sent), GetX(sent), $"{number}", timestamp, Hue: number));
             picture.Arrows.Add(CreateArrow(runEvent));
             if (runEvent.Mentions("ignored"))
             {
-                picture.Marks.Add(new Mark(2, GetX(runEvent), "", $"{number} ignored", SceneStyle.Faint));
+                picture.Marks.Add(new Mark(StoreLane, GetX(runEvent), "", $"{number} ignored", SceneStyle.Faint));
             }
         }
 
-        picture.Bars.AddRange(
-            values.Select(value =>
-                new Bar(
-                    2,
-                    GetX(value.From),
-                    GetX(value.To),
-                    $"{value.From.Numbers[0]}",
-                    (int)value.From.Numbers[0],
-                    SceneStyle.Filled)));
+        foreach (var (_, change, nextChange) in values)
+        {
+            var quantity = change.Numbers[0];
+            picture.Bars.Add(
+                new Bar(StoreLane, GetX(change), GetX(nextChange), $"{quantity}", (int)quantity, SceneStyle.Filled));
+        }
+
         if (!InvariantHolds)
         {
-            picture.Zones.Add(
-                new Zone(2, 2, GetX(values[^1].From), End, $"should be {GetInt("events")}") { Known = End });
+            var text = $"should be {GetInt("events")}";
+            picture.Zones.Add(new Zone(StoreLane, StoreLane, GetX(values[^1].From), End, text) { Known = End });
         }
     }
 
@@ -150,5 +150,8 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
     };
 
     private IEnumerable<string> ListTimestamps() =>
-        GetEvents(TraceEventKind.Send).Select(sent => $"[{sent.Numbers[0]}|{sent.Numbers[2]} s]");
+        GetEvents(TraceEventKind.Send).Select(sent => $"[{sent.Numbers[0]}|{GetTimestamp(sent)} s]");
+
+    /// <summary>The text of a send has the update's number, its sequence number, and then its timestamp.</summary>
+    private static double GetTimestamp(RunEvent sent) => sent.Numbers[2];
 }

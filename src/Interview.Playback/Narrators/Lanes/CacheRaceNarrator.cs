@@ -9,6 +9,14 @@ namespace Interview.Playback.Narrators.Lanes;
 
 internal sealed class CacheRaceNarrator : LanesNarrator
 {
+    private const int ReaderLane = 0;
+    private const int CacheLane = 1;
+    private const int DatabaseLane = 2;
+
+    // The trace always has these prices, whatever the picture calls them.
+    private const string OldPrice = "$40";
+    private const string NewPrice = "$45";
+
     public override IReadOnlyList<Slot> Slots => [Item, OldValue, NewValue];
 
     protected override (string Id, string Name)[] Lanes =>
@@ -21,7 +29,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
     private RunEvent Invalidation =>
         GetEvents(TraceEventKind.Receive, "cache").First(runEvent => runEvent.Cause!.Lane == "writer");
 
-    private RunEvent Store =>
+    private RunEvent StoreByReader =>
         GetEvents(TraceEventKind.Receive, "cache").First(runEvent => runEvent.Cause!.Mentions("reader stores"));
 
     private Slot Item => GetSlot("item", "price");
@@ -69,25 +77,28 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         picture.Arrows.AddRange(
             Events.Where(runEvent => GetLabel(runEvent) is not null)
                 .Select(runEvent => CreateArrow(runEvent, GetLabel(runEvent)!)));
-        picture.Bars.Add(new Bar(2, Begin, GetX(change), OldValue.Text, GetHue("$40"), SceneStyle.Filled));
-        picture.Bars.Add(new Bar(2, GetX(change), End, NewValue.Text, GetHue("$45"), SceneStyle.Filled));
-        picture.Bars.Add(new Bar(
-            0, GetX(Stall), GetX(Store.Cause), $"stalls, holding {OldValue}|stalls", Hue: 1, SceneStyle.Paused));
+        var stallLabel = $"stalls, holding {OldValue}|stalls";
+        picture.Bars.Add(
+            new Bar(DatabaseLane, Begin, GetX(change), OldValue.Text, GetHue(OldPrice), SceneStyle.Filled));
+        picture.Bars.Add(new Bar(DatabaseLane, GetX(change), End, NewValue.Text, GetHue(NewPrice), SceneStyle.Filled));
+        picture.Bars.Add(
+            new Bar(ReaderLane, GetX(Stall), GetX(StoreByReader.Cause), stallLabel, Hue: 1, SceneStyle.Paused));
         foreach (var (price, from, to) in ListValues("cache", "price").Where(value => value.Value != "none"))
         {
-            var isStale = price == "$40";
+            var isStale = price == OldPrice;
             var label = isStale ? $"{OldValue}, stale|{OldValue}" : NewValue.Text;
-            picture.Bars.Add(new Bar(1, GetX(from), GetX(to), label, GetHue(price), SceneStyle.Filled));
+            picture.Bars.Add(new Bar(CacheLane, GetX(from), GetX(to), label, GetHue(price), SceneStyle.Filled));
             if (isStale && !InvariantHolds)
             {
-                picture.Zones.Add(new Zone(1, 1, GetX(from), GetX(to), $"should be {NewValue}") { Known = End });
+                picture.Zones.Add(
+                    new Zone(CacheLane, CacheLane, GetX(from), GetX(to), $"should be {NewValue}") { Known = End });
             }
 
             if (to is not null)
             {
                 var hasExpired = to.Kind == TraceEventKind.Timer;
                 var text = hasExpired ? "expired" : "deleted";
-                picture.Marks.Add(new Mark(1, GetX(to), "", text, Hue: hasExpired ? 2 : 3));
+                picture.Marks.Add(new Mark(CacheLane, GetX(to), "", text, Hue: hasExpired ? 2 : 3));
             }
         }
 
@@ -99,12 +110,12 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         if (!HasSetting("policy", "versioned"))
         {
             var effect = HasSetting("policy", "lease") ? "lease canceled" : "nothing to delete";
-            picture.Marks.Add(new Mark(1, GetX(Invalidation), "", effect));
+            picture.Marks.Add(new Mark(CacheLane, GetX(Invalidation), "", effect));
         }
 
-        if (Store.Mentions("rejects"))
+        if (StoreByReader.Mentions("rejects"))
         {
-            picture.Marks.Add(new Mark(1, GetX(Store), "rejected", Look: SceneStyle.Faint));
+            picture.Marks.Add(new Mark(CacheLane, GetX(StoreByReader), "rejected", Look: SceneStyle.Faint));
         }
     }
 
@@ -120,7 +131,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         yield return NarrateAt(
             Invalidation, $"The writer changes the {Item} to {NewValue}, and {cacheUpdate} the cache.", Rule);
         yield return NarrateAt(
-            Store.Cause!,
+            StoreByReader.Cause!,
             $"After {Prose.FormatTime(GetInt("stall"))}, the reader stores its {OldValue}.",
             $"It doesn't know that the {Item} has changed.");
         yield return NarrateEnding();
@@ -128,7 +139,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
 
     private Moment NarrateEnding()
     {
-        if (Store.Mentions("rejects"))
+        if (StoreByReader.Mentions("rejects"))
         {
             var why = HasSetting("policy", "lease")
                 ? "The delete invalidated the reader's token."
@@ -188,12 +199,12 @@ internal sealed class CacheRaceNarrator : LanesNarrator
 
     private string? FindLabel(RunEvent sent)
     {
-        if (sent.Mentions("$40"))
+        if (sent.Mentions(OldPrice))
         {
             return OldValue.Text;
         }
 
-        if (sent.Mentions("$45") || sent.Mentions("sends the new price"))
+        if (sent.Mentions(NewPrice) || sent.Mentions("sends the new price"))
         {
             return NewValue.Text;
         }
@@ -211,7 +222,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         return null;
     }
 
-    private static int GetHue(string price) => price == "$40" ? 5 : 0;
+    private static int GetHue(string price) => price == OldPrice ? 5 : 0;
 
     private static string DescribeCause(StaleTimes times)
     {

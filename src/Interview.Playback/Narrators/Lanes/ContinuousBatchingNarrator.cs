@@ -10,6 +10,9 @@ namespace Interview.Playback.Narrators.Lanes;
 /// </summary>
 internal sealed class ContinuousBatchingNarrator : Narrator
 {
+    private const int QueueLane = 0;
+    private const int FirstSlotLane = 1;
+
     private BatchSchedule Schedule => field ??= new BatchSchedule(Settings);
 
     public override ScenarioResult Summarize() => new(
@@ -30,16 +33,16 @@ internal sealed class ContinuousBatchingNarrator : Narrator
             var next = Schedule.Requests.Skip(number + 1)
                 .FirstOrDefault(batchedRequest => batchedRequest.Slot == request.Slot);
             picture.Bars.Add(new Bar(
-                request.Slot + 1,
+                FirstSlotLane + request.Slot,
                 ToSeconds(request.Start),
                 ToSeconds(request.End),
                 $"request {number + 1}|{number + 1}",
-                request.IsLong ? 2 : 4,
+                Hue: request.IsLong ? 2 : 4,
                 SceneStyle.Filled));
             if (next?.Start > request.End)
             {
                 picture.Bars.Add(new Bar(
-                    request.Slot + 1,
+                    FirstSlotLane + request.Slot,
                     ToSeconds(request.End),
                     ToSeconds(next.Start),
                     "empty, while others wait|empty",
@@ -56,15 +59,15 @@ internal sealed class ContinuousBatchingNarrator : Narrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var first = ToSeconds(Math.Min(GetInt("short"), GetInt("long")));
+        var firstDoneAt = ToSeconds(Math.Min(GetInt("short"), GetInt("long")));
         yield return NarrateAt(
-            first / 2,
+            firstDoneAt / 2,
             $"{Schedule.Requests.Length} requests are waiting, and the model runs {Schedule.Slots} at a time.",
             $"One response in {Schedule.Slots} has {Prose.FormatNumber(GetInt("long"))} tokens, and the others "
             + $"have {Prose.FormatNumber(GetInt("short"))}.");
         yield return NarrateAt(
-            first - 0.001,
-            $"After {Prose.FormatTime(first)}, the first response is complete.",
+            firstDoneAt - 0.001,
+            $"After {Prose.FormatTime(firstDoneAt)}, the first response is complete.",
             HasSetting("batching", "static")
                 ? "The next batch only starts when this one is done."
                 : "A waiting request can take its slot in the next step.");
@@ -100,7 +103,7 @@ internal sealed class ContinuousBatchingNarrator : Narrator
         {
             var count = Schedule.Requests.Count(request => request.Start > from);
             var text = $"{Prose.FormatCount(count, "request waits", "requests wait")}|{count} waiting|{count}";
-            return new Bar(0, ToSeconds(from), ToSeconds(to), text, Look: SceneStyle.Paused);
+            return new Bar(QueueLane, ToSeconds(from), ToSeconds(to), text, Look: SceneStyle.Paused);
         });
     }
 

@@ -18,6 +18,7 @@ internal sealed class ErrorBudgetNarrator : Narrator
 
     private double Used => UsedByDependencies + GetFact("used");
 
+    /// <summary>Converts an event's time to minutes of budget, by the percentage of requests that fail.</summary>
     public override double GetTime(int number) => base.GetTime(number) / 60 * GetDouble("errors") / 100;
 
     public override StageScene Draw(Situation situation)
@@ -137,13 +138,13 @@ internal sealed class ErrorBudgetNarrator : Narrator
         {
             var minutes = UsedByDependencies / names.Length;
             var state = GetInt("copies") > 1 ? "all copies down" : "down";
-            yield return (name, minutes, $"{state}: {FormatMinutes(minutes).ToLowerInvariant()}", 2);
+            yield return (name, minutes, $"{state}: {FormatMinutes(minutes).ToLowerInvariant()}", Hue: 2);
         }
 
         if (HasIncident)
         {
             var text = $"{Prose.FormatNumber(GetDouble("errors"))}% of requests fail for {GetInt("incident")} min";
-            yield return ("Incident", GetFact("used"), text, 1);
+            yield return ("Incident", GetFact("used"), text, Hue: 1);
         }
     }
 

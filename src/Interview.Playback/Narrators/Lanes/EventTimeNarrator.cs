@@ -72,6 +72,7 @@ internal sealed class EventTimeNarrator : Narrator
 
     private static string FormatTick(int seconds) => $"12:{seconds / 60:00}:{seconds % 60:00}";
 
+    /// <summary>The lane of the minute that contains a time. The train's lane follows the first minute's.</summary>
     private static int GetLane(int seconds) =>
         seconds < EventTimeModel.Minute ? 0 : (seconds / EventTimeModel.Minute) + 1;
 

@@ -7,6 +7,9 @@ namespace Interview.Playback.Narrators.Lanes;
 
 internal sealed class FanOutNarrator : LanesNarrator
 {
+    /// <summary>The most servers that the trace has. The last lane also stands for all further servers.</summary>
+    private const int MaxServerLanes = 6;
+
     protected override (string Id, string Name)[] Lanes =>
     [
         ("client", Request.Label),
@@ -77,13 +80,14 @@ internal sealed class FanOutNarrator : LanesNarrator
         {
             var end = FindNext(call, runEvent => runEvent.Lane == call.Lane && runEvent.Kind == TraceEventKind.Send);
             var from = call.Lane == "copy" ? call : Events[0];
-            var took = (end?.Seconds ?? Answer.Seconds) - call.Seconds;
+            var duration = (end?.Seconds ?? Answer.Seconds) - call.Seconds;
+            var isSlow = call.Mentions("slow");
             picture.Bars.Add(new Bar(
                 GetLane(call),
                 GetX(from),
-                call.Mentions("slow") ? GetX(end) : GetX(call.Seconds + took),
-                call.Mentions("slow") ? FormatSlowCallLabel() : Prose.FormatTime(took),
-                call.Mentions("slow") ? 1 : 0,
+                isSlow ? GetX(end) : GetX(call.Seconds + duration),
+                isSlow ? FormatSlowCallLabel() : Prose.FormatTime(duration),
+                Hue: isSlow ? 1 : 0,
                 SceneStyle.Filled));
         }
 
@@ -138,7 +142,7 @@ internal sealed class FanOutNarrator : LanesNarrator
     private string FormatLaneName(string id) => id switch
     {
         "copy" => "Replica",
-        "S6" when GetInt("width") > 6 => $"{GetInt("width") - 5} more",
+        "S6" when GetInt("width") > MaxServerLanes => $"{GetInt("width") - MaxServerLanes + 1} more",
         _ => id,
     };
 

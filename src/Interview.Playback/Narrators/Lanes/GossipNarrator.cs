@@ -116,9 +116,9 @@ internal sealed class GossipNarrator : Narrator
         var nodesPerDot = Math.Max(1, (contacts.Count + DotRows - 1) / DotRows);
         foreach (var dot in contacts.Chunk(nodesPerDot))
         {
-            // An arrow along a row would run through the dots of earlier rounds.
+            // Take the nearest row other than the sender's: an arrow along a row would run through earlier dots.
             var sender = places[dot[0].From];
-            var row = freeRows.MinBy(free => free == sender.Row ? DotRows : Math.Abs(free - sender.Row));
+            var row = freeRows.MinBy(freeRow => freeRow == sender.Row ? DotRows : Math.Abs(freeRow - sender.Row));
             freeRows.Remove(row);
             foreach (var contact in dot)
             {

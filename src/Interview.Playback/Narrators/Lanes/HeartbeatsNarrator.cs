@@ -10,6 +10,10 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
 {
     private const double Year = 365 * 86_400;
 
+    // The trace starts by sending and receiving one heartbeat for each of the three nodes. Then a node crashes.
+    private const int FirstHeartbeatsHeardEvent = 5;
+    private const int CrashEvent = 6;
+
     protected override (string Id, string Name)[] Lanes =>
         [("live", $"{Node.Label} A"), ("paused", $"{Node.Label} B"), ("dead", $"{Node.Label} C")];
 
@@ -93,7 +97,7 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
             {
                 var hue = id == "paused" ? 2 : 0;
                 var look = id == "live" ? SceneStyle.Believed : SceneStyle.Paused;
-                picture.Bars.Add(new Bar(lane, GetX(Events[6]), GetX(until), cause, hue, look));
+                picture.Bars.Add(new Bar(lane, GetX(Events[CrashEvent]), GetX(until), cause, hue, look));
             }
 
             picture.Marks.AddRange(
@@ -110,9 +114,9 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        var first = Events.First(runEvent => Lanes.Any(lane => runEvent[lane.Id] is not null));
+        var firstSuspicion = Events.First(runEvent => Lanes.Any(lane => runEvent[lane.Id] is not null));
         yield return NarrateAt(
-            Events[5],
+            Events[FirstHeartbeatsHeardEvent],
             $"Three nodes send a heartbeat {Prose.FormatInterval(GetDouble("interval"))}.",
             HasSetting("detector", "phi")
                 ? $"The watcher suspects a node when its phi reaches {GetInt("phi")}."
@@ -122,7 +126,7 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
             : "Node C dies.";
         var loss = GetDouble("loss") == 0 ? "none" : $"{Prose.FormatNumber(GetDouble("loss"))}%";
         yield return NarrateAt(
-            (GetX(Events[5]) + GetX(first)) / 2,
+            (GetX(Events[FirstHeartbeatsHeardEvent]) + GetX(firstSuspicion)) / 2,
             failures,
             $"The network loses {loss} of the heartbeats. The watcher only sees who's silent.");
         yield return CreateEnding(

@@ -63,7 +63,7 @@ internal sealed class HlcNarrator : LanesNarrator
     protected override IEnumerable<Moment> BuildMoments()
     {
         var receipts = GetEvents(TraceEventKind.Receive);
-        var first = receipts.FirstOrDefault(IsOutOfOrder);
+        var firstOutOfOrder = receipts.FirstOrDefault(IsOutOfOrder);
         yield return CreateOpening(
             $"{Lanes.Length} servers log what happens.",
             HasSetting("stamp", "hybrid")
@@ -76,7 +76,7 @@ internal sealed class HlcNarrator : LanesNarrator
                 $"{runEvent.Cause!.Lane} sends a message stamped {GetStamp(runEvent.Cause)}, "
                     + $"and {runEvent.Lane} logs its arrival at {GetStamp(runEvent)}.",
                 ExplainReceipt(runEvent));
-            yield return runEvent == first ? WithVerdict(moment) : moment;
+            yield return runEvent == firstOutOfOrder ? WithVerdict(moment) : moment;
         }
 
         yield return NarrateEnding();
@@ -133,6 +133,7 @@ internal sealed class HlcNarrator : LanesNarrator
     private static string GetVerb(RunEvent runEvent) =>
         runEvent.Kind switch { TraceEventKind.Send => "sent", TraceEventKind.Receive => "received", _ => "" };
 
+    /// <summary>In the trace, "(l,c)" is the hybrid timestamp, and "pt" is the physical time.</summary>
     private string GetStamp(RunEvent runEvent) => runEvent[HasSetting("stamp", "hybrid") ? "(l,c)" : "pt"]!;
 
     private (int Time, int Count) GetSortKey(RunEvent runEvent)

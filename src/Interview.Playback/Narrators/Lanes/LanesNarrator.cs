@@ -69,7 +69,7 @@ internal abstract class LanesNarrator : Narrator
 
     protected abstract void Fill(LanesScene picture);
 
-    /// <summary>The width of an event. A message needs some to travel.</summary>
+    /// <summary>An event's relative width on the axis. An arrival is wide, so that its message can travel.</summary>
     protected virtual double GetWidth(RunEvent runEvent) => runEvent.Kind switch
     {
         TraceEventKind.Send => 0.3,
@@ -110,9 +110,9 @@ internal abstract class LanesNarrator : Narrator
     /// <summary>Each value of a lane's variable, with the event that ends it.</summary>
     protected IEnumerable<(string Value, RunEvent From, RunEvent? To)> ListValues(string lane, string variable)
     {
-        var all = Events.Where(runEvent => runEvent.Lane == lane && runEvent[variable] is not null).ToArray();
+        var writes = Events.Where(runEvent => runEvent.Lane == lane && runEvent[variable] is not null).ToArray();
         var changes =
-            all.Where((runEvent, index) => index == 0 || runEvent[variable] != all[index - 1][variable]).ToArray();
+            writes.Where((write, index) => index == 0 || write[variable] != writes[index - 1][variable]).ToArray();
         return changes.Select(
             (runEvent, index) => (runEvent[variable]!, runEvent, changes.ElementAtOrDefault(index + 1)));
     }
@@ -122,17 +122,17 @@ internal abstract class LanesNarrator : Narrator
 
     protected Moment CreateEnding(string happens, string why) => NarrateAt(End, happens, why);
 
-    private double ComputePosition(double seconds, double room)
+    private double ComputePosition(double seconds, double widthSoFar)
     {
         var start = Start;
         var span = Events.Max(runEvent => runEvent.Seconds) - start;
         if (span <= 0)
         {
-            return room / EventWidths.Sum();
+            return widthSoFar / EventWidths.Sum();
         }
 
         var byTime = TimeShare * (seconds - start) / span;
-        var byOrder = (1 - TimeShare) * room / EventWidths.Sum();
+        var byOrder = (1 - TimeShare) * widthSoFar / EventWidths.Sum();
         return byTime + byOrder;
     }
 }

@@ -41,7 +41,7 @@ internal sealed class LwwSkewNarrator : LanesNarrator
             JudgeDesign(isSafe: !Model.IsByClocks),
             Model switch
             {
-                { Tries: [_, .., { Survives: true }] } =>
+                _ when Model.Tries.Length > 1 && Model.Tries[^1].Survives =>
                     $"B's {Item} {Failure}, and only try {Model.Tries.Length} gets through.",
                 { LaterSurvives: false } => $"B writes last, but its {Item} {Failure}.",
                 { IsByClocks: true } => $"B's {Item} {Success}, but only because A's clock isn't too far ahead.",

@@ -9,6 +9,10 @@ namespace Interview.Playback.Narrators.Lanes;
 
 internal sealed class MonotonicReadsNarrator : LanesNarrator
 {
+    private const int ReplicaALane = 0;
+    private const int BrowserLane = 1;
+    private const int ReplicaBLane = 2;
+
     protected override (string Id, string Name)[] Lanes =>
         [("A", $"{Node.Label} A"), ("client", "Browser"), ("B", $"{Node.Label} B")];
 
@@ -50,19 +54,22 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
         var lanes = new SteeredLanes(run, Lanes, _ => "");
-        lanes.Picture.Marks.AddRange(
-            from read in lanes.Events
-            where read is { Lane: "client", Kind: TraceEventKind.Receive }
-            let isDrop = lanes.Events.ElementAtOrDefault(read.Number + 1)?.Kind == TraceEventKind.Violation
-            select new Mark(
-                1, lanes.GetX(read), $"{read.Numbers[0]}", "", isDrop ? SceneStyle.Wrong : null, GetHue(read.Cause!)));
+        var reads = lanes.Events.Where(runEvent => runEvent is { Lane: "client", Kind: TraceEventKind.Receive });
+        foreach (var read in reads)
+        {
+            var isDrop = lanes.Events.ElementAtOrDefault(read.Number + 1)?.Kind == TraceEventKind.Violation;
+            SceneStyle? look = isDrop ? SceneStyle.Wrong : null;
+            lanes.Picture.Marks.Add(
+                new Mark(BrowserLane, lanes.GetX(read), $"{read.Numbers[0]}", "", look, GetHue(read.Cause!)));
+        }
+
         return lanes.Picture;
     }
 
     protected override void Fill(LanesScene picture)
     {
-        picture.Marks.Add(new Mark(0, Begin, "", DescribeLag("lag-a"), SceneStyle.Faint) { Known = -1 });
-        picture.Marks.Add(new Mark(2, Begin, "", DescribeLag("lag-b"), SceneStyle.Faint) { Known = -1 });
+        picture.Marks.Add(new Mark(ReplicaALane, Begin, "", DescribeLag("lag-a"), SceneStyle.Faint) { Known = -1 });
+        picture.Marks.Add(new Mark(ReplicaBLane, Begin, "", DescribeLag("lag-b"), SceneStyle.Faint) { Known = -1 });
         picture.Arrows.AddRange(
             Reads.Select(runEvent => CreateArrow(runEvent, look: IsDrop(runEvent) ? SceneStyle.Wrong : null)));
         picture.Marks.AddRange(Reads.Select(read => CreateAnswerMark(read.Cause!)));
@@ -121,7 +128,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
     private Mark CreateReadMark(RunEvent read)
     {
         SceneStyle? look = IsDrop(read) ? SceneStyle.Wrong : null;
-        return new Mark(1, GetX(read), $"{read.Numbers[0]}", "", look, GetHue(read.Cause!));
+        return new Mark(BrowserLane, GetX(read), $"{read.Numbers[0]}", "", look, GetHue(read.Cause!));
     }
 
     private string DescribeLag(string setting) =>

@@ -8,7 +8,8 @@ namespace Interview.Playback.Narrators.Lanes;
 
 internal sealed class RaftElectionNarrator : LanesNarrator
 {
-    private const int MinTimeout = 150;
+    private const int OldLeaderLane = 0;
+    private const int MinTimeoutMs = 150;
     private const double TallyStart = 0.87;
 
     protected override (string Id, string Name)[] Lanes => [.. Run.Trace.Lanes.Select(lane => (lane.Id, lane.Id))];
@@ -68,7 +69,8 @@ internal sealed class RaftElectionNarrator : LanesNarrator
             .Select(change => new Mark(lanes.GetLane(change), lanes.GetX(change), "leader", Look: SceneStyle.Right)));
         if (!HasSetting("leader-up"))
         {
-            lanes.Picture.Bars.Add(new Bar(0, lanes.Picture.Begin, lanes.Picture.End, "down", Look: SceneStyle.Paused));
+            lanes.Picture.Bars.Add(
+                new Bar(OldLeaderLane, lanes.Picture.Begin, lanes.Picture.End, "down", Look: SceneStyle.Paused));
         }
 
         lanes.AddViolation("no majority");
@@ -80,7 +82,7 @@ internal sealed class RaftElectionNarrator : LanesNarrator
         picture.Ticks.RemoveAt(0);
         foreach (var (lane, server) in Run.Trace.Lanes.Index())
         {
-            if (lane == 0 && !HasSetting("leader-up"))
+            if (lane == OldLeaderLane && !HasSetting("leader-up"))
             {
                 picture.Bars.Add(new Bar(lane, Begin, End, "old leader, crashed", Look: SceneStyle.Paused));
                 continue;
@@ -110,7 +112,7 @@ internal sealed class RaftElectionNarrator : LanesNarrator
             HasSetting("leader-up")
                 ? "S1 is no longer the leader, and its heartbeats stop."
                 : $"S1, the leader of {Lanes.Length} servers, crashes.",
-            $"Each server waits a random time, between {MinTimeout} and {MinTimeout + GetInt("w")} ms, "
+            $"Each server waits a random time, between {MinTimeoutMs} and {MinTimeoutMs + GetInt("w")} ms, "
             + "before it runs for leader.");
         yield return NarrateAt(
             Timeouts[^1],

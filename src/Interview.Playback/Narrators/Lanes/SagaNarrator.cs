@@ -8,6 +8,9 @@ namespace Interview.Playback.Narrators.Lanes;
 
 internal sealed class SagaNarrator : LanesNarrator
 {
+    private const string OrchestratorId = "O";
+    private const string EmailServiceId = "R";
+
     private static readonly string[] Bookings =
         ["Flight", "Hotel", "Car", "Train", "Tour", "Ferry", "Dinner", "Museum"];
 
@@ -52,7 +55,7 @@ internal sealed class SagaNarrator : LanesNarrator
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
-        var lanes = new SteeredLanes(run, Lanes, sent => sent.Lane == "O" ? GetArrowLabel(sent) : "");
+        var lanes = new SteeredLanes(run, Lanes, sent => sent.Lane == OrchestratorId ? GetArrowLabel(sent) : "");
         lanes.AddValues("effect", (bar, _) => StyleBooking(bar));
         lanes.AddValues("acted", (bar, _) =>
             bar.Text == "yes" ? bar with { Text = "email sent", Hue = 1, Look = null } : null);
@@ -66,7 +69,7 @@ internal sealed class SagaNarrator : LanesNarrator
     protected override void Fill(LanesScene picture)
     {
         var messages = GetEvents(TraceEventKind.Receive)
-            .Where(runEvent => runEvent.Cause!.Lane == "O" || runEvent.Lane == "R");
+            .Where(runEvent => runEvent.Cause!.Lane == OrchestratorId || runEvent.Lane == EmailServiceId);
         foreach (var message in messages)
         {
             picture.Arrows.Add(CreateArrow(message, GetArrowLabel(message)));
@@ -96,9 +99,9 @@ internal sealed class SagaNarrator : LanesNarrator
 
     private string GetServiceName(string laneId) => laneId switch
     {
-        "O" => $"{Item.Label} service",
-        "R" => $"{Notice.Label} service",
-        _ => Steps[laneId[1] - '1'].Label,
+        OrchestratorId => $"{Item.Label} service",
+        EmailServiceId => $"{Notice.Label} service",
+        _ => Steps[laneId[1] - '1'].Label, // The steps' lanes are T1, T2, and so on.
     };
 
     private string DescribeResult()
@@ -166,7 +169,7 @@ internal sealed class SagaNarrator : LanesNarrator
 
     private string GetArrowLabel(RunEvent message)
     {
-        if (message.Lane == "R")
+        if (message.Lane == EmailServiceId)
         {
             return "";
         }

@@ -8,6 +8,10 @@ namespace Interview.Playback.Narrators.Lanes;
 
 internal sealed class SchemaChangeNarrator : LanesNarrator
 {
+    private const int ReportLane = 0;
+    private const int MigrationLane = 1;
+    private const int AppLane = 2;
+
     protected override (string Id, string Name)[] Lanes =>
         [("Report", "Report"), ("Migration", "Migration"), ("App", "App")];
 
@@ -56,7 +60,7 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
     {
         picture.Bars.AddRange(
             GetEvents(TraceEventKind.Send, "Report")
-                .Select(done => new Bar(0, Begin, GetX(done), "reads the table|reads", Hue: 2)));
+                .Select(done => new Bar(ReportLane, Begin, GetX(done), "reads the table|reads", Hue: 2)));
         var retries = $"gives up {Model.Tries.Length - 1}×";
         foreach (var attempt in Attempts)
         {
@@ -64,17 +68,23 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
             var waitEnd = FindEndOfWait(attempt, end);
             if (waitEnd != attempt)
             {
-                picture.Bars.Add(
-                    new Bar(1, GetX(attempt), GetX(waitEnd), "waits for the report|waits", 1, SceneStyle.Paused));
+                picture.Bars.Add(new Bar(
+                    MigrationLane,
+                    GetX(attempt),
+                    GetX(waitEnd),
+                    "waits for the report|waits",
+                    Hue: 1,
+                    SceneStyle.Paused));
             }
 
             if (waitEnd != end)
             {
                 var label = HasSetting("change", "change-type") ? "rewrites the table|rewrites" : "";
-                picture.Bars.Add(new Bar(1, GetX(waitEnd), GetX(end), label, Hue: 0, SceneStyle.Filled));
+                picture.Bars.Add(new Bar(MigrationLane, GetX(waitEnd), GetX(end), label, Hue: 0, SceneStyle.Filled));
             }
 
-            picture.Marks.Add(new Mark(1, GetX(end), "", end.Mentions("gives up") ? retries : "done", Hue: 1));
+            var result = end.Mentions("gives up") ? retries : "done";
+            picture.Marks.Add(new Mark(MigrationLane, GetX(end), "", result, Hue: 1));
         }
 
         FillQueue(picture);
@@ -104,19 +114,19 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
             var end = FindNext(first, runEvent => runEvent["waiting"] == "0");
             var longest = Events.Take(end?.Number ?? Events.Count).Last(runEvent => runEvent["waiting"] is not null);
             var isLong = !InvariantHolds && (end ?? Events[^1]).Seconds - first.Seconds > 1;
-            picture.Bars.Add(new Bar(2, GetX(first), GetX(end), "queued", Look: SceneStyle.Paused));
-            picture.Marks.Add(new Mark(2, GetX(longest), longest["waiting"]!, "in line", Hue: 5));
+            picture.Bars.Add(new Bar(AppLane, GetX(first), GetX(end), "queued", Look: SceneStyle.Paused));
+            picture.Marks.Add(new Mark(AppLane, GetX(longest), longest["waiting"]!, "in line", Hue: 5));
             if (isLong)
             {
                 var wait = $"{Prose.FormatTime(GetFact("longest-wait"))} behind the migration";
-                picture.Zones.Add(new Zone(2, 2, GetX(first), GetX(end), wait) { Known = End });
+                picture.Zones.Add(new Zone(AppLane, AppLane, GetX(first), GetX(end), wait) { Known = End });
             }
         }
 
         picture.Marks.InsertRange(
             0,
             GetEvents(TraceEventKind.Local, "App")
-                .Select(runEvent => new Mark(2, GetX(runEvent), "", "no connection left", Hue: 5)));
+                .Select(runEvent => new Mark(AppLane, GetX(runEvent), "", "no connection left", Hue: 5)));
     }
 
     protected override IEnumerable<Moment> BuildMoments()

@@ -1,6 +1,7 @@
 using Interview.Playback.Drawing;
 using Interview.Playback.Steering;
 using Interview.Questions.Stories;
+using Interview.Simulation.Scenarios.TwoPhaseCommit;
 using Interview.Simulation.Traces;
 using static Interview.Playback.Drawing.LanesScene;
 
@@ -153,10 +154,10 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
         return Settings.Text("crash") switch
         {
             "none" => $"{GetInt("n")} of {GetInt("n")} vote yes, and hear the decision",
-            "p0" => "[crash|No database has voted], so each is free to abort",
-            "p5" => "[crash|The decision was sent] before the crash",
+            TwoPhaseCommitScenario.BeforeVotes => "[crash|No database has voted], so each is free to abort",
+            TwoPhaseCommitScenario.AfterTellingAll => "[crash|The decision was sent] before the crash",
             _ when HasSetting("replicated") => "[replicated|2 of 3 coordinators] are still up: a majority",
-            "p1" => "[peers|A peer] hasn't voted, so it's safe to abort",
+            TwoPhaseCommitScenario.AfterFirstVote => "[peers|A peer] hasn't voted, so it's safe to abort",
             _ => "[peers|A peer] heard the decision, and passes it on",
         };
     }
@@ -166,9 +167,12 @@ internal sealed class TwoPhaseCommitNarrator : LanesNarrator
         "none" when HasSetting("replicated") => "The transaction commits.",
         _ when HasSetting("replicated") => $"The transaction {outcome}s without waiting for the crashed coordinator.",
         "none" => "The transaction commits without blocking, but only because nothing crashes.",
-        "p0" => "The transaction aborts without blocking, but only because no database had voted.",
-        "p1" => "The transaction aborts without blocking, but only because a peer hadn't voted.",
-        "p5" => "The transaction commits without blocking, but only because the crash came late.",
+        TwoPhaseCommitScenario.BeforeVotes =>
+            "The transaction aborts without blocking, but only because no database had voted.",
+        TwoPhaseCommitScenario.AfterFirstVote =>
+            "The transaction aborts without blocking, but only because a peer hadn't voted.",
+        TwoPhaseCommitScenario.AfterTellingAll =>
+            "The transaction commits without blocking, but only because the crash came late.",
         _ => "The transaction commits without blocking, but only because a peer knew the decision.",
     };
 

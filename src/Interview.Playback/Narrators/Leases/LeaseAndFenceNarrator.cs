@@ -12,6 +12,9 @@ internal sealed class LeaseAndFenceNarrator : Narrator
     /// <summary>What each event adds to the scene's clock, so that simultaneous events appear in turn.</summary>
     private const double EventDuration = 0.05;
 
+    /// <summary>The index of the event in which the lock service tells B to wait.</summary>
+    private const int BWaitsEvent = 3;
+
     protected override ImmutableArray<StageRow> Rows =>
         StageActionReader.ReadStage("Worker A | Worker B / Lock service | Storage");
 
@@ -24,7 +27,8 @@ internal sealed class LeaseAndFenceNarrator : Narrator
 
     private RunEvent[] Writes => field ??= [.. Timeline.Where(runEvent => runEvent.Data is LeaseEvent.WriteResult)];
 
-    private RunEvent Granted =>
+    /// <summary>The arrival of B's read at storage, which is where the story says that B gets the lock.</summary>
+    private RunEvent ReadOfB =>
         Timeline.First(runEvent => runEvent.Cause?.Data is LeaseEvent.Request { Kind: StorageStepKind.Read });
 
     private double Lateness => GetFact("a-writes") - GetFact("lease-ends");
@@ -70,7 +74,7 @@ internal sealed class LeaseAndFenceNarrator : Narrator
     protected override IEnumerable<Moment> BuildMoments() =>
     [
         NarrateAt(
-            Events[3],
+            Events[BWaitsEvent],
             $"A gets the lock for {Prose.FormatTime(GetInt("ttl"))}, with token 33. B has to wait.",
             HasSetting("fencing")
                 ? "Storage rejects a token that's lower than one it has seen."
@@ -146,7 +150,7 @@ internal sealed class LeaseAndFenceNarrator : Narrator
             return NarrateWithTime(runEvent, $"A pauses for {Prose.FormatTime(GetInt("pause"))}.", reason);
         }
 
-        if (runEvent == Granted)
+        if (runEvent == ReadOfB)
         {
             var reason = HasSetting("announce")
                 ? "B shows its token, 34, to storage before it reads."

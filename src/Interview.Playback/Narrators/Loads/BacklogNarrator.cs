@@ -7,6 +7,9 @@ namespace Interview.Playback.Narrators.Loads;
 
 internal sealed class BacklogNarrator : Narrator
 {
+    /// <summary>An offset in seconds that puts a time just before or just after another one.</summary>
+    private const double Epsilon = 1e-6;
+
     private BacklogCurve Queue => field ??= BacklogCurve.Of(Settings);
 
     public override IReadOnlyList<Slot> Slots => [Item, Unit];
@@ -29,7 +32,7 @@ internal sealed class BacklogNarrator : Narrator
             $"{Unit.PluralLabel} per second",
             new Curve(CurveKind.Capacity, "can be handled", [[0, GetInt("capacity")]]) { Hue = 1 },
             new Curve(
-                CurveKind.Demand, "arrive", [[-1, 0], [1e-6, GetInt("rate")], [GetInt("burst"), GetInt("later")]])
+                CurveKind.Demand, "arrive", [[-1, 0], [Epsilon, GetInt("rate")], [GetInt("burst"), GetInt("later")]])
             { Hue = 0 }))
     {
         End = Queue.Seconds[^1],
@@ -52,7 +55,7 @@ internal sealed class BacklogNarrator : Narrator
                 : CreateFigure("Time to drain", "drain"),
             new("Turned away", keepsRefusing ? "Keeps growing" : Unit.FormatCount(GetFact("refused"))))
         {
-            Time = Queue.Fluid.GrowsForEver || GetInt("burst") == 0 ? null : GetInt("burst") - 1e-6,
+            Time = Queue.Fluid.GrowsForEver || GetInt("burst") == 0 ? null : GetInt("burst") - Epsilon,
         };
     }
 

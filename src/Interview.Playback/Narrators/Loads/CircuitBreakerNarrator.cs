@@ -29,10 +29,12 @@ internal sealed class CircuitBreakerNarrator : RequestsNarrator
 
     private int Threshold => Math.Max(GetInt("threshold"), HasSetting("breaker", "ratio") ? 2 : 1);
 
+    /// <summary>The most failures that the breaker can count. A ratio breaker sees only those in its window.</summary>
     private int MaxCounted => HasSetting("breaker", "ratio") ? Math.Min(Threshold, WindowSeconds * Rate) : Threshold;
 
     private double RecoveredAt => Opens ? Timeline.Stays[^1].FromSeconds : Outage;
 
+    /// <summary>The seconds of healthy traffic that the scene shows before the outage and after the recovery.</summary>
     private double Margin => Math.Max(1, RecoveredAt) / 5;
 
     private bool CanOpen => HasBreaker && MaxCounted == Threshold;

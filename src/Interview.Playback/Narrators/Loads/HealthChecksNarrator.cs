@@ -13,12 +13,13 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
 
     private double Detection => Errors.DetectionSeconds;
 
-    private double Allowed => GetDouble("objective") / 100 * GetInt("rate") * Hour;
+    private double AllowedErrors => GetDouble("objective") / 100 * GetInt("rate") * Hour;
 
     private bool IsRemovedByTraffic => new HealthChecksModel(Settings).StopsByRequests;
 
     private string Signal => IsRemovedByTraffic ? "call" : "check";
 
+    /// <summary>The seconds that the scene shows before the crash and after the server's removal.</summary>
     private double Margin => Math.Max(0.001, Detection / 5);
 
     public override IReadOnlyList<Slot> Slots => [Balancer];
@@ -31,7 +32,7 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         FormatFormula(),
         new("Removed after", Prose.FormatTime(Detection)),
         new("Dead server's share", Prose.FormatPercent(GetFact("share"))),
-        new("Budget per hour", Prose.FormatCount(Allowed, "error")));
+        new("Budget per hour", Prose.FormatCount(AllowedErrors, "error")));
 
     protected override RequestsScene CreateScene() => new(
         "Users", new(GateKind.Balancer, Balancer.Label), "S1", "requests")
@@ -50,7 +51,7 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
             Server = healthy.Server with { Look = null, Note = "Healthy" },
             Flows = [.. healthy.Flows, CreateCalls(ServerToGate, FlowMark.Answer, "check passes")],
             Marker = new(FlowMark.Answer, "check"),
-            Why = $"Your budget is {Prose.FormatCount(Allowed, "error")} an hour.",
+            Why = $"Your budget is {Prose.FormatCount(AllowedErrors, "error")} an hour.",
         };
         var failed = GetFact("failed");
         var count = IsRemovedByTraffic ? 1 : GetInt("threshold");
@@ -114,7 +115,9 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
         var errors = (rate * failingShare) - retries;
         var others = GetInt("servers") - 1;
         var note = $"{{0}} of {GetInt("threshold")} {Signal}s failed";
-        var server = HasSetting("retry") ? new("{0} retried") : new PartState("{0} failed") { Capacity = Allowed };
+        var server = HasSetting("retry")
+            ? new PartState("{0} retried")
+            : new PartState("{0} failed") { Capacity = AllowedErrors };
         return new(
             to,
             caption,

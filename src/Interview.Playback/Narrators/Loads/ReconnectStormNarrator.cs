@@ -8,7 +8,7 @@ namespace Interview.Playback.Narrators.Loads;
 internal sealed class ReconnectStormNarrator : RequestsNarrator
 {
     private const int MaxRoundsPlayed = 8;
-    private const double Restart = -0.5;
+    private const double RestartAt = -0.5;
     private const int Minute = ReconnectStormModel.Minute;
 
     private ReconnectStormModel Storm => field ??= new ReconnectStormModel(Settings);
@@ -42,7 +42,7 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
 
     protected override IEnumerable<RequestPhase> ListPhases()
     {
-        var online = CreateIdle(Restart, $"{Client.FormatCount(Storm.Clients)} are connected.");
+        var online = CreateIdle(RestartAt, $"{Client.FormatCount(Storm.Clients)} are connected.");
         yield return online with { Branch = null, Why = $"The {Service} has nothing to do." };
         yield return CreateIdle(0, Storm.IsDrained ? "They're moved in small groups." : "A restart drops all of them.");
         var decidingIndex = InvariantHolds ? 0 : Math.Min(1, Storm.FirstMinute.Length - 1);
@@ -138,7 +138,12 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
         };
     }
 
-    private double CountRemaining(double second) => Math.Round(
-        Storm.Clients - Storm.FirstMinute.Sum(round =>
-            round.Admitted * Math.Clamp((second - round.Start) / round.Seconds, 0, 1)));
+    private double CountRemaining(double second) =>
+        Math.Round(Storm.Clients - Storm.FirstMinute.Sum(round => CountAdmittedBy(round, second)));
+
+    private static double CountAdmittedBy(LoginRound round, double second)
+    {
+        var elapsedShare = Math.Clamp((second - round.Start) / round.Seconds, 0, 1);
+        return round.Admitted * elapsedShare;
+    }
 }

@@ -110,6 +110,7 @@ internal sealed class RetryStormNarrator : RequestsNarrator
             return true;
         }
 
+        // Consecutive steps that differ only in their number share a phase.
         var nextIfUnchanged = step with { Number = step.Number + 1 };
         return Storm.Steps[step.Number + 1] != nextIfUnchanged;
     }

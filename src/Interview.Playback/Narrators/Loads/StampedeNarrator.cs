@@ -10,7 +10,7 @@ internal sealed class StampedeNarrator : RequestsNarrator
 {
     private const int MaxSingleCalls = 5;
 
-    private double RecomputeTime => GetInt("recompute");
+    private double RecomputeMs => GetInt("recompute");
 
     private double Load => GetFact("store-load");
 
@@ -47,7 +47,7 @@ internal sealed class StampedeNarrator : RequestsNarrator
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
-        var eventsByStep = RunEvent.CreateAll(run.Raw).ToLookup(change => run.Ends.Count(end => end <= change.Number));
+        var eventsByStep = RunEvent.CreateAll(run.Raw).ToLookup(change => GetStep(run, change));
         var phases = new List<RequestPhase> { new(0, "", Cached, GetStore(0, 0)) };
         for (var step = 1; step <= run.Length; step++)
         {
@@ -78,15 +78,15 @@ internal sealed class StampedeNarrator : RequestsNarrator
 
     protected override RequestsScene CreateScene() => new("Clients", new(GateKind.Cache, "Cache"), Store.Label, "reads")
     {
-        Begin = -RecomputeTime / 2,
+        Begin = -RecomputeMs / 2,
         Unit = "ms",
-        Pace = RecomputeTime / 4000,
-        Cause = new(0, RecomputeTime, $"First {Request}"),
+        Pace = RecomputeMs / 4000,
+        Cause = new(0, RecomputeMs, $"First {Request}"),
     };
 
     protected override IEnumerable<RequestPhase> ListPhases()
     {
-        var instant = RecomputeTime / 500;
+        var instant = RecomputeMs / 500;
         var hits = CreateStream(TurnBack, FlowMark.Answer, Rate, "hit");
         var cached = new RequestPhase(-2 * instant, "Every read hits the cache.", Cached, GetStore(0, 0), Sent, hits);
         var cold = new RequestPhase(cached.To, $"The cache is {Cause}.", Expired, cached.Server);
@@ -100,10 +100,10 @@ internal sealed class StampedeNarrator : RequestsNarrator
             GetStore(0, 1),
             Sent,
             CreateCalls(GateToServer, FlowMark.Call, Request.FormatCount(1)))
-        { Seconds = 1.5, Why = $"It takes {Prose.FormatTime(RecomputeTime / 1000)} to {Verb} the {Item}." };
+        { Seconds = 1.5, Why = $"It takes {Prose.FormatTime(RecomputeMs / 1000)} to {Verb} the {Item}." };
         yield return peak;
         yield return new(
-            RecomputeTime + instant,
+            RecomputeMs + instant,
             "The first result goes back to the cache.",
             peak.Gate,
             GetStore(Load - Keys, Load - Keys),
@@ -111,13 +111,15 @@ internal sealed class StampedeNarrator : RequestsNarrator
         { Seconds = 1.5, Branch = peak.Branch is { } queue ? queue with { Start = queue.End } : null };
         yield return cached with
         {
-            To = 2 * RecomputeTime,
+            To = 2 * RecomputeMs,
             Caption = Load > Keys ? "Reads hit again, while the duplicates finish." : "Every read is a hit again.",
             Server = GetStore(Load - Keys, 0),
             Seconds = 4,
             Why = $"At the peak, the {Store} was running {Request.FormatCount(Load)}.",
         };
     }
+
+    private static int GetStep(SteeredRun run, RunEvent runEvent) => run.Ends.Count(end => end <= runEvent.Number);
 
     private RequestFlow CreateSteeredFlow(double addedLoad, PartState cache)
     {
@@ -163,7 +165,7 @@ internal sealed class StampedeNarrator : RequestsNarrator
 
     private RequestPhase CreatePeak()
     {
-        var queryRate = Math.Min(Rate, 1000 * (Load - Keys) / RecomputeTime);
+        var queryRate = Math.Min(Rate, 1000 * (Load - Keys) / RecomputeMs);
         var (caption, flow) = Settings.Text("policy") switch
         {
             "none" => ($"Until the first {Request} returns, each miss starts another.",
@@ -177,12 +179,12 @@ internal sealed class StampedeNarrator : RequestsNarrator
         };
         var queries = Load <= MaxSingleCalls
             ? CreateCalls(GateToServer, FlowMark.Call, Request.FormatCount(Load), (int)Math.Round(Load) - 1)
-            : new(GateToServer, FlowMark.Call, 1000 * Load / RecomputeTime, Request.FormatCount(Load));
+            : new(GateToServer, FlowMark.Call, 1000 * Load / RecomputeMs, Request.FormatCount(Load));
         var waiting = new PartState("{0} waiting", End: Keys * (GetFact("waiting") - 1));
         var cache = IsEarly ? Cached with { Text = $"{Subject} refreshed early" } : Expired;
         RequestFlow[] flows = flow.Kind == GateToServer ? [Sent, flow] : [Sent, flow, queries];
         var comparison = InvariantHolds ? "within" : "over";
-        return new(RecomputeTime, caption, cache, GetStore(Keys, Load), flows)
+        return new(RecomputeMs, caption, cache, GetStore(Keys, Load), flows)
         {
             Seconds = 4,
             Branch = flow.Kind == GateToBranch ? waiting : null,

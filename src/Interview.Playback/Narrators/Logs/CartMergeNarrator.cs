@@ -6,6 +6,10 @@ namespace Interview.Playback.Narrators.Logs;
 
 internal sealed class CartMergeNarrator : SnapshotsNarrator
 {
+    // These are indexes of events in the trace.
+    private const int SameCartEvent = 1;
+    private const int BothChangedEvent = 3;
+
     public override IReadOnlyList<Slot> Slots => [Store];
 
     protected override string[] Hues => ["milk", "eggs", "tea"];
@@ -45,13 +49,13 @@ internal sealed class CartMergeNarrator : SnapshotsNarrator
     protected override IEnumerable<Snapshot> BuildSnapshots()
     {
         yield return CreateSnapshot(
-            Events[1],
+            Events[SameCartEvent],
             $"Both have the same {Store}",
             $"Both devices have the same {Store}, and the phone goes offline.",
             "From now on, neither sees the other's changes.",
             FormatCells("Phone, Laptop", Model.Start));
         yield return CreateSnapshot(
-            Events[3],
+            Events[BothChangedEvent],
             "Offline, each changes its copy",
             $"The phone removes the eggs. The laptop adds {Prose.FormatList(Model.Added)}.",
             "Both changes should survive the sync.",

@@ -5,6 +5,10 @@ namespace Interview.Playback.Narrators.Logs;
 
 internal sealed class CounterMergeNarrator : SnapshotsNarrator
 {
+    // These are indexes of events in the trace.
+    private const int BothAddedEvent = 1;
+    private const int BothSentEvent = 3;
+
     protected override string[] Hues => ["A", "B"];
 
     protected override string Stage => $"{NodeA} | {NodeB}";
@@ -51,24 +55,24 @@ internal sealed class CounterMergeNarrator : SnapshotsNarrator
     protected override IEnumerable<Snapshot> BuildSnapshots()
     {
         yield return CreateSnapshot(
-            Events[1],
+            Events[BothAddedEvent],
             $"Cut off, each counts new {Item.Plural}",
             $"The replicas lose contact. A counts {Model.AddedByA} more, and B counts {Model.AddedByB} more.",
             $"The total should now be {Prose.FormatNumber(Model.Expected)}.",
-            FormatCells(NodeA, ListParts(1, 0), $"= {Prose.FormatNumber(Model.ValuesOfA[0])}"),
-            FormatCells(NodeB, ListParts(0, 1), $"= {Prose.FormatNumber(Model.ValuesOfB[0])}"));
+            FormatCells(NodeA, ListParts(copiesOfA: 1, copiesOfB: 0), $"= {Prose.FormatNumber(Model.ValuesOfA[0])}"),
+            FormatCells(NodeB, ListParts(copiesOfA: 0, copiesOfB: 1), $"= {Prose.FormatNumber(Model.ValuesOfB[0])}"));
         for (var merges = 1; merges <= Model.Repeats; merges++)
         {
             var onA = Model.ValuesOfA[merges];
             var onB = Model.ValuesOfB[merges];
             yield return CreateSnapshot(
-                Events[3],
+                Events[BothSentEvent],
                 merges == 1 ? Rule : "The same messages arrive again",
                 $"After merge {merges}, A shows {Prose.FormatNumber(onA)}, and B shows {Prose.FormatNumber(onB)}.",
                 $"{Rule}, and the count ends up {(InvariantHolds ? "right" : "wrong")}.",
                 $"{NodeA} -> {NodeB}: merge", $"{NodeB} -> {NodeA}: merge",
-                FormatCells(NodeA, ListMergedParts(1, merges), FormatTotal(onA)),
-                FormatCells(NodeB, ListMergedParts(merges, 1), FormatTotal(onB)));
+                FormatCells(NodeA, ListMergedParts(copiesOfA: 1, copiesOfB: merges), FormatTotal(onA)),
+                FormatCells(NodeB, ListMergedParts(copiesOfA: merges, copiesOfB: 1), FormatTotal(onB)));
         }
     }
 

@@ -5,6 +5,11 @@ namespace Interview.Playback.Narrators.Logs;
 
 internal sealed class CrossShardNarrator : SnapshotsNarrator
 {
+    // These are indexes of events: the first in the trace with two-phase commit, and the others in the one without it.
+    private const int PrepareLostEvent = 6;
+    private const int DebitConfirmedEvent = 3;
+    private const int ServiceCrashEvent = 7;
+
     public override IReadOnlyList<Slot> Slots => [Service, Transaction];
 
     protected override string[] Hues => ["A", "B"];
@@ -48,7 +53,7 @@ internal sealed class CrossShardNarrator : SnapshotsNarrator
             yield break;
         }
 
-        var snapshots = InvariantHolds ? NarrateTogether() : NarrateOneByOne();
+        var snapshots = InvariantHolds ? NarrateTwoPhaseCommit() : NarrateSeparateCommits();
         foreach (var snapshot in snapshots)
         {
             yield return snapshot;
@@ -57,10 +62,10 @@ internal sealed class CrossShardNarrator : SnapshotsNarrator
 
     private double GetBalance(string account) => Events.Last(change => change[account] is not null).GetNumber(account);
 
-    private IEnumerable<Snapshot> NarrateTogether()
+    private IEnumerable<Snapshot> NarrateTwoPhaseCommit()
     {
         yield return CreateSnapshot(
-            Events[6],
+            Events[PrepareLostEvent],
             "Both shards have to vote first",
             "S1 votes yes, and locks account A. S2 crashes before it can vote.",
             "With two-phase commit, no money moves before both shards agree.",
@@ -74,16 +79,16 @@ internal sealed class CrossShardNarrator : SnapshotsNarrator
             $"{Service.Label}: aborts", $"{Service.Label} -> S1: abort", "S2 up", "S1, S2: unchanged");
     }
 
-    private IEnumerable<Snapshot> NarrateOneByOne()
+    private IEnumerable<Snapshot> NarrateSeparateCommits()
     {
         yield return CreateSnapshot(
-            Events[3],
+            Events[DebitConfirmedEvent],
             "Shard S1 commits on its own",
             "S1 takes $10 from account A.",
             "That's committed.",
             $"{Service.Label}: debits A", $"{Service.Label} -> S1: -$10", $"S1: [A ${GetBalance("A")}*]");
         yield return CreateSnapshot(
-            Events[7],
+            Events[ServiceCrashEvent],
             "The credit never reaches S2",
             $"S2 crashes, and then so does the {Service}.",
             "Only the service knew what was left to do.",

@@ -21,7 +21,8 @@ internal sealed class DocEditorNarrator : SnapshotsNarrator
         change.Variable == "text" ? change.Value.Select(letter => $"{letter}") : null;
 
     public override ScenarioResult Summarize() => new(
-        JudgeDesign(Model.Mode is not ("untransformed" or "last-save"), GetFact("refused") > 0),
+        JudgeDesign(
+            isSafe: Model.Mode is not ("untransformed" or "last-save"), hasFailedOperation: GetFact("refused") > 0),
         DescribeResult(),
         $"{Start} + [insert-at|A's X] − [delete-at|B's {Start[Model.DeleteAt]}] should give {Model.Intended}",
         new("A sees", Run.Find("text")!.Value.Text),

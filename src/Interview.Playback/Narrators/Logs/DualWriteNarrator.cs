@@ -42,7 +42,7 @@ internal sealed class DualWriteNarrator : SnapshotsNarrator
     {
         var ending = NarrateEnding(GetFact("row") > 0, (int)GetFact("effects")).Moment;
         return new(
-            JudgeDesign(isSafe: HasRelay && HasSetting("dedup"), GetFact("row") == 0),
+            JudgeDesign(isSafe: HasRelay && HasSetting("dedup"), hasFailedOperation: GetFact("row") == 0),
             ending.Happens,
             ending.Why.TrimEnd('.'),
             CreateFigure("User saved", "row"),

@@ -125,9 +125,18 @@ internal sealed class FailoverLossNarrator : LogsNarrator
         return write?.GetNumber("last write") ?? 0;
     }
 
-    private IEnumerable<string> BuildCells(double last) =>
-        Writes.Distinct()
-            .Zip(Writes.Distinct().Prepend(0), (to, from) => (To: to, Text: $"{from + 1}–{to}"))
-            .Where(cell => cell.To <= last)
-            .Select(cell => cell.Text);
+    /// <summary>Lists the ranges of writes, such as "1–50", that end at or before a write.</summary>
+    private IEnumerable<string> BuildCells(double last)
+    {
+        var previousEnd = 0.0;
+        foreach (var end in Writes.Distinct())
+        {
+            if (end <= last)
+            {
+                yield return $"{previousEnd + 1}–{end}";
+            }
+
+            previousEnd = end;
+        }
+    }
 }

@@ -15,6 +15,7 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
 
     private PaxosModel Model => field ??= new(Settings);
 
+    /// <summary>An acceptor's name has one character, unlike the proposers' P1 and P2.</summary>
     private string[] Acceptors => [.. Run.Trace.Lanes.Select(lane => lane.Id).Where(lane => lane.Length == 1)];
 
     public override IEnumerable<string>? ListSteeredCells(StateChange change) =>
@@ -35,15 +36,15 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
 
     protected override IEnumerable<Snapshot> BuildSnapshots()
     {
-        var early = JoinNames(Acceptors[..Model.AcceptedBy]);
+        var acceptorsWithX = JoinNames(Acceptors[..Model.AcceptedBy]);
         yield return CreateSnapshot(
             null,
             "Round 1: P1 sends X",
             $"P1 proposes X, and at first, it reaches {Prose.FormatCount(Model.AcceptedBy, "acceptor")}.",
             $"A value is chosen once {Model.Majority} acceptors have accepted it in the same round.",
-            $"P1 -> {early}: X",
+            $"P1 -> {acceptorsWithX}: X",
             $"{JoinNames(Acceptors)}: [{NoValue}] not yet",
-            $"{early}: [X] accepts",
+            $"{acceptorsWithX}: [X] accepts",
             Model.IsChosen ? "P1: [X*] chosen" : "P1: [_X] wanted",
             "P2: [_Y] wanted");
         var phases = Events.Where(reply => Acceptors.Contains(reply.Lane, StringComparer.Ordinal))
@@ -58,6 +59,7 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
         }
     }
 
+    /// <summary>Whether an acceptor promises a round after round 1, which the opening snapshot covers.</summary>
     private static bool IsPromise(RunEvent reply) => reply["promised"] is not (null or "0" or "1");
 
     private string GetRound(RunEvent reply) =>

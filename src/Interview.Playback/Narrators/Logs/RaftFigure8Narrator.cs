@@ -96,6 +96,7 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
 
     private Snapshot NarrateElection(RunEvent crash)
     {
+        // The last voter is S5 itself.
         var voters = Run.Find("voters")!.Value.Text.Split(' ')[..^1];
         var wins = GetFact("can-win") > 0;
         return CreateSnapshot(
@@ -115,6 +116,8 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
     private string FormatLog(RunEvent last, string server, string note = "")
     {
         var commitIndex = ParseCount(FindValueAt(last, "S1", "commit")!);
+
+        // The commit index also counts the first entry, which isn't listed.
         var committed = ListEntries(last, "S1").Take(commitIndex - 1).ToList();
         var entries = ListEntries(last, server);
         if (entries.Count == 0 && note.Length == 0)

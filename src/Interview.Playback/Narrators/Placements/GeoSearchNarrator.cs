@@ -11,6 +11,9 @@ internal sealed class GeoSearchNarrator : Narrator
     /// <summary>The rider is a tenth of a cell from its eastern border.</summary>
     private const double RiderX = 0.4;
 
+    /// <summary>The index receives a request two events before the rider receives its answer.</summary>
+    private const int EventsFromLookupToAnswer = 2;
+
     public override IReadOnlyList<Slot> Slots => [Actor, Item];
 
     private GeoSearchModel Model => field ??= new GeoSearchModel(Settings);
@@ -25,8 +28,8 @@ internal sealed class GeoSearchNarrator : Narrator
 
     public override StageScene Draw(Situation situation)
     {
-        // The run says how far away the drivers are. The nearer one is behind the border, so the other one is to the
-        // west.
+        // The run gives only the drivers' distances, in tenths of a cell. The nearer driver is across the eastern
+        // border, so the other one is drawn to the west.
         var far = Model.Drivers[0];
         var near = Model.Drivers[1];
         var farPin = CreatePin(far, RiderX - (0.08 * far.Tenths), -0.06 * far.Tenths);
@@ -37,7 +40,7 @@ internal sealed class GeoSearchNarrator : Narrator
                 farPin with { Look = IsFound(far) ? null : SceneStyle.Wrong },
                 nearPin with { Look = IsFound(near) ? SceneStyle.Right : SceneStyle.Wrong },
             ],
-            [.. Answers.Select(answer => GetTime(answer.Number - 2))],
+            [.. Answers.Select(answer => GetTime(answer.Number - EventsFromLookupToAnswer))],
             $"A cell is {Prose.FormatNumber(Model.CellMeters)} m wide.",
             DescribeMisses())
         {

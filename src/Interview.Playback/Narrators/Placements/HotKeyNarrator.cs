@@ -34,19 +34,13 @@ internal sealed class HotKeyNarrator : Narrator
         var shardsPerColumn = (Model.Shards + MaxColumns - 1) / MaxColumns;
         var shards = Enumerable.Range(0, Model.Shards).Chunk(shardsPerColumn)
             .Select(group => group.MaxBy(shard => loads.GetOtherKeysLoad(shard) + loads.GetHotKeyLoad(shard)));
-        var columns = shards.Select(shard =>
-            new Column(
-                new BarSegment(100 * loads.GetOtherKeysLoad(shard)),
-                new BarSegment(100 * loads.GetHotKeyLoad(shard)) { From = 1, To = End, Hue = 5 }) with
-            {
-                Name = shard == loads.Hottest ? [$"{Node.Label} {shard + 1}"] : null,
-                Label = shard == loads.Hottest ? FormatShare("hottest-share") : null,
-            });
+        var columns = shards.Select(shard => CreateColumn(
+            shard, loads.GetOtherKeysLoad(shard), loads.GetHotKeyLoad(shard), isHottest: shard == loads.Hottest));
         return new BarsScene(
             $"Load on {Node.FormatCount(Model.Shards)}. Yellow: the {HotItems}",
             100 * Math.Min(1, Model.Capacity),
             $"{Node.WithArticle} can take {Prose.FormatPercent(Math.Min(1, Model.Capacity))}",
-            [.. columns.Select(column => column with { Parts = [.. column.Parts.Where(part => part.Value > 0)] })])
+            [.. columns])
         {
             End = End,
         };
@@ -81,10 +75,25 @@ internal sealed class HotKeyNarrator : Narrator
             End, $"The busiest shard gets {FormatShare("hottest-share")}, and {verdict}.", CompareWithFairShare());
     }
 
+    private Column CreateColumn(int shard, double otherKeysLoad, double hotKeyLoad, bool isHottest)
+    {
+        BarSegment[] segments =
+        [
+            new BarSegment(100 * otherKeysLoad),
+            new BarSegment(100 * hotKeyLoad) { From = 1, To = End, Hue = 5 },
+        ];
+        return new Column(Array.FindAll(segments, segment => segment.Value > 0))
+        {
+            Name = isHottest ? [$"{Node.Label} {shard + 1}"] : null,
+            Label = isHottest ? FormatShare("hottest-share") : null,
+        };
+    }
+
     private string CompareWithFairShare()
     {
         var timesFair = GetFact("times-fair");
-        var share = timesFair < 1.005 ? "its fair share" : $"{Prose.FormatNumber(timesFair)} times its fair share";
+        var roundsToOne = timesFair < 1.005;
+        var share = roundsToOne ? "its fair share" : $"{Prose.FormatNumber(timesFair)} times its fair share";
         return InvariantHolds
             ? $"That's {share}, and within its capacity."
             : $"That's {share}. A hash spreads keys, not popularity.";

@@ -18,17 +18,7 @@ internal sealed class RingNarrator : Narrator
     /// <summary>
     /// One sample key per hundred with the same old and new server, so that the piles match the counts.
     /// </summary>
-    private int[] Dots => field ??=
-    [
-        .. KeysInRingOrder.Index()
-            .GroupBy(key => (NewServer: Placement.After[key.Item], OldServer: Placement.Before[key.Item]))
-            .OrderBy(group => group.Key)
-            .SelectMany(group => group)
-            .Chunk(KeysPerDot)
-            .Select(keys => keys[KeysPerDot / 2])
-            .Order()
-            .Select(key => key.Item),
-    ];
+    private int[] Dots => field ??= SampleKeys();
 
     private RingPlacement Placement => field ??= RingPlacement.Of(Settings);
 
@@ -77,8 +67,8 @@ internal sealed class RingNarrator : Narrator
         var keysBefore = CountKeys(Placement.Before);
         var keysAfter = CountKeys(Placement.After);
         var moving = Enumerable.Range(0, Dots.Length).Where(dot => before[dot] != after[dot]).ToList();
-        var first = FindTracedDots(moving, before, after);
-        return new RingScene(before, after, [.. first.Union(moving)], Placement.Numbers[^1])
+        var tracedDots = FindTracedDots(moving, before, after);
+        return new RingScene(before, after, [.. tracedDots.Union(moving)], Changed: Placement.Numbers[^1])
         {
             End = End,
             Scale = $"a dot is {Item.FormatCount(KeysPerDot)}",
@@ -151,6 +141,16 @@ internal sealed class RingNarrator : Narrator
     private static string FormatShare(double keys) =>
         Prose.FormatPercent(Math.Round(keys / RingPlacement.Keys, keys < 2000 ? 3 : 2));
 
+    private int[] SampleKeys()
+    {
+        var keysByServers = KeysInRingOrder.Index()
+            .GroupBy(key => (NewServer: Placement.After[key.Item], OldServer: Placement.Before[key.Item]))
+            .OrderBy(group => group.Key)
+            .SelectMany(group => group);
+        var samples = keysByServers.Chunk(KeysPerDot).Select(keys => keys[KeysPerDot / 2]);
+        return [.. samples.OrderBy(key => key.Index).Select(key => key.Item)];
+    }
+
     private string DescribeMoveDetail()
     {
         var needless = GetFact("needless");
@@ -195,7 +195,8 @@ internal sealed class RingNarrator : Narrator
         }
 
         var imbalance = GetFact("imbalance-after");
-        return imbalance < 1.005
+        var roundsToOne = imbalance < 1.005;
+        return roundsToOne
             ? "The load is even: every server has about its share."
             : $"The load is even enough: the fullest server has {Prose.FormatNumber(imbalance)} times its share.";
     }
@@ -225,6 +226,7 @@ internal sealed class RingNarrator : Narrator
         return dots;
     }
 
+    /// <summary>Counts each server's keys, in the order of the servers' numbers.</summary>
     private int[] CountKeys(ImmutableArray<int> owners)
     {
         var counts = RingPlacement.Counts(owners, Placement.Numbers.Length);

@@ -43,6 +43,7 @@ internal sealed class DuplicateDeliveryNarrator : RaceNarrator
 
     private bool IsConcurrent => HasSetting("deliveries", "concurrent") && CrashStep is null;
 
+    /// <summary>How many steps the first worker takes before it crashes, or null if it doesn't crash.</summary>
     private int? CrashStep => ScenarioPageUrl.ParseNumber(Settings.Text("crash").Split('-')[^1]);
 
     protected override string GetName(int client) => $"{Actor.Label} {RaceSelection.GetLetter(client)}";
