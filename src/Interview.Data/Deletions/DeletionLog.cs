@@ -40,6 +40,7 @@ internal static class DeletionLog
     /// </summary>
     public static Task RemoveItems(InterviewDb db, Guid user)
     {
+        // A merge's audit entry holds the merged user's former ID in By.
         var formerIds = db.UserActs
             .Where(entry => entry.Subject == user && entry.Act == UserAct.Merge)
             .Select(entry => entry.By!.Value);

@@ -53,8 +53,8 @@ public sealed class FormDrafts
         _transactions.Run(async db =>
         {
             await db.LockUser(user);
-            var known = QueryByName(db, user, name);
-            var before = await known.Select(row => new Draft(row.Text, row.Number)).SingleOrDefaultAsync();
+            var draftQuery = QueryByName(db, user, name);
+            var before = await draftQuery.Select(row => new Draft(row.Text, row.Number)).SingleOrDefaultAsync();
             if (before is not null && (before.Text == draft.Text || before.Number != draft.Number))
             {
                 return before;
@@ -65,7 +65,7 @@ public sealed class FormDrafts
                 return null;
             }
 
-            await known.ExecuteDeleteAsync();
+            await draftQuery.ExecuteDeleteAsync();
             var after = draft with { Number = (before?.Number ?? 0) + 1 };
             db.Drafts.Add(new DraftRow
             {
@@ -141,7 +141,7 @@ public sealed class FormDrafts
         return accountDraft.ChangedAt < visitorDraft.ChangedAt ? accountDraft : visitorDraft;
     }
 
-    /// <summary>Emptying a form deletes its draft, unless the user then types in it again.</summary>
+    /// <summary>Logs an emptied draft as deleted, and removes that entry if the user types in the form again.</summary>
     private async Task UpdateDeletionLog(InterviewDb db, Guid user, string name, Draft? before, Draft after)
     {
         if (before is null)

@@ -53,6 +53,7 @@ public sealed class EmailQueue
     }
 
     /// <summary>Performs a disk write like <see cref="Add"/>, without queuing an email.</summary>
+    /// <remarks>It takes as long as a real write, so that response times don't reveal who has an account.</remarks>
     public Task SimulateAdd(CancellationToken cancel = default) => _transactions.Run(async db =>
     {
         var row = CreateRow([], _time.GetNow(), TimeSpan.Zero);
@@ -92,24 +93,25 @@ public sealed class EmailQueue
     public Task RecordOutcome(
         Guid email, EmailState state, CancellationToken cancel = default) => _transactions.Run(async db =>
     {
-        var own = db.Emails.Where(row => row.Id == email);
-        var invited = QueryRecipient(db, own.Where(row => row.Later == null));
+        var emailQuery = db.Emails.Where(row => row.Id == email);
+        var invited = QueryRecipient(db, emailQuery.Where(row => row.Later == null));
         await InvitationStore.Apply(db, invited, _time.GetNow(), invitation => invitation.RecordEmail(state));
         await InvitationStore.SetDecisionEmailState(
-            QueryRecipient(db, own.Where(row => row.Later == FollowUpEmailKind.Decision)), state);
+            QueryRecipient(db, emailQuery.Where(row => row.Later == FollowUpEmailKind.Decision)), state);
         if (state != EmailState.Delayed)
         {
-            return await own.ExecuteDeleteAsync();
+            return await emailQuery.ExecuteDeleteAsync();
         }
 
-        var tries = await own.Select(row => row.Tries).SingleOrDefaultAsync();
+        var tries = await emailQuery.Select(row => row.Tries).SingleOrDefaultAsync();
         var delayIndex = Math.Clamp(tries, 1, RetryDelaysMinutes.Length) - 1;
         var dueAt = _time.GetNow().AddMinutes(RetryDelaysMinutes[delayIndex]);
-        return await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
+        return await emailQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
     }, cancel);
 
     /// <summary>
-    /// Queries emails with a failed attempt. An email on its first attempt has a lease longer than the first delay.
+    /// Queries emails with a failed attempt. An email whose first attempt is still in progress is excluded, because its
+    /// lease ends later than the first retry would be due.
     /// </summary>
     internal static IQueryable<EmailRow> QueryDelayed(InterviewDb db, DateTimeOffset now)
     {

@@ -52,6 +52,7 @@ public sealed class AnswerLog
     }
 
     /// <summary>Reads the answers from a given time on.</summary>
+    /// <remarks>Only practice sessions have <see cref="SessionRow.Wishes"/>, so the others are quizzes.</remarks>
     internal async Task<AnswerRange> ReadFrom(Guid user, DateTimeOffset start, CancellationToken cancel)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -130,7 +131,7 @@ public sealed class AnswerLog
         await db.Database.OpenConnectionAsync(cancel);
         try
         {
-            await foreach (var attempt in ReadTries(db, user, start, cancel))
+            await foreach (var attempt in ExecuteAttemptsQuery(db, user, start, cancel))
             {
                 yield return attempt;
             }
@@ -142,7 +143,12 @@ public sealed class AnswerLog
         }
     }
 
-    private static async IAsyncEnumerable<LoggedAttempt> ReadTries(
+    /// <summary>Runs the query for attempts on an open connection.</summary>
+    /// <remarks>
+    /// A missing certainty is read as 0, and a missing duration as -1. The CASE expression builds
+    /// <see cref="PastAnswer.Miss"/>: the content hash and the response, if it's short and not fully correct.
+    /// </remarks>
+    private static async IAsyncEnumerable<LoggedAttempt> ExecuteAttemptsQuery(
         InterviewDb db, Guid user, DateTimeOffset start, [EnumeratorCancellation] CancellationToken cancel)
     {
         await using var command = db.Database.GetDbConnection().CreateCommand();
@@ -176,7 +182,7 @@ public sealed class AnswerLog
         var certainty = reader.GetInt32(5);
         var tookMs = reader.GetInt32(6);
         var movesSchedule = reader.GetBoolean(7);
-        var miss = reader.GetString(9).Split(' ', 2);
+        var hashAndResponse = reader.GetString(9).Split(' ', 2);
         var hints = reader.GetInt32(10);
         var seed = reader.GetInt64(11);
         return new PastAnswer(
@@ -190,7 +196,7 @@ public sealed class AnswerLog
         {
             Seed = unchecked((ulong)seed),
             IsHinted = hints > 0,
-            Miss = miss is [var hash, var response] ? (response, hash) : null,
+            Miss = hashAndResponse is [var hash, var response] ? (response, hash) : null,
         };
     }
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Data.Learning;
 
-/// <summary>Keeps a checkpoint of each learner's old answers in memory, so that only the recent are read.</summary>
+/// <summary>Keeps a checkpoint of each learner's old answers in memory, so that only recent answers are read.</summary>
 /// <typeparam name="TState">The aggregated state. It's shared between requests, so it must be immutable.</typeparam>
 /// <param name="getSize">Counts a state's entries, each of a few hundred bytes.</param>
 public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, Func<TState, int> getSize) : IDisposable
@@ -27,7 +27,7 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
         CancellationToken cancel = default)
     {
         // The revision is read first, so that a concurrent change invalidates what is built here.
-        var limit = time.GetNow().AddHours(-RecentHours);
+        var recentCutoff = time.GetNow().AddHours(-RecentHours);
         if (await log.GetVersion(user) is not { Revision: { } revision })
         {
             _checkpoints.Remove(user);
@@ -37,7 +37,7 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
         var initial = new Checkpoint((revision, inputs), DateTimeOffset.UnixEpoch, empty);
         var saved = _checkpoints.Get<Checkpoint>(user);
         var start = initial;
-        if (saved is not null && saved.Key.Equals(initial.Key) && saved.End <= limit)
+        if (saved is not null && saved.Key.Equals(initial.Key) && saved.End <= recentCutoff)
         {
             start = saved;
         }
@@ -49,7 +49,7 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
             range = await log.ReadFrom(user, start.End, cancel);
         }
 
-        var (end, count) = range.FindSettled(limit);
+        var (end, count) = range.FindSettled(recentCutoff);
         if (count == 0)
         {
             return (start.State, range.Answers);

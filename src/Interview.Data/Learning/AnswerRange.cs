@@ -28,6 +28,7 @@ internal sealed class AnswerRange
             return;
         }
 
+        // Outside a session, only code doesn't move the review schedule. Its best score counts.
         var isCode = !attempt.MovesSchedule;
         if (isCode)
         {
@@ -72,7 +73,8 @@ internal sealed class AnswerRange
         var end = _firstUnsettled < limit ? _firstUnsettled.Value : limit;
         foreach (var (first, last) in Enumerable.Reverse(_times))
         {
-            if (first < end && last >= end)
+            var hasTriesOnBothSides = first < end && last >= end;
+            if (hasTriesOnBothSides)
             {
                 end = first;
             }

@@ -6,7 +6,7 @@ namespace Interview.Data.Learning;
 /// <summary>Identifies the state of a learner's old answers. A checkpoint is valid while this stays the same.</summary>
 /// <param name="UserCreatedAt">Tells a deleted learner from a new one with the same ID.</param>
 /// <param name="Id">The value that <see cref="Update"/> last wrote.</param>
-/// <param name="Attempts">The number of attempts, counted only while an older node that doesn't write it runs.</param>
+/// <param name="Attempts">The number of attempts, counted only while an older node doesn't track revisions.</param>
 internal sealed record AnswerRevision(DateTimeOffset UserCreatedAt, Guid? Id, int? Attempts)
 {
     /// <summary>The minimum age of a checkpointed answer, even if node clocks differ by a day.</summary>

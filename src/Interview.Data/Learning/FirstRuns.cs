@@ -41,13 +41,19 @@ public sealed class FirstRuns
                     .Select(attempt => attempt.Score)
                     .FirstOrDefault(),
             }).ToListAsync(cancel);
-        return
-        [
-            .. marks.GroupBy(mark => mark.Id)
-                .DistinctBy(run => run.First().UserId) // Two runs may begin in the same moment.
-                .Select(run => run.ToDictionary(mark => mark.QuestionId, mark => mark.Score, StringComparer.Ordinal))
-                .Where(run => questions.All(run.ContainsKey))
-                .Select(run => questions.Select(question => run[question]).ToList()),
-        ];
+
+        // Two runs may begin in the same moment.
+        var oneRunPerUser = marks.GroupBy(mark => mark.Id).DistinctBy(run => run.First().UserId);
+        var scoresByRun = new List<IReadOnlyList<double>>();
+        foreach (var run in oneRunPerUser)
+        {
+            var scores = run.ToDictionary(mark => mark.QuestionId, mark => mark.Score, StringComparer.Ordinal);
+            if (questions.All(scores.ContainsKey))
+            {
+                scoresByRun.Add(questions.Select(question => scores[question]).ToList());
+            }
+        }
+
+        return [.. scoresByRun];
     }
 }

@@ -39,8 +39,8 @@ public sealed class QuestionRatings
     /// <summary>Returns a lookup of difficulty by question ID. An unrated question gets its level's default.</summary>
     public async Task<Func<string, Rating>> Read(CancellationToken cancel = default)
     {
-        var known = _cached ??= await ReadAll(cancel);
-        return question => known.TryGetValue(question, out var rating) ? rating : GetInitialRating(question);
+        var ratings = _cached ??= await ReadAll(cancel);
+        return question => ratings.TryGetValue(question, out var rating) ? rating : GetInitialRating(question);
     }
 
     /// <summary>Recomputes every question's rating from all answers, and returns the number that changed.</summary>
@@ -60,7 +60,8 @@ public sealed class QuestionRatings
         var before = await ReadAll(cancel);
         await _transactions.Run(db => Write(db, rated), cancel);
         _cached = rated.ToFrozenDictionary(StringComparer.Ordinal);
-        var addedOrChanged = rated.Count(pair => !before.TryGetValue(pair.Key, out var old) || old != pair.Value);
+        var addedOrChanged =
+            rated.Count(pair => !before.TryGetValue(pair.Key, out var previous) || previous != pair.Value);
         var removed = before.Keys.Count(question => !rated.ContainsKey(question));
         return addedOrChanged + removed;
     }
@@ -80,15 +81,15 @@ public sealed class QuestionRatings
 
     private void Rate(IReadOnlyList<PastAnswer> answers, Dictionary<string, Rating> rated)
     {
-        var learner = Rating.Start;
+        var learnerRating = Rating.Start;
         var lastAt = answers.Count > 0 ? answers[0].At : default;
         foreach (var answer in answers)
         {
-            var question =
-                rated.TryGetValue(answer.Question, out var known) ? known : GetInitialRating(answer.Question);
+            var questionRating =
+                rated.TryGetValue(answer.Question, out var rating) ? rating : GetInitialRating(answer.Question);
             var daysAway = Math.Max(0, (answer.At - lastAt).TotalDays);
-            (learner, rated[answer.Question]) =
-                QuestionRating.AfterAnswer(learner, question, answer.FirstScore, daysAway);
+            (learnerRating, rated[answer.Question]) =
+                QuestionRating.AfterAnswer(learnerRating, questionRating, answer.FirstScore, daysAway);
             lastAt = answer.At;
         }
     }

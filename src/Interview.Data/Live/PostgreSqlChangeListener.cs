@@ -46,9 +46,9 @@ internal sealed class PostgreSqlChangeListener(
 
     private async Task Listen(CancellationToken cancel)
     {
-        var address = server.CreateUnpooledSettings();
-        address.KeepAlive = KeepAliveSeconds;
-        await using var connection = new NpgsqlConnection(address.ConnectionString);
+        var settings = server.CreateUnpooledSettings();
+        settings.KeepAlive = KeepAliveSeconds;
+        await using var connection = new NpgsqlConnection(settings.ConnectionString);
         connection.Notification += (_, notice) =>
         {
             if (Guid.TryParse(notice.Payload, out var id))
@@ -64,7 +64,7 @@ internal sealed class PostgreSqlChangeListener(
 
         _isLossLogged = false;
         changes.PublishToAll();
-        if (!await CanReceiveNotifications(connection, address.ConnectionString, cancel))
+        if (!await CanReceiveNotifications(connection, settings.ConnectionString, cancel))
         {
             log.LogWarning(
                 "Updates from other nodes don't arrive, so partners in a mock interview may not see each other's "
@@ -82,11 +82,11 @@ internal sealed class PostgreSqlChangeListener(
     /// Sends itself a notification, because a pooler in transaction mode accepts LISTEN but delivers nothing.
     /// </summary>
     private async Task<bool> CanReceiveNotifications(
-        NpgsqlConnection listener, string address, CancellationToken cancel)
+        NpgsqlConnection listener, string connectionString, CancellationToken cancel)
     {
         var probe = Guid.NewGuid();
-        using var watch = changes.Subscribe(probe);
-        await using (var sender = new NpgsqlConnection(address))
+        using var subscription = changes.Subscribe(probe);
+        await using (var sender = new NpgsqlConnection(connectionString))
         {
             await sender.OpenAsync(cancel);
             await using var notify = new NpgsqlCommand($"SELECT pg_notify('{Channel}', $1)", sender);
@@ -94,7 +94,7 @@ internal sealed class PostgreSqlChangeListener(
             await notify.ExecuteNonQueryAsync(cancel);
         }
 
-        while (!watch.HasChange)
+        while (!subscription.HasChange)
         {
             if (!await listener.WaitAsync(WaitTimeout, cancel))
             {

@@ -13,7 +13,7 @@ internal static class DocumentVersions
     /// <summary>The number of versions kept for each document.</summary>
     public const int MaxVersions = 20;
 
-    /// <summary>Anything shorter is only a correction or a first few words.</summary>
+    /// <summary>A shorter deletion may be only a correction, and a shorter document only its first few words.</summary>
     private const int MinSignificantLength = 40;
 
     private const int MinDeletedLength = 5;
@@ -60,13 +60,13 @@ internal static class DocumentVersions
             return;
         }
 
-        var all = db.MockVersions.Where(row => row.SessionId == old.SessionId && row.Paper == old.Paper);
-        await all.Where(row => row.Text == old.Text).ExecuteDeleteAsync();
+        var documentVersions = db.MockVersions.Where(row => row.SessionId == old.SessionId && row.Paper == old.Paper);
+        await documentVersions.Where(row => row.Text == old.Text).ExecuteDeleteAsync();
         db.MockVersions.Add(old);
         await db.SaveChangesAsync();
-        var newestSurplus =
+        var newestNumberToDelete =
             await Query(db, old.SessionId, old.Paper).Skip(MaxVersions).Select(row => row.Number).FirstOrDefaultAsync();
-        await all.Where(row => row.Number <= newestSurplus).ExecuteDeleteAsync();
+        await documentVersions.Where(row => row.Number <= newestNumberToDelete).ExecuteDeleteAsync();
     }
 
     private static Task<bool> HasStageChangedSince(InterviewDb db, MockVersionRow old) =>
@@ -82,7 +82,7 @@ internal static class DocumentVersions
 
     private static bool HasContent(MockVersionRow row) => HasContent(row.Paper, row.Text);
 
-    /// <summary>Determines whether a document is nonempty. Each shape of a drawing has an id.</summary>
+    /// <summary>Determines whether a document is nonempty. In a drawing's JSON, each shape has an "id".</summary>
     private static bool HasContent(MockDocument document, string text) => document switch
     {
         MockDocument.Notes or MockDocument.Sizing => !string.IsNullOrWhiteSpace(text),

@@ -27,6 +27,7 @@ internal static class LearnerMocks
             row => QueryAsCandidate(db, learner).Select(sessionRow => sessionRow.Id).Contains(row.SessionId));
 
     /// <summary>Queries the events that a learner can see in their interviews as the candidate.</summary>
+    /// <remarks>The interviewer's grades are visible after the end, except in a hiring team's interview.</remarks>
     public static IQueryable<MockEventRow> QueryEvents(InterviewDb db, Guid learner) =>
         from row in db.MockEvents
         where QueryAsCandidate(db, learner).Select(session => session.Id).Contains(row.SessionId)
@@ -38,11 +39,12 @@ internal static class LearnerMocks
 
     /// <summary>Queries a learner's messages, questions, and grades as the interviewer.</summary>
     public static IQueryable<MockEventRow> ListEventsAsInterviewer(InterviewDb db, Guid learner) =>
-        db.MockEvents.Where(row => row.By == MockRole.Interviewer && ListLedBy(db, learner).Contains(row.SessionId));
+        db.MockEvents.Where(row => row.By == MockRole.Interviewer && QueryLedIds(db, learner).Contains(row.SessionId));
 
     /// <summary>Returns the notes that a learner took as the interviewer.</summary>
     public static IQueryable<MockPaperRow> ListPrivateNotes(InterviewDb db, Guid learner) =>
-        db.MockPapers.Where(row => row.Paper == MockDocument.Private && ListLedBy(db, learner).Contains(row.SessionId));
+        db.MockPapers.Where(
+            row => row.Paper == MockDocument.Private && QueryLedIds(db, learner).Contains(row.SessionId));
 
     /// <summary>
     /// Removes a user and their private notes from interviews that others own: those they conducted for a partner, and
@@ -59,7 +61,7 @@ internal static class LearnerMocks
                     && conducted.Select(sessionRow => sessionRow.Id).Contains(row.SessionId))
             .ExecuteDeleteAsync();
 
-        // A team keeps only what it could read.
+        // A team keeps only what it could read, and only the author can read a document's earlier versions.
         await QueryVersions(db, learner).ExecuteDeleteAsync();
         await conducted.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, (Guid?)null));
         await QueryAsCandidate(db, learner)
@@ -93,7 +95,7 @@ internal static class LearnerMocks
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, account));
 
     /// <summary>Queries the interviews a learner conducted, except for teams they can no longer review for.</summary>
-    private static IQueryable<Guid> ListLedBy(InterviewDb db, Guid learner) => db.MockSessions
+    private static IQueryable<Guid> QueryLedIds(InterviewDb db, Guid learner) => db.MockSessions
         .Where(row => row.InterviewerId == learner && !TeamOffboarding.QueryRevokedRooms(db).Contains(row.Id))
         .Select(row => row.Id);
 }

@@ -39,7 +39,7 @@ public sealed class MockDocuments
             return new(MockOutcome.DocumentTooLong);
         }
 
-        // Waiting for the database doesn't make a save late.
+        // Read the time before the transaction, so that waiting for the database doesn't make a save late.
         var now = _time.GetNow();
         return await _transactions.Run<MockCommandResult<DocumentText>>(async db =>
         {

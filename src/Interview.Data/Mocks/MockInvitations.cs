@@ -33,9 +33,9 @@ public sealed class MockInvitations
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, user));
             }
 
-            var own = MockSeats.QueryForUser(db, user).Where(row => row.InviteKey == inviteKey);
-            await MockSeats.NotifyRooms(db, own);
-            return await own.Select(row => (Guid?)row.Id).SingleOrDefaultAsync();
+            var joinedSession = MockSeats.QueryForUser(db, user).Where(row => row.InviteKey == inviteKey);
+            await MockSeats.NotifyRooms(db, joinedSession);
+            return await joinedSession.Select(row => (Guid?)row.Id).SingleOrDefaultAsync();
         }, cancel);
 
     /// <summary>Determines whether a person has a seat in an interview, or can take one.</summary>
@@ -55,26 +55,26 @@ public sealed class MockInvitations
     public async Task<MockInvitation?> FindInvitation(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var invited = await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel);
-        if (invited is null)
+        var session = await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel);
+        if (session is null)
         {
             return null;
         }
 
-        return new MockInvitation(invited.Mock, GetRole(invited, user), invited.Level, invited.Minutes);
+        return new MockInvitation(session.Mock, GetRole(session, user), session.Level, session.Minutes);
     }
 
     /// <summary>Returns the hiring team that hosts an invitation link's interview, or null if there's none.</summary>
     public async Task<MockHost?> FindHost(string inviteKey, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var invited = await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel);
-        if (invited is null)
+        var session = await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel);
+        if (session is null)
         {
             return null;
         }
 
-        return await CandidateMocks.FindHost(db, invited, cancel);
+        return await CandidateMocks.FindHost(db, session, cancel);
     }
 
     /// <summary>Returns the schedule of an invitation link's interview, or null if it isn't scheduled.</summary>

@@ -28,7 +28,8 @@ internal static class MockOutages
             if (lastClockEvent?.Kind is MockEventKind.Started or MockEventKind.Resumed)
             {
                 var number = await MockSessionStore.GetLastChange(db, id);
-                var pausedAt = events[^1].At > start ? events[^1].At : start;
+                var lastEventAt = events[^1].At;
+                var pausedAt = lastEventAt > start ? lastEventAt : start;
                 db.MockEvents.Add(CreateEvent(id, number + 1, MockEventKind.Paused, pausedAt));
                 db.MockEvents.Add(CreateEvent(id, number + 2, MockEventKind.Resumed, end));
                 await db.SaveChangesAsync();

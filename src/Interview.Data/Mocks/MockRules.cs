@@ -19,9 +19,13 @@ internal static class MockRules
 
     private const int MaxPositionLength = 10;
 
+    /// <summary>The stage of a coding round in which the candidate writes the code.</summary>
+    private const int CodingStage = 0;
+
     /// <summary>Starts the remark that the app adds when the candidate runs their drawing.</summary>
     private const string DesignRunCue = "DesignRun:";
 
+    /// <summary>Starts the text of a review event that holds a language model's review.</summary>
     private const string ModelReviewTag = "model ";
 
     /// <summary>Returns the reason why an event can't be added to the session, or null if it can.</summary>
@@ -85,6 +89,7 @@ internal static class MockRules
         _ => next.Text.Length == 0,
     };
 
+    /// <summary>Determines whether text consists of a <see cref="MockPlace"/>, a space, and more text.</summary>
     private static bool HasPosition(string text) =>
         text.Split(' ', 2) is [var place, var rest]
         && MockPlace.Read(place) is not null
@@ -108,7 +113,7 @@ internal static class MockRules
 
     private static bool IsAllowedDuringRound(MockSession session, NewMockEvent next) => next.Kind switch
     {
-        MockEventKind.Judged => session.Stage == 0
+        MockEventKind.Judged => session.Stage == CodingStage
             && session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Judged) < CodingRounds.MaxAttempts,
         MockEventKind.Paused => !session.IsPaused,
         MockEventKind.Resumed => session.IsPaused,
@@ -129,7 +134,7 @@ internal static class MockRules
     /// </summary>
     private static bool IsAllowedForRole(MockSession session, NewMockEvent next)
     {
-        var role = next.Kind switch
+        var requiredRole = next.Kind switch
         {
             MockEventKind.Said or MockEventKind.Marked or MockEventKind.Ended or MockEventKind.Swapped => next.By,
             MockEventKind.Reviewed => next.By,
@@ -137,14 +142,14 @@ internal static class MockRules
                 MockRole.Candidate,
             _ => MockRole.Interviewer,
         };
-        if (next.By != role)
+        if (next.By != requiredRole)
         {
             return false;
         }
 
         var isDesignRun = next.Kind == MockEventKind.Remarked
             && next.Text.StartsWith(DesignRunCue, StringComparison.Ordinal);
-        var senderRole = isDesignRun ? MockRole.Candidate : role;
+        var senderRole = isDesignRun ? MockRole.Candidate : requiredRole;
         return session.IsAlone || session.Role == senderRole;
     }
 }

@@ -13,9 +13,9 @@ internal static class MockSeats
     /// </summary>
     public static IQueryable<MockSessionRow> QueryForUser(InterviewDb db, Guid user)
     {
-        var closed = TeamOffboarding.QueryRevokedRooms(db);
+        var revokedRooms = TeamOffboarding.QueryRevokedRooms(db);
         return db.MockSessions.Where(
-            row => row.CandidateId == user || (row.InterviewerId == user && !closed.Any(id => id == row.Id)));
+            row => row.CandidateId == user || (row.InterviewerId == user && !revokedRooms.Any(id => id == row.Id)));
     }
 
     /// <summary>
@@ -23,11 +23,11 @@ internal static class MockSeats
     /// </summary>
     public static IQueryable<MockSessionRow> QueryJoinable(InterviewDb db, string inviteKey)
     {
-        var closed = TeamOffboarding.QueryRevokedRooms(db);
+        var revokedRooms = TeamOffboarding.QueryRevokedRooms(db);
         return db.MockSessions.Where(row => row.InviteKey == inviteKey
             && row.MatchId == null
             && (row.CandidateId == null || row.InterviewerId == null)
-            && !closed.Any(id => id == row.Id)
+            && !revokedRooms.Any(id => id == row.Id)
             && !db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));
     }
 
@@ -35,9 +35,10 @@ internal static class MockSeats
     public static async Task NotifyRooms(InterviewDb db, IQueryable<MockSessionRow> sessions)
     {
         // Solo rounds have no subscribers.
-        var followed = sessions.Where(row => row.InviteKey != null);
-        await followed.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange + 1));
-        foreach (var id in await followed.Select(row => row.Id).ToListAsync())
+        var partnerSessions = sessions.Where(row => row.InviteKey != null);
+        await partnerSessions.ExecuteUpdateAsync(
+            rows => rows.SetProperty(row => row.LastChange, row => row.LastChange + 1));
+        foreach (var id in await partnerSessions.Select(row => row.Id).ToListAsync())
         {
             await db.PublishChange(id);
         }

@@ -151,17 +151,17 @@ public sealed class MockSessions
         Guid user, Guid id, [EnumeratorCancellation] CancellationToken cancel)
     {
         // Subscribe before reading, so that no change is missed in between.
-        using var watch = _changes.Subscribe(id);
-        int? last = null;
-        while (await FindLastChange(user, id, cancel) is { } seen)
+        using var subscription = _changes.Subscribe(id);
+        int? lastReported = null;
+        while (await FindLastChange(user, id, cancel) is { } changeNumber)
         {
-            if (seen != last)
+            if (changeNumber != lastReported)
             {
-                last = seen;
-                yield return seen;
+                lastReported = changeNumber;
+                yield return changeNumber;
             }
 
-            await watch.WaitForChange(cancel);
+            await subscription.WaitForChange(cancel);
         }
     }
 
@@ -208,9 +208,11 @@ public sealed class MockSessions
     public Task<MockOutcome> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
-            var own = MockSeats.QueryForUser(db, user).Where(row => row.Id == id);
-            var unmatchedOrEnded = own.Where(row => row.MatchId == null
+            var sessionQuery = MockSeats.QueryForUser(db, user).Where(row => row.Id == id);
+            var unmatchedOrEnded = sessionQuery.Where(row => row.MatchId == null
                 || db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));
+
+            // A hiring team's interview can be deleted here only if it has no candidate and no events.
             var deletable = unmatchedOrEnded.Where(row => (row.CandidateId == user && !row.IsAssessed)
                 || (row.CandidateId == null
                     && !(row.IsAssessed && db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id))));

@@ -8,6 +8,9 @@ namespace Interview.Data.Mocks;
 /// <summary>Lists a user's mock interviews and their grades.</summary>
 public sealed class MockSummaries
 {
+    /// <summary>Starts the text of a review event that holds a round's result.</summary>
+    private const string ResultTag = "result ";
+
     private readonly IDbContextFactory<InterviewDb> _contexts;
 
     internal MockSummaries(IDbContextFactory<InterviewDb> contexts)
@@ -59,14 +62,15 @@ public sealed class MockSummaries
     public async Task<ILookup<Guid, MockEvent>> ListGrades(Guid person, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var marks = await MockSeats.QueryForUser(db, person)
+        var finishedRounds = MockSeats.QueryForUser(db, person)
             .Where(row => !row.IsAssessed || row.InterviewerId == person)
             .Where(
                 row => db.MockEvents.Any(
-                    eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended))
+                    eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));
+        var marks = await finishedRounds
             .Join(db.MockEvents, row => row.Id, eventRow => eventRow.SessionId, (_, eventRow) => eventRow)
             .Where(eventRow => eventRow.Kind == MockEventKind.Marked
-                || (eventRow.Kind == MockEventKind.Reviewed && eventRow.Text.StartsWith("result ")))
+                || (eventRow.Kind == MockEventKind.Reviewed && eventRow.Text.StartsWith(ResultTag)))
             .OrderBy(eventRow => eventRow.Number)
             .ToListAsync(cancel);
         return marks.ToLookup(

@@ -37,7 +37,7 @@ public sealed class ShortInterviews
     public async Task<ImmutableArray<OtherRound>> ListRounds(Guid user, string mock, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        return await MockSessionStore.ListOtherRounds(db, user, mock, Guid.Empty, cancel);
+        return await MockSessionStore.ListOtherRounds(db, user, mock, exceptId: Guid.Empty, cancel);
     }
 
     /// <summary>Saves an interview. Returns false, and changes nothing, if another tab got there first.</summary>
@@ -84,7 +84,8 @@ public sealed class ShortInterviews
             .ToListAsync();
         foreach (var topic in rows.GroupBy(row => row.Topic, StringComparer.Ordinal))
         {
-            foreach (var (number, row) in topic.Index().Where(entry => entry.Index != entry.Item.Number))
+            var misnumbered = topic.Index().Where(entry => entry.Index != entry.Item.Number);
+            foreach (var (number, row) in misnumbered)
             {
                 await db.ShortInterviews.Where(stored => stored.Id == row.Id)
                     .ExecuteUpdateAsync(update => update.SetProperty(stored => stored.Number, number));

@@ -37,7 +37,7 @@ internal sealed class AssessmentRow
     /// <summary>The maximum number of candidates who can join through the public link.</summary>
     public int OpenMost { get; init; }
 
-    /// <summary>Whether the event that the assessment has closed was published.</summary>
+    /// <summary>Whether the assessment's closing has been published as an event.</summary>
     public bool IsClosed { get; init; }
 
     /// <summary>Whether it has no test, and only holds interviewed candidates until their deletion date.</summary>

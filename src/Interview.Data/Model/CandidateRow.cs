@@ -78,7 +78,7 @@ internal sealed record CandidateRow
     /// <summary>The attempt's session, or null before the start.</summary>
     public Guid? SessionId { get; init; }
 
-    /// <summary>Whether the event that the attempt has finished was published.</summary>
+    /// <summary>Whether the attempt's end has been published as an event.</summary>
     public bool IsFinished { get; init; }
 
     /// <summary>The time that the candidate gets if they continue a finished attempt, or null if they can't.</summary>

@@ -5,6 +5,6 @@ internal sealed class HeartbeatRow
 {
     public required Guid Id { get; init; }
 
-    /// <summary>By the database's clock, because the nodes' clocks may differ.</summary>
+    /// <summary>The heartbeat's time by the database's clock, because the nodes' clocks may differ.</summary>
     public required DateTimeOffset At { get; init; }
 }

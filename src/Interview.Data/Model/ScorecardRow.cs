@@ -2,7 +2,7 @@ using Interview.Data.Teams.Interviews;
 
 namespace Interview.Data.Model;
 
-/// <summary>A member's scorecard for a live interview. Once it exists, they can read the others.</summary>
+/// <summary>A member's scorecard for a live interview. Once it exists, they can read the other scorecards.</summary>
 internal sealed class ScorecardRow
 {
     public required Guid InterviewId { get; init; }

@@ -14,8 +14,8 @@ internal static class SnakeCase
         foreach (var entity in model.GetEntityTypes().Where(entity => !entity.IsMappedToJson()))
         {
             entity.SetTableName(ToSnakeCase(entity.GetTableName()!));
-            var parts = entity.GetComplexProperties().SelectMany(part => part.ComplexType.GetProperties());
-            foreach (var property in entity.GetProperties().Concat(parts))
+            var nestedProperties = entity.GetComplexProperties().SelectMany(part => part.ComplexType.GetProperties());
+            foreach (var property in entity.GetProperties().Concat(nestedProperties))
             {
                 property.SetColumnName(ToSnakeCase(property.Name));
             }

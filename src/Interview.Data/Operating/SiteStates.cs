@@ -65,19 +65,20 @@ public sealed class SiteStates
         IReadOnlyList<string> emails, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var allowed = db.Accounts.Where(account => account.BlockedAt == null);
-        var operators = await allowed.Where(account => account.IsOperator).Select(account => account.Id)
-            .Union(allowed.Where(account => account.EmailConfirmed && emails.Contains(account.NormalizedEmail!))
-                .Select(account => account.Id))
-            .ToListAsync(cancel);
-        var found = ImmutableHashSet<Guid>.Empty;
+        var unblocked = db.Accounts.Where(account => account.BlockedAt == null);
+        var flaggedOperators = unblocked.Where(account => account.IsOperator).Select(account => account.Id);
+        var configuredOperators = unblocked
+            .Where(account => account.EmailConfirmed && emails.Contains(account.NormalizedEmail!))
+            .Select(account => account.Id);
+        var operators = await flaggedOperators.Union(configuredOperators).ToListAsync(cancel);
+        var signInIds = ImmutableHashSet<Guid>.Empty;
         foreach (var account in operators)
         {
             var signIns = await _signIns.ListForAccount(account, cancel);
-            found = found.Union(signIns.Select(signIn => signIn.Id));
+            signInIds = signInIds.Union(signIns.Select(signIn => signIn.Id));
         }
 
-        return found;
+        return signInIds;
     }
 
     /// <summary>Saves a node's status report, and removes any stale process with the same name.</summary>
@@ -86,9 +87,9 @@ public sealed class SiteStates
         {
             var now = await db.GetServerTime(CancellationToken.None) ?? _time.GetNow();
             var oldest = now - NodeRetention;
-            var missed = now - (2 * ReportInterval);
+            var staleCutoff = now - (2 * ReportInterval);
             await db.Nodes
-                .Where(row => row.Id == node || row.SeenAt <= oldest || (row.Name == name && row.SeenAt <= missed))
+                .Where(row => row.Id == node || row.SeenAt <= oldest || (row.Name == name && row.SeenAt <= staleCutoff))
                 .ExecuteDeleteAsync();
             db.Nodes.Add(new NodeRow { Id = node, Name = name, SeenAt = now, Figures = figures });
             return await db.SaveChangesAsync();
@@ -98,7 +99,10 @@ public sealed class SiteStates
     public Task Leave(Guid node, CancellationToken cancel = default) =>
         _transactions.Run(db => db.Nodes.Where(row => row.Id == node).ExecuteDeleteAsync(), cancel);
 
-    /// <summary>The database read its clock at some point between this node's readings, however slow it was.</summary>
+    /// <summary>
+    /// Returns the smallest offset that fits the readings: the database read its clock at some point between this
+    /// node's two readings, however slow the query was.
+    /// </summary>
     private static TimeSpan EstimateClockAhead(DateTimeOffset before, DateTimeOffset after, DateTimeOffset databaseTime)
     {
         if (before > databaseTime)

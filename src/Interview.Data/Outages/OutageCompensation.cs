@@ -11,7 +11,7 @@ namespace Interview.Data.Outages;
 /// <param name="Seconds">The time that's given back now, without the time to reconnect.</param>
 internal sealed record OutageCompensation(SessionRow Session, TimeRange Outage, int Seconds)
 {
-    /// <summary>Added once for each outage, because a page needs a moment to reconnect.</summary>
+    /// <summary>The extra time that's added once per outage, because a page needs a moment to reconnect.</summary>
     private static readonly TimeSpan ReconnectAllowance = TimeSpan.FromSeconds(30);
 
     /// <summary>Computes what a session is owed for an outage. Returns null if it's owed nothing.</summary>

@@ -9,10 +9,10 @@ namespace Interview.Data.Outages;
 internal sealed class SaveDelayCompensator(
     SaveDelayLog delays, ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
-    /// <summary>How long before a deadline it's moved, so that other nodes never see it pass.</summary>
+    /// <summary>A deadline is extended this long before it's reached, so that other nodes never see it pass.</summary>
     private static readonly TimeSpan DeadlineMargin = TimeSpan.FromSeconds(10);
 
-    /// <summary>Gives back a session's delays that have ended.</summary>
+    /// <summary>Gives a session back the time that it lost to delays that have ended.</summary>
     public async Task CompensateEnded(Guid session, CancellationToken cancel)
     {
         foreach (var delay in delays.ListEnded(session))

@@ -16,13 +16,15 @@ internal sealed class SaveDelayLog(TimeProvider time)
     {
         lock (_lock)
         {
-            var delayed = _waiting.Values.Where(wait => !wait.IsAbandoned && wait.FindDelay() is not null).ToList();
+            var delayed = _waiting.Values
+                .Where(stopwatch => !stopwatch.IsAbandoned && stopwatch.FindDelay() is not null)
+                .ToList();
             if (delayed.Count == 0)
             {
                 return null;
             }
 
-            return delayed.Find(wait => wait.Failure is not null)?.Failure ?? SaveFailure.NoResponse;
+            return delayed.Find(stopwatch => stopwatch.Failure is not null)?.Failure ?? SaveFailure.NoResponse;
         }
     }
 
@@ -68,13 +70,13 @@ internal sealed class SaveDelayLog(TimeProvider time)
     {
         lock (_lock)
         {
-            if (!_waiting.TryGetValue(session, out var wait))
+            if (!_waiting.TryGetValue(session, out var stopwatch))
             {
                 return;
             }
 
-            wait.EndTry();
-            if (wait.Failure is null || _waiting.Count > MaxCount)
+            stopwatch.EndTry();
+            if (stopwatch.Failure is null || _waiting.Count > MaxCount)
             {
                 End(session);
             }
@@ -123,8 +125,8 @@ internal sealed class SaveDelayLog(TimeProvider time)
 
     private void End(Guid session)
     {
-        _waiting.Remove(session, out var wait);
-        if (wait!.FindDelay() is { } delay && _ended.Count < MaxCount)
+        _waiting.Remove(session, out var stopwatch);
+        if (stopwatch!.FindDelay() is { } delay && _ended.Count < MaxCount)
         {
             _ended.Add(delay);
         }

@@ -8,9 +8,9 @@ internal sealed class SaveStopwatch(Guid session, TimeProvider time)
     private static readonly TimeSpan MaxRetryGap = TimeSpan.FromSeconds(8);
 
     private readonly DateTimeOffset _startedAt = time.GetNow();
-    private readonly long _start = time.GetTimestamp();
+    private readonly long _startTimestamp = time.GetTimestamp();
     private DateTimeOffset _lastTriedAt;
-    private TimeSpan _lastResultAfter;
+    private TimeSpan _elapsedAtLastFailure;
     private bool _isTrying;
 
     /// <summary>The latest error, or null if no try has failed.</summary>
@@ -20,12 +20,13 @@ internal sealed class SaveStopwatch(Guid session, TimeProvider time)
     public bool HasUnsavedAnswer { get; set; }
 
     /// <summary>Whether the caller has stopped retrying.</summary>
-    public bool IsAbandoned => !_isTrying && time.GetElapsedTime(_start) - _lastResultAfter > MaxRetryGap;
+    public bool IsAbandoned =>
+        !_isTrying && time.GetElapsedTime(_startTimestamp) - _elapsedAtLastFailure > MaxRetryGap;
 
     /// <summary>The delay so far, or null if it's too short to count as an outage.</summary>
     public SaveDelay? FindDelay()
     {
-        var elapsed = _isTrying ? time.GetElapsedTime(_start) : _lastResultAfter;
+        var elapsed = _isTrying ? time.GetElapsedTime(_startTimestamp) : _elapsedAtLastFailure;
         if (elapsed < SiteHeartbeat.MinOutage)
         {
             return null;
@@ -43,7 +44,7 @@ internal sealed class SaveStopwatch(Guid session, TimeProvider time)
     public void RecordFailure(SaveFailure failure)
     {
         Failure = failure;
-        _lastResultAfter = time.GetElapsedTime(_start);
+        _elapsedAtLastFailure = time.GetElapsedTime(_startTimestamp);
     }
 
     public void EndTry() => _isTrying = false;

@@ -8,7 +8,7 @@ namespace Interview.Data.Outages;
 internal sealed class SessionWriteQueue
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<Guid, Task> _last = [];
+    private readonly Dictionary<Guid, Task> _lastWriteBySession = [];
 
     public async Task<T> Run<T>(Guid session, Func<Task<T>> write)
     {
@@ -16,8 +16,8 @@ internal sealed class SessionWriteQueue
         Task previous;
         lock (_lock)
         {
-            previous = _last.GetValueOrDefault(session, Task.CompletedTask);
-            _last[session] = done.Task;
+            previous = _lastWriteBySession.GetValueOrDefault(session, Task.CompletedTask);
+            _lastWriteBySession[session] = done.Task;
         }
 
         try
@@ -29,9 +29,9 @@ internal sealed class SessionWriteQueue
         {
             lock (_lock)
             {
-                if (_last[session] == done.Task)
+                if (_lastWriteBySession[session] == done.Task)
                 {
-                    _last.Remove(session);
+                    _lastWriteBySession.Remove(session);
                 }
             }
 

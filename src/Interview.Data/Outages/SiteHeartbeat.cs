@@ -88,27 +88,27 @@ internal sealed class SiteHeartbeat(
     {
         await db.LockHeartbeat();
         var last = await db.Heartbeats.SingleOrDefaultAsync();
-        var at = await GetDatabaseTime(db);
+        var databaseTime = await GetDatabaseTime(db);
         var now = time.GetNow();
         if (last is null)
         {
-            db.Heartbeats.Add(new HeartbeatRow { Id = Guid.CreateVersion7(now), At = at });
+            db.Heartbeats.Add(new HeartbeatRow { Id = Guid.CreateVersion7(now), At = databaseTime });
             await db.SaveChangesAsync();
             return now;
         }
 
         // If this node has just sent a heartbeat itself, a gap only means that the wall clock jumped.
-        var wasSilent = _lastBeat is not { } own || time.GetElapsedTime(own.Timestamp) >= MinOutage;
-        var gap = at - last.At;
+        var wasSilent = _lastBeat is not { } ownBeat || time.GetElapsedTime(ownBeat.Timestamp) >= MinOutage;
+        var gap = databaseTime - last.At;
         if (wasSilent && gap >= MinOutage && !await WasRestoredSince(db, last.At))
         {
             await Compensate(db, now - gap, now);
 
-            // Otherwise, the time that this took could look like the next outage.
-            at = await GetDatabaseTime(db);
+            // Read the clock again, so that the time spent compensating doesn't look like the next outage.
+            databaseTime = await GetDatabaseTime(db);
         }
 
-        await db.Heartbeats.ExecuteUpdateAsync(set => set.SetProperty(row => row.At, at));
+        await db.Heartbeats.ExecuteUpdateAsync(set => set.SetProperty(row => row.At, databaseTime));
         return now;
     }
 

@@ -98,7 +98,8 @@ internal static class MatchBooking
     /// <summary>Ends a match. If it fell through, users resume searching, except the user who ended it.</summary>
     public static async Task End(MatchContext work, MatchRow match, MatchState state, MatchSeatRow? by = null)
     {
-        var isCalledOff = state == MatchState.Canceled || match is { State: MatchState.Proposed, WasAgreed: true };
+        var isBeingRescheduled = match is { State: MatchState.Proposed, WasAgreed: true };
+        var isCalledOff = state == MatchState.Canceled || isBeingRescheduled;
         var wasBooked = match.State == MatchState.Agreed || match.WasAgreed;
         match.State = state;
         match.EndedAt = work.Now;
@@ -167,9 +168,9 @@ internal static class MatchBooking
     {
         var match = seat.Match;
         var reliability = person.Reliability;
-        var usual = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: false);
-        var early = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: reliability.Misses > 0);
-        DateTimeOffset?[] reminders = [early, usual, match.StartsAt - Deadlines.ToCancel];
+        var usualReminder = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: false);
+        var earlyReminder = Deadlines.RemindAt(match.StartsAt, person.Seeker.Zone, hasMissed: reliability.Misses > 0);
+        DateTimeOffset?[] reminders = [earlyReminder, usualReminder, match.StartsAt - Deadlines.ToCancel];
         seat.RemindAt = reminders.FirstOrDefault(time => time > work.Now);
         seat.MustConfirm = reliability.MustConfirm && seat.RemindAt is not null;
         if (match.Kind == MatchOrigin.Now)
@@ -181,12 +182,14 @@ internal static class MatchBooking
             person.Row.IsLooking = false;
         }
 
-        foreach (var other in person.Seats.Where(row => row.Match.State == MatchState.Proposed))
+        foreach (var proposedSeat in person.Seats.Where(row => row.Match.State == MatchState.Proposed))
         {
-            if (other.Match.Slot.Period.Overlaps(match.Slot.Period)
-                || (match.Kind != MatchOrigin.Now && !other.Match.WasAgreed))
+            var proposal = proposedSeat.Match;
+            var overlapsBooking = proposal.Slot.Period.Overlaps(match.Slot.Period);
+            var isSuperseded = match.Kind != MatchOrigin.Now && !proposal.WasAgreed;
+            if (overlapsBooking || isSuperseded)
             {
-                await End(work, other.Match, MatchState.Withdrawn);
+                await End(work, proposal, MatchState.Withdrawn);
             }
         }
     }

@@ -32,14 +32,15 @@ public sealed class MatchFeedback
 
             // Feedback from someone who was reported is saved but never shown, so they don't learn of the report.
             seat.HasSentFeedback = true;
-            if (seat.Other is { } reader)
+            if (seat.Other is { } recipient)
             {
                 var signed = feedback with { From = view.OwnName };
-                reader.Feedback = signed.ToJson();
-                reader.FeedbackDueAt = reader.Report is null ? work.Now + Deadlines.ToSendFeedback : null;
+                recipient.Feedback = signed.ToJson();
+                recipient.FeedbackDueAt = recipient.Report is null ? work.Now + Deadlines.ToSendFeedback : null;
             }
 
-            if (seat.Match.Seats.TrueForAll(row => row.HasSentFeedback || !row.Asks))
+            var haveAllInterviewersSent = seat.Match.Seats.TrueForAll(row => row.HasSentFeedback || !row.Asks);
+            if (haveAllInterviewersSent)
             {
                 seat.Match.Seats.ForEach(row => Release(row, work.Now));
             }

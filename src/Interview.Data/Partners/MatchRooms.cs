@@ -98,8 +98,10 @@ public sealed class MatchRooms
     }
 
     internal static bool IsConfirmationOverdue(MatchSeatRow? seat, DateTimeOffset now) =>
-        seat?.RemindAt is { } asked && now >= Deadlines.ConfirmBy(asked, seat.Match.StartsAt);
+        seat?.RemindAt is { } remindAt && now >= Deadlines.ConfirmBy(remindAt, seat.Match.StartsAt);
 
+    /// <summary>Ends an open match at a user's request. The result depends on how far the match has come.</summary>
+    /// <param name="canMiss">Whether a late cancellation counts as a no-show.</param>
     internal static async Task Leave(MatchContext work, MatchSeatRow seat, bool canMiss)
     {
         var match = seat.Match;
@@ -161,7 +163,8 @@ public sealed class MatchRooms
         }
 
         var interviewer = round.Candidate.Other!.UserId;
-        if (isPartnerPresent || match.WaitsSince is null)
+        var hasJustDropped = !isPartnerPresent && match.WaitsSince is null;
+        if (isPartnerPresent || hasJustDropped)
         {
             match.WaitsSince = isPartnerPresent ? null : work.Now;
             await MatchRounds.SetClock(work, round, interviewer, runs: isPartnerPresent);
@@ -181,8 +184,8 @@ public sealed class MatchRooms
     {
         var match = leaver.Match;
         var rounds = await MatchRounds.ListForMatch(work.Db, match);
-        leaver.OwesInterview = rounds is [{ IsStarted: true } first, { IsStarted: false }]
-            && first.Candidate == leaver;
+        var isOnlyFirstOfTwoStarted = rounds.Count == 2 && rounds[0].IsStarted && !rounds[1].IsStarted;
+        leaver.OwesInterview = isOnlyFirstOfTwoStarted && rounds[0].Candidate == leaver;
         match.Seats.ForEach(seat => seat.IsKept = true);
         await MatchRounds.ConvertToSolo(work, match, stays: leaver.Other);
         await MatchBooking.End(work, match, MatchState.Left, by: leaver);

@@ -14,10 +14,10 @@ internal static class MatchTimeouts
     /// <summary>Determines whether <see cref="Advance"/> may have something to do.</summary>
     public static bool IsDue(MatchRow match, DateTimeOffset now) => match.State switch
     {
-        MatchState.Proposed => match.Seats.Count < 2 || now >= match.AnswerBy,
-        MatchState.Agreed => match.Seats.Count < 2
+        MatchState.Proposed => HasDeletedParticipant(match) || now >= match.AnswerBy,
+        MatchState.Agreed => HasDeletedParticipant(match)
             || now >= match.StartsAt
-            || match.Seats.Exists(seat => IsReminderDue(seat, now) || HasLapsed(seat, now)),
+            || match.Seats.Exists(seat => IsReminderDue(seat, now) || HasFailedToConfirm(seat, now)),
         _ => false,
     };
 
@@ -33,7 +33,7 @@ internal static class MatchTimeouts
         {
             await MatchBooking.End(work, match, MatchState.Declined);
         }
-        else if (match.Seats.Count < 2)
+        else if (HasDeletedParticipant(match))
         {
             await MatchRounds.ConvertToSolo(work, match, stays: match.Seats.FirstOrDefault());
             await MatchBooking.End(work, match, MatchState.Canceled);
@@ -42,15 +42,15 @@ internal static class MatchTimeouts
         {
             await EndIfOver(work, match);
         }
-        else if (match.Slot.MinutesFrom(now) is null)
+        else if (IsTooLateToStart(match, now))
         {
             await HandleNoShow(work, match);
         }
-        else if (match.Seats.Find(seat => HasLapsed(seat, now)) is { } silent)
+        else if (match.Seats.Find(seat => HasFailedToConfirm(seat, now)) is { } unconfirmedSeat)
         {
-            await MatchBooking.End(work, match, MatchState.Canceled, by: silent);
-            silent.IsUnaware = true;
-            silent.News = MatchEmailKind.Canceled;
+            await MatchBooking.End(work, match, MatchState.Canceled, by: unconfirmedSeat);
+            unconfirmedSeat.IsUnaware = true;
+            unconfirmedSeat.News = MatchEmailKind.Canceled;
         }
         else
         {
@@ -90,10 +90,14 @@ internal static class MatchTimeouts
         }
     }
 
+    private static bool HasDeletedParticipant(MatchRow match) => match.Seats.Count < 2;
+
+    private static bool IsTooLateToStart(MatchRow match, DateTimeOffset now) => match.Slot.MinutesFrom(now) is null;
+
     private static bool IsReminderDue(MatchSeatRow seat, DateTimeOffset now) =>
         now >= seat.RemindAt && !seat.IsReminded;
 
-    private static bool HasLapsed(MatchSeatRow seat, DateTimeOffset now) =>
+    private static bool HasFailedToConfirm(MatchSeatRow seat, DateTimeOffset now) =>
         seat is { MustConfirm: true, RemindAt: not null } && now >= Deadlines.OffAt(seat.Match.StartsAt);
 
     private static async Task EndIfOver(MatchContext work, MatchRow match)

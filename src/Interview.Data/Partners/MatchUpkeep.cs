@@ -39,7 +39,7 @@ public sealed class MatchUpkeep
 
         await _store.Update(async work =>
         {
-            foreach (var seat in await QueryPendingFeedback(work).AsTracking().ToListAsync())
+            foreach (var seat in await QueryDueFeedback(work).AsTracking().ToListAsync())
             {
                 MatchFeedback.Release(seat, work.Now);
             }
@@ -141,19 +141,21 @@ public sealed class MatchUpkeep
             .Select(match => match.Id)
             .Union(barred)
             .ToList();
-        var hasCleanup = await QueryPendingFeedback(work).AnyAsync() || await QueryStaleMatches(work).AnyAsync();
+        var hasCleanup = await QueryDueFeedback(work).AnyAsync() || await QueryStaleMatches(work).AnyAsync();
         return (due, barred, hasCleanup);
     }
 
+    /// <summary>Determines whether a match's two participants are no longer allowed to meet.</summary>
     private static bool IsBarred(MatchRow match, Dictionary<Guid, PartnerUser> usersById)
     {
         var users = match.Seats.ConvertAll(seat => usersById.GetValueOrDefault(seat.UserId));
         return users is [{ } first, { } second] && !PartnerFit.MayMeet(first.Seeker, second.Seeker);
     }
 
-    private static IQueryable<MatchSeatRow> QueryPendingFeedback(MatchContext work) =>
+    private static IQueryable<MatchSeatRow> QueryDueFeedback(MatchContext work) =>
         work.Db.MatchSeats.Where(seat => seat.FeedbackDueAt != null && seat.FeedbackDueAt <= work.Now);
 
+    /// <summary>Queries old declined or withdrawn proposals, except those that record a block of a partner.</summary>
     private static IQueryable<MatchRow> QueryStaleMatches(MatchContext work)
     {
         var before = work.Now - Matchmaker.ActiveDuration;

@@ -68,7 +68,7 @@ internal static class MatchViewBuilder
     {
         if (both is null)
         {
-            return new PartnerCard(seat.Level, Languages.None, 0);
+            return new PartnerCard(seat.Level, Languages.None, Interviews: 0);
         }
 
         var (own, other) = both.Value;
@@ -91,16 +91,17 @@ internal static class MatchViewBuilder
 
     private static MatchView WithRounds(MatchView view, MatchSeatRow seat, List<MatchRound> rounds)
     {
-        var own = rounds.Find(round => round.Candidate == seat && round.IsStarted);
-        var led = rounds.Find(round => round.Candidate != seat && round is { IsEnded: true, IsAlone: false });
+        var ownRound = rounds.Find(round => round.Candidate == seat && round.IsStarted);
+        var conductedRound =
+            rounds.Find(round => round.Candidate != seat && round is { IsEnded: true, IsAlone: false });
         var isOver =
             view.State == MatchState.Agreed && seat.Match.HasBegun && rounds.TrueForAll(round => round.IsEnded);
         return view with
         {
             State = isOver ? MatchState.Held : view.State,
-            OwnRound = own?.Id,
-            IsOwnRoundOver = own is { IsEnded: true },
-            RoundToRate = seat is { HasSentFeedback: false, Report: null } ? led?.Id : null,
+            OwnRound = ownRound?.Id,
+            IsOwnRoundOver = ownRound is { IsEnded: true },
+            RoundToRate = seat is { HasSentFeedback: false, Report: null } ? conductedRound?.Id : null,
             Feedback = seat.FeedbackShownAt is null ? null : PartnerFeedback.FromJson(seat.Feedback!),
         };
     }

@@ -36,7 +36,8 @@ public sealed class Matches
             .Where(match => match.EndedAt == null
                 || (match.StartsAt > now && match.Seats.Any(seat => seat.UserId == user && seat.IsUnaware)))
             .ToListAsync(cancel);
-        return matches.Select(match => MatchSummary.Of(match.Seats.Find(seat => seat.UserId == user)!, now))
+        var ownSeats = matches.Select(match => match.Seats.Find(seat => seat.UserId == user)!);
+        return ownSeats.Select(seat => MatchSummary.Of(seat, now))
             .Where(summary => summary.State == MatchState.Agreed || summary.NeedsAnswer || summary.IsUnaware)
             .OrderByDescending(summary => IsUrgent(summary, now))
             .ThenBy(summary => summary.Time.Start)
@@ -87,7 +88,8 @@ public sealed class Matches
             }
 
             seat.Match.Moves++;
-            MatchBooking.ProposeTime(work, seat.Match, slot, wantedBy: user, both!.Value.Other.Seeker.GetsEmails);
+            var partner = both!.Value.Other;
+            MatchBooking.ProposeTime(work, seat.Match, slot, wantedBy: user, isEmailed: partner.Seeker.GetsEmails);
             return MatchOutcome.Succeeded;
         }, cancel);
 

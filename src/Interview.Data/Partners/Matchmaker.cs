@@ -110,13 +110,13 @@ public sealed class Matchmaker
         var now = work.Now;
         var pairs = Pairing.Pair([.. people.Where(user => user.IsWaiting).Select(user => user.Seeker)], now);
         var paired = pairs.SelectMany(pair => new[] { pair.Seeker.Id, pair.Partner.Id }).ToHashSet();
-        var rest = people.FindAll(user => !paired.Contains(user.Id));
-        var waiting = rest.Where(user => user.IsWaiting).Select(user => user.Seeker).ToList();
-        var alone = rest
+        var unpaired = people.FindAll(user => !paired.Contains(user.Id));
+        var waiting = unpaired.Where(user => user.IsWaiting).Select(user => user.Seeker).ToList();
+        var inviters = unpaired
             .Where(user => IsDueForInvitations(user, now) && PartnerOutreach.IsAlone(user.Seeker, waiting, now))
             .Select(user => user.Seeker);
-        var invitable = rest.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker);
-        return (pairs, PartnerOutreach.CreateInvitations(alone, invitable, now));
+        var invitable = unpaired.Where(user => user.CanBeInvited(now)).Select(user => user.Seeker);
+        return (pairs, PartnerOutreach.CreateInvitations(inviters, invitable, now));
     }
 
     private static async Task<Guid?> FindPartner(

@@ -7,6 +7,9 @@ namespace Interview.Data.Partners;
 /// <summary>The groups within which the operator allows matching.</summary>
 internal static class PartnerPools
 {
+    /// <summary>The name of the one pool that all accounts share when everyone can be matched.</summary>
+    private const string SitewidePool = "";
+
     /// <summary>Anyone can get an email address at these domains, so they don't identify a company.</summary>
     private static readonly FrozenSet<string> PublicEmailDomains = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
@@ -30,7 +33,7 @@ internal static class PartnerPools
 
         if (scope == PartnerScope.Everyone)
         {
-            return ([""], PartnerAccess.Open);
+            return ([SitewidePool], PartnerAccess.Open);
         }
 
         if (scope == PartnerScope.Team)

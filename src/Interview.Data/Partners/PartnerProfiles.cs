@@ -42,8 +42,8 @@ public sealed class PartnerProfiles
             return new PartnerHome(await work.People.GetAccessWithoutProfile(id));
         }
 
-        var fitting = all.FindAll(other => PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
-        return BuildHome(own, fitting, now);
+        var compatible = all.FindAll(other => PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
+        return BuildHome(own, compatible, now);
     }, cancel);
 
     /// <summary>Validates and saves a user's partner profile.</summary>
@@ -91,17 +91,17 @@ public sealed class PartnerProfiles
             }
 
             var localNow = TimeZoneInfo.ConvertTime(work.Now, timeZone).DateTime;
-            var coming = hours.Where(hour => hour > localNow && hour < localNow + AvailabilityHorizon).ToList();
+            var upcomingHours = hours.Where(hour => hour > localNow && hour < localNow + AvailabilityHorizon).ToList();
             var row = own.Row;
-            row.Hours =
-                string.Join(' ', coming.Order().Select(MarkedHours.FormatHour).Distinct(StringComparer.Ordinal));
+            var formattedHours = upcomingHours.Order().Select(MarkedHours.FormatHour).Distinct(StringComparer.Ordinal);
+            row.Hours = string.Join(' ', formattedHours);
             row.TimeZone = zone;
             if (row.IsLooking)
             {
                 row.ActiveUntil = work.Now + Matchmaker.ActiveDuration;
             }
 
-            var free = FreeTime.Of(coming, timeZone);
+            var free = FreeTime.Of(upcomingHours, timeZone);
             var outdated =
                 own.Seats.Where(seat => HasPendingInvitation(seat) && !free.Contains(seat.Match.Slot.Period));
             foreach (var seat in outdated)
@@ -146,7 +146,9 @@ public sealed class PartnerProfiles
 
     private static async Task<string?> Validate(MatchContext work, Guid user, PartnerProfile profile)
     {
-        if (await work.People.GetAccessWithoutProfile(user) != PartnerAccess.NoProfile)
+        // Any other result is a reason that having a profile wouldn't fix.
+        var isEligible = await work.People.GetAccessWithoutProfile(user) == PartnerAccess.NoProfile;
+        if (!isEligible)
         {
             return "Matching isn't available for your account.";
         }
@@ -174,14 +176,17 @@ public sealed class PartnerProfiles
         return null;
     }
 
+    private static List<(DateTimeOffset Start, DateTimeOffset End)> ListFreePeriods(PartnerUser person) =>
+        [.. person.Seeker.Free.Periods.Select(period => (period.Start, period.End))];
+
     private static List<MatchSummary> ListSummaries(PartnerUser person, DateTimeOffset now) =>
         [.. person.Seats.Select(seat => MatchSummary.Of(seat, now)).OrderBy(match => match.Time.Start)];
 
-    private static PartnerHome BuildHome(PartnerUser own, List<PartnerUser> fitting, DateTimeOffset now)
+    private static PartnerHome BuildHome(PartnerUser own, List<PartnerUser> compatible, DateTimeOffset now)
     {
         var row = own.Row;
         var waiting =
-            fitting.Where(other => other.IsWaiting && other.Row.ActiveUntil > now).ToDictionary(user => user.Id);
+            compatible.Where(other => other.IsWaiting && other.Row.ActiveUntil > now).ToDictionary(user => user.Id);
         var profile = new PartnerProfile(row.Name, row.Level, row.Languages)
         {
             Turns = row.Turns,
@@ -197,18 +202,14 @@ public sealed class PartnerProfiles
         {
             TimeZone = row.TimeZone,
             Hours = [.. MarkedHours.Parse(row.Hours.Split(' '))],
-            Others =
-            [
-                .. waiting.Values.Select(other =>
-                    other.Seeker.Free.Periods.Select(period => (period.Start, period.End)).ToList()),
-            ],
+            Others = [.. waiting.Values.Select(ListFreePeriods)],
             Offers = own.CanBook && own.IsUndecided ? [.. offers.Take(MaxOffers)] : [],
             IsLooking = row.IsLooking && row.ActiveUntil > now,
             CanBook = own.CanBook,
             OnlyNowUntil = own.Reliability.OnlyNowUntil,
             Record = (own.Reliability.Kept, own.Reliability.Count),
             Matches = ListSummaries(own, now),
-            InLine = fitting.Count(other => other.Row.InLineUntil > now),
+            InLine = compatible.Count(other => other.Row.InLineUntil > now),
             GetsEmails = own.Seeker.GetsEmails,
             CalendarKey = row.CalendarKey,
         };

@@ -133,10 +133,10 @@ public sealed class PartnerQueue
 
     /// <summary>Does nothing if the user has left the queue since their row was read.</summary>
     private Task<int> RenewQueueEntry(
-        PartnerRow read, DateTimeOffset until, CancellationToken cancel) => _transactions.Run(
-        db => db.Partners.Where(row => row.UserId == read.UserId && row.InLineUntil == read.InLineUntil)
+        PartnerRow loaded, DateTimeOffset until, CancellationToken cancel) => _transactions.Run(
+        db => db.Partners.Where(row => row.UserId == loaded.UserId && row.InLineUntil == loaded.InLineUntil)
             .ExecuteUpdateAsync(rows => rows
-                .SetProperty(row => row.InLineSince, read.InLineSince)
+                .SetProperty(row => row.InLineSince, loaded.InLineSince)
                 .SetProperty(row => row.InLineUntil, until)),
         cancel);
 }

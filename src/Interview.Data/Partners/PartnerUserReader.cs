@@ -89,12 +89,14 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
             where !candidate.IsColleague
             where !canFilter || ids.Contains(candidate.BrowserId) || emails.Contains(candidate.Email!.ToUpper())
             select new { Team = assessment.OrganizationId, candidate.BrowserId, candidate.Email }).ToListAsync();
-        return candidates
-            .SelectMany(
-                item => byEmail[item.Email ?? ""].Append(item.BrowserId ?? Guid.Empty),
-                (item, user) => (user, item.Team))
-            .Distinct()
-            .ToLookup(entry => entry.user, entry => entry.Team);
+        var applications = new List<(Guid User, Guid Team)>();
+        foreach (var invitation in candidates)
+        {
+            var users = byEmail[invitation.Email ?? ""].Append(invitation.BrowserId ?? Guid.Empty);
+            applications.AddRange(users.Select(user => (user, invitation.Team)));
+        }
+
+        return applications.Distinct().ToLookup(entry => entry.User, entry => entry.Team);
     }
 
     private PartnerUser BuildUser(
@@ -150,7 +152,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
         _ => false,
     };
 
-    /// <summary>Partners who run over are still busy.</summary>
+    /// <summary>Returns the time that a match occupies. A match that runs over keeps its partners busy.</summary>
     private Period GetBusyPeriod(MatchSeatRow seat)
     {
         var slot = seat.Match.Slot;

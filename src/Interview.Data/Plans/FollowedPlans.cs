@@ -17,7 +17,7 @@ public sealed class FollowedPlans
     private readonly TimeProvider _time;
 
     // Compiled, since every page of a learner asks for it.
-    private readonly Func<InterviewDb, Guid, CancellationToken, Task<StudyPlanRow?>> _last = EF.CompileAsyncQuery(
+    private readonly Func<InterviewDb, Guid, CancellationToken, Task<StudyPlanRow?>> _findPlan = EF.CompileAsyncQuery(
         (InterviewDb db, Guid user, CancellationToken _) => db.StudyPlans.SingleOrDefault(row => row.UserId == user));
 
     internal FollowedPlans(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
@@ -31,7 +31,7 @@ public sealed class FollowedPlans
     public async Task<FollowedPlan?> FindLatest(Guid user, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var plan = await _last(db, user, cancel);
+        var plan = await _findPlan(db, user, cancel);
         return plan is null ? null : ToFollowedPlan(plan);
     }
 

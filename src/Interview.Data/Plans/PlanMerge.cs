@@ -3,10 +3,12 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Plans;
 
-/// <summary>Makes one study plan of a visitor's and an account's.</summary>
+/// <summary>Merges a visitor's study plan with an account's.</summary>
 internal static class PlanMerge
 {
-    /// <summary>The first words of the entries that steer one plan, and would contradict the other plan's.</summary>
+    /// <summary>
+    /// The first words of the tick keys that hold a plan's settings. They would contradict the other plan's settings.
+    /// </summary>
     private static readonly string[] SettingVerbs = ["round", "paused", "less", "began"];
 
     /// <summary>
@@ -28,10 +30,10 @@ internal static class PlanMerge
             (kept, replaced) = (replaced, kept);
         }
 
-        var work = replaced.Ticks
+        var completedTasks = replaced.Ticks
             .Where(entry => !kept.Ticks.ContainsKey(entry.Key))
             .Where(entry => !SettingVerbs.Contains(entry.Key.Split(' ')[0], StringComparer.Ordinal));
-        var ticks = kept.Ticks.AddRange(work);
+        var ticks = kept.Ticks.AddRange(completedTasks);
         await db.StudyPlans.Where(row => row.UserId == replaced.UserId).ExecuteDeleteAsync();
         await db.StudyPlans.Where(row => row.UserId == kept.UserId).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Ticks, ticks)

@@ -79,8 +79,8 @@ public sealed class LearnerDays
 
     private static (DateTimeOffset Since, TimeZoneInfo? Zone) ParseZoneChange(string line)
     {
-        var end = line.IndexOf(' ', StringComparison.Ordinal);
-        var since = long.Parse(line.AsSpan(0, end), CultureInfo.InvariantCulture);
-        return (DateTimeOffset.FromUnixTimeMilliseconds(since), TimeZones.Find(line[(end + 1)..]));
+        var spaceIndex = line.IndexOf(' ', StringComparison.Ordinal);
+        var since = long.Parse(line.AsSpan(0, spaceIndex), CultureInfo.InvariantCulture);
+        return (DateTimeOffset.FromUnixTimeMilliseconds(since), TimeZones.Find(line[(spaceIndex + 1)..]));
     }
 }

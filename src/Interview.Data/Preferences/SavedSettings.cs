@@ -54,9 +54,9 @@ public sealed class SavedSettings
     private static async Task<int> SaveZone(InterviewDb db, Guid user, string zone, DateTimeOffset now)
     {
         await db.LockUser(user);
-        var row = await db.Settings.SingleOrDefaultAsync(known => known.UserId == user);
+        var row = await db.Settings.SingleOrDefaultAsync(stored => stored.UserId == user);
         var zones = LearnerDays.AppendZoneChange(row?.Zones, zone, now);
-        if (zones is null || !await db.Users.AnyAsync(known => known.Id == user))
+        if (zones is null || !await db.Users.AnyAsync(stored => stored.Id == user))
         {
             return 0;
         }
@@ -64,8 +64,8 @@ public sealed class SavedSettings
         if (row is not null)
         {
             return await db.Settings
-                .Where(known => known.UserId == user)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(known => known.Zones, zones));
+                .Where(stored => stored.UserId == user)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(stored => stored.Zones, zones));
         }
 
         db.Settings.Add(new SettingsRow { UserId = user, Settings = LearnerSettings.Default, Zones = zones });
@@ -74,10 +74,10 @@ public sealed class SavedSettings
 
     private static async Task<int> SaveRow(InterviewDb db, SettingsRow row)
     {
-        var isKnown = await db.Settings.AnyAsync(known => known.UserId == row.UserId);
-        db.Entry(row).State = isKnown ? EntityState.Modified : EntityState.Added;
-        db.Entry(row).Property(known => known.RemindedAt).IsModified = false;
-        db.Entry(row).Property(known => known.Zones).IsModified = false;
+        var isStored = await db.Settings.AnyAsync(stored => stored.UserId == row.UserId);
+        db.Entry(row).State = isStored ? EntityState.Modified : EntityState.Added;
+        db.Entry(row).Property(stored => stored.RemindedAt).IsModified = false;
+        db.Entry(row).Property(stored => stored.Zones).IsModified = false;
         return await db.SaveChangesAsync();
     }
 }

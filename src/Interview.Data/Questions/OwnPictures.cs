@@ -66,14 +66,14 @@ public sealed partial class OwnPictures
         IReadOnlyDictionary<string, ReadOnlyMemory<byte>> pictures,
         DateTimeOffset now)
     {
-        var shown = await ListShownNames(db, learner, added);
-        var known =
+        var usedNames = await ListUsedNames(db, learner, added);
+        var storedPictures =
             await QueryByOwner(db, learner).Select(row => new { row.Id, row.Name, row.Bytes.Length }).ToListAsync();
-        var newPictures = pictures.Where(picture => shown.Contains(picture.Key))
-            .ExceptBy(known.Select(row => row.Name), picture => picture.Key, StringComparer.Ordinal)
+        var newPictures = pictures.Where(picture => usedNames.Contains(picture.Key))
+            .ExceptBy(storedPictures.Select(row => row.Name), picture => picture.Key, StringComparer.Ordinal)
             .ToList();
-        var unusedIds = known.Where(row => !shown.Contains(row.Name)).Select(row => row.Id).ToList();
-        var bytes = known.Where(row => !unusedIds.Contains(row.Id)).Sum(row => (long)row.Length)
+        var unusedIds = storedPictures.Where(row => !usedNames.Contains(row.Name)).Select(row => row.Id).ToList();
+        var bytes = storedPictures.Where(row => !unusedIds.Contains(row.Id)).Sum(row => (long)row.Length)
             + newPictures.Sum(picture => (long)picture.Value.Length);
         if (bytes > MaxBytes)
         {
@@ -100,12 +100,12 @@ public sealed partial class OwnPictures
     /// <summary>Deletes the images that none of a learner's questions use. Returns false if there are none.</summary>
     internal static async Task<bool> TryDeleteUnused(InterviewDb db, Guid learner)
     {
-        var shown = await ListShownNames(db, learner, added: []);
-        var deleted = await QueryByOwner(db, learner).Where(row => !shown.Contains(row.Name)).ExecuteDeleteAsync();
+        var usedNames = await ListUsedNames(db, learner, added: []);
+        var deleted = await QueryByOwner(db, learner).Where(row => !usedNames.Contains(row.Name)).ExecuteDeleteAsync();
         return deleted > 0;
     }
 
-    private static async Task<HashSet<string>> ListShownNames(InterviewDb db, Guid learner, IEnumerable<string> added)
+    private static async Task<HashSet<string>> ListUsedNames(InterviewDb db, Guid learner, IEnumerable<string> added)
     {
         var texts = await OwnQuestions.QueryByOwner(db, learner)
             .Select(row => row.Source)

@@ -21,10 +21,11 @@ internal sealed class OwnQuestionParser(IQuestionSource bank) : IDisposable
         {
             var question = bank.Restore(id, text);
             var isDrill = question is DrillQuestion;
-            var variant = isDrill || question.Family is null ? null : question.Draw(0);
-            if (OwnQuestionLimits.FindViolation(question) is { } excess)
+            var hasSampleVariant = !isDrill && question.Family is not null;
+            var variant = hasSampleVariant ? question.Draw(0) : null;
+            if (OwnQuestionLimits.FindViolation(question) is { } violation)
             {
-                return excess with { Variant = variant };
+                return violation with { Variant = variant };
             }
 
             // A drill's scenario link is known to work. Other links are validated only for bank questions.

@@ -178,15 +178,17 @@ public sealed class OwnQuestions : IDisposable
     /// </summary>
     internal static async Task ClearSnapshots(InterviewDb db, Guid learner)
     {
-        var asked = db.Attempts.Where(row => row.UserId == learner).Select(row => row.ContentHash).Concat(
+        var answeredHashes = db.Attempts.Where(row => row.UserId == learner).Select(row => row.ContentHash);
+        var sessionHashes =
             from item in db.SessionItems
             join session in db.Sessions on item.SessionId equals session.Id
             where session.UserId == learner
-            select item.ContentHash);
+            select item.ContentHash;
+        var askedHashes = answeredHashes.Concat(sessionHashes);
         var contents = db.Contents
-            .Where(content => content.QuestionId.StartsWith(Prefix) && asked.Contains(content.Hash));
+            .Where(content => content.QuestionId.StartsWith(Prefix) && askedHashes.Contains(content.Hash));
 
-        // Keep the organization's snapshots, which members who try a set share with candidates.
+        // Keep the snapshots of an organization's questions: a member who tries a set uses the same rows as candidates.
         var questionIds = await contents.Select(content => content.QuestionId).ToListAsync();
         var keys = questionIds.Select(ParseKey).OfType<Guid>().ToList();
         var sharedKeys = await db.OwnQuestions

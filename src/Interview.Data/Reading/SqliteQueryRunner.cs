@@ -11,7 +11,7 @@ namespace Interview.Data.Reading;
 /// </summary>
 internal sealed class SqliteQueryRunner(DbContextOptions<SqliteDb> options, SqliteFile file) : IQueryRunner, IDisposable
 {
-    /// <summary>SQLite's queries are synchronous, so few more than one for each core run at once.</summary>
+    /// <summary>SQLite's queries are synchronous, so only about one per core runs at a time.</summary>
     private static readonly int MaxIdleContexts = 2 * Environment.ProcessorCount;
 
     private readonly ConcurrentQueue<SqliteDb> _idle = new();
@@ -23,7 +23,8 @@ internal sealed class SqliteQueryRunner(DbContextOptions<SqliteDb> options, Sqli
         var db = _idle.TryDequeue(out var idle) ? idle : CreateContext();
         try
         {
-            if (db != idle)
+            var isNewContext = db != idle;
+            if (isNewContext)
             {
                 await db.Database.OpenConnectionAsync();
             }

@@ -34,11 +34,13 @@ public sealed class ReviewReminders
     {
         var cutoff = _time.GetNow() - EmailInterval;
         await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var reachableAccounts = db.Accounts
+            .Where(account => account.EmailConfirmed && account.Email != null)
+            .Where(account => account.BlockedAt == null);
         return await db.Settings
             .Where(row => row.Settings.EmailsReviews && row.RemindedAt <= cutoff)
             .Join(
-                db.Accounts.Where(account => account.EmailConfirmed && account.Email != null)
-                    .Where(account => account.BlockedAt == null),
+                reachableAccounts,
                 row => row.UserId,
                 account => account.Id,
                 (row, account) => new Reminder(row.UserId, account.Email!, GetZone(row.Settings.TimeZone, row.Zones)))

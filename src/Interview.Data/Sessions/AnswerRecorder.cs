@@ -25,6 +25,7 @@ internal sealed class AnswerRecorder(
             var result = await Save(submission, cancel);
             if (result.Outcome == AnswerOutcome.Closed)
             {
+                // Time that's given back for an outage can reopen the session, so try once more.
                 await heartbeat.ConfirmDeadline(submission.Session, cancel);
                 result = await Save(submission, cancel);
             }

@@ -28,8 +28,8 @@ internal static class AnswerRules
             return new AnswerResult(AnswerOutcome.Closed, current);
         }
 
-        var last = current?.Try ?? 0;
-        if (submission.Try != last + 1 || isSettled)
+        var expectedTry = (current?.Try ?? 0) + 1;
+        if (submission.Try != expectedTry || isSettled)
         {
             // A page retries when its response is lost, so report a duplicate as saved.
             var isDuplicate = IsDuplicate(submission, reading, current);

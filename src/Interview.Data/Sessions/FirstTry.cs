@@ -11,10 +11,11 @@ namespace Interview.Data.Sessions;
 /// </remarks>
 internal static class FirstTry
 {
-    /// <summary>Subtracting a third and adding it back isn't exact.</summary>
+    /// <summary>The decimal places to round to, because subtracting a third and adding it back isn't exact.</summary>
     private const int Digits = 9;
 
-    private const double MinPointsAfterSecondHint = SkillRecord.Remembered - SeveralTries.Penalty - 1e-9;
+    private const double RoundingTolerance = 1e-9;
+    private const double MinPointsAfterSecondHint = SkillRecord.Remembered - SeveralTries.Penalty - RoundingTolerance;
 
     /// <summary>Gets what a try would have earned without hints, from 0 to 1.</summary>
     /// <param name="points">The try's stored points.</param>

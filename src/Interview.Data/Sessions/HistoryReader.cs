@@ -8,6 +8,11 @@ namespace Interview.Data.Sessions;
 /// <summary>Reads a learner's session history in pages, because it can be long.</summary>
 internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQueryRunner queries, TimeProvider time)
 {
+    private const int MaxPageSize = 100;
+
+    /// <summary>Sorts an unfinished run below every finished one.</summary>
+    private const double UnfinishedScore = -1;
+
     // Compiled, because each quiz's page asks for its runs, and most quizzes have none.
     private readonly Func<InterviewDb, Guid, string, Task<bool>> _hasTaken = EF.CompileAsyncQuery(
         (InterviewDb db, Guid user, string quiz) => db.Sessions.Any(row => row.Quiz == quiz && row.UserId == user));
@@ -18,13 +23,15 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(page, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(size, 1);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(size, 100);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(size, MaxPageSize);
         if (filter.Quiz is { } quiz && !await queries.Run(db => _hasTaken(db, user, quiz)))
         {
             return new HistoryPage([], 0);
         }
 
         await using var db = await contexts.CreateDbContextAsync(cancel);
+
+        // The mode filter only tells exams from the rest, so Practice also matches SingleTry.
         var runs = db.Sessions.Where(session => session.UserId == user
             && (filter.Quiz == null || session.Quiz == filter.Quiz)
             && (filter.Mode == null || (session.Mode == QuizMode.Exam) == (filter.Mode == QuizMode.Exam)));
@@ -89,20 +96,20 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
     {
         var now = time.GetNow();
         var items = db.QueryScoredItems();
-        var inExam = db.QueryCorrectAttempts(QuizMode.Exam);
-        var inPractice = db.QueryCorrectAttempts(QuizMode.Practice);
-        Expression<Func<SessionRow, double>> share = run =>
+        var correctInExam = db.QueryCorrectAttempts(QuizMode.Exam);
+        var correctInPractice = db.QueryCorrectAttempts(QuizMode.Practice);
+        Expression<Func<SessionRow, double>> scoreFraction = run =>
             run.FinishedAt == null && (run.Deadline == null || run.Deadline > now)
-            ? -1
-            : (double)(inExam.Count(attempt => attempt.SessionId == run.Id && run.Mode == QuizMode.Exam)
-                    + inPractice.Count(attempt => attempt.SessionId == run.Id && run.Mode != QuizMode.Exam))
+            ? UnfinishedScore
+            : (double)(correctInExam.Count(attempt => attempt.SessionId == run.Id && run.Mode == QuizMode.Exam)
+                    + correctInPractice.Count(attempt => attempt.SessionId == run.Id && run.Mode != QuizMode.Exam))
                 / items.Count(item => item.SessionId == run.Id);
         var sorted = (filter.Order, filter.IsAscending) switch
         {
             (HistoryOrder.Title, true) => runs.OrderBy(run => run.Title),
             (HistoryOrder.Title, false) => runs.OrderByDescending(run => run.Title),
-            (HistoryOrder.Score, true) => runs.OrderBy(share),
-            (HistoryOrder.Score, false) => runs.OrderByDescending(share),
+            (HistoryOrder.Score, true) => runs.OrderBy(scoreFraction),
+            (HistoryOrder.Score, false) => runs.OrderByDescending(scoreFraction),
             (_, true) => runs.OrderBy(run => run.StartedAt).ThenBy(run => run.Id),
             _ => runs.OrderByDescending(run => run.StartedAt),
         };
@@ -113,11 +120,11 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
         InterviewDb db, IQueryable<SessionRow> sessions, CancellationToken cancel)
     {
         var items = db.QueryScoredItems();
-        var current = db.QueryScoredAttempts();
-        var inExam = db.QueryCorrectAttempts(QuizMode.Exam);
-        var inPractice = db.QueryCorrectAttempts(QuizMode.Practice);
+        var scoredAttempts = db.QueryScoredAttempts();
+        var correctInExam = db.QueryCorrectAttempts(QuizMode.Exam);
+        var correctInPractice = db.QueryCorrectAttempts(QuizMode.Practice);
 
-        // Retries are counted because PostgreSQL may answer Any by scanning everyone's items.
+        // Retries use Count instead of Any, because PostgreSQL may run Any by scanning all users' items.
         var retries = db.SessionItems.Where(item => item.Reason == ChosenQuestion.RetryReason);
         var runs = await sessions
             .Select(session => new SessionTotals(
@@ -125,10 +132,10 @@ internal sealed class HistoryReader(IDbContextFactory<InterviewDb> contexts, IQu
                 items.Count(item => item.SessionId == session.Id),
                 items.Where(item => item.SessionId == session.Id).Select(item => item.QuestionId).Distinct().Count(),
                 retries.Count(item => item.SessionId == session.Id),
-                current.Count(attempt => attempt.SessionId == session.Id),
+                scoredAttempts.Count(attempt => attempt.SessionId == session.Id),
                 session.Mode == QuizMode.Exam
-                    ? inExam.Count(attempt => attempt.SessionId == session.Id)
-                    : inPractice.Count(attempt => attempt.SessionId == session.Id)))
+                    ? correctInExam.Count(attempt => attempt.SessionId == session.Id)
+                    : correctInPractice.Count(attempt => attempt.SessionId == session.Id)))
             .ToListAsync(cancel);
         var now = time.GetNow();
         return runs.ConvertAll(run => run.ToEntry(now));

@@ -15,7 +15,7 @@ namespace Interview.Data.Sessions;
 /// </remarks>
 public sealed class OfflineSnapshots
 {
-    private static readonly Lazy<Dictionary<string, string>> Released = new(ReadReleased);
+    private static readonly Lazy<Dictionary<string, string>> Format4Sources = new(ReadFormat4Sources);
 
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly ITransactionRunner _transactions;
@@ -54,7 +54,7 @@ public sealed class OfflineSnapshots
 
         await using var db = await _contexts.CreateDbContextAsync();
         var stored = await db.Contents.SingleOrDefaultAsync(row => row.Hash == hash && row.QuestionId == current.Id);
-        var source = stored?.Source ?? Released.Value.GetValueOrDefault(current.Id);
+        var source = stored?.Source ?? Format4Sources.Value.GetValueOrDefault(current.Id);
         if (source is null || QuestionReader.ComputeHash(source) != hash)
         {
             return null;
@@ -63,7 +63,7 @@ public sealed class OfflineSnapshots
         return _snapshots.Restore(new() { Hash = hash, QuestionId = current.Id, Source = source, ReaderVersion = 1 });
     }
 
-    private static Dictionary<string, string> ReadReleased()
+    private static Dictionary<string, string> ReadFormat4Sources()
     {
         using var resource = typeof(OfflineSnapshots).Assembly.GetManifestResourceStream("format-4-questions")!;
         using var json = new GZipStream(resource, CompressionMode.Decompress);

@@ -86,7 +86,7 @@ public sealed class PracticeCards
     private async Task<AnswerResult> SaveOffline(
         InterviewDb db, Question question, AttemptRow attempt, Guid? previousId)
     {
-        // Two tabs may send it at the same moment.
+        // Two tabs may send the same attempt at the same moment.
         await db.LockUser(attempt.UserId);
         if (await db.Attempts.AnyAsync(row => row.Id == attempt.Id))
         {
@@ -106,9 +106,10 @@ public sealed class PracticeCards
         }
 
         // A page that an earlier release saved allows retries for any kind of question, so they're accepted here.
-        if (previous.Response == AttemptRow.GaveUp
+        var isSettled = previous.Response == AttemptRow.GaveUp
             || previous.Try >= question.MostTries
-            || AnswerRules.IsAccepted(question, previous.ToGivenAnswer()))
+            || AnswerRules.IsAccepted(question, previous.ToGivenAnswer());
+        if (isSettled)
         {
             return new AnswerResult(AnswerOutcome.Closed, null);
         }

@@ -72,7 +72,8 @@ public sealed class PracticeSessions
         {
             await db.LockSession(session.Id);
             var place = session.Items.Length;
-            if (session.Items is [.., { IsSettled: false, CanBeAnswered: true }])
+            var isLastItemOpen = session.Items is [.., { IsSettled: false, CanBeAnswered: true }];
+            if (isLastItemOpen)
             {
                 return SessionOutcome.NotAnswered;
             }
@@ -148,14 +149,15 @@ public sealed class PracticeSessions
     public async Task<IReadOnlySet<string>> ListOpenElsewhere(
         Guid user, Guid session, CancellationToken cancel = default)
     {
-        var recently = _time.GetNow().AddHours(-1);
+        var hourAgo = _time.GetNow().AddHours(-1);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var unansweredItems = db.SessionItems.Where(
+            item => !db.Attempts.Any(attempt => attempt.SessionId == item.SessionId && attempt.Place == item.Place));
         return await db.Sessions
             .WhereRunning(user, _time.GetNow())
-            .Where(other => other.Id != session && other.Quiz == Slug && other.StartedAt > recently)
+            .Where(other => other.Id != session && other.Quiz == Slug && other.StartedAt > hourAgo)
             .Join(
-                db.SessionItems.Where(item => !db.Attempts.Any(attempt =>
-                    attempt.SessionId == item.SessionId && attempt.Place == item.Place)),
+                unansweredItems,
                 other => other.Id,
                 item => item.SessionId,
                 (_, item) => item.QuestionId)

@@ -55,9 +55,9 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
     /// <summary>Loads a question's snapshot.</summary>
     public async ValueTask<Question> Load(InterviewDb db, string id, string hash, CancellationToken cancel = default)
     {
-        if (FindInMemory(id, hash) is { } known)
+        if (FindInMemory(id, hash) is { } inMemory)
         {
-            return known;
+            return inMemory;
         }
 
         var content = await db.Contents.SingleAsync(content => content.Hash == hash, cancel);
@@ -74,22 +74,22 @@ internal sealed class QuestionSnapshots(IQuestionSource bank)
         InterviewDb db, IEnumerable<(string QuestionId, string ContentHash)> items, CancellationToken cancel)
     {
         var found = new Dictionary<string, Question>(StringComparer.Ordinal);
-        var unknown = new List<string>();
+        var hashesToLoad = new List<string>();
         foreach (var item in items)
         {
-            if (FindInMemory(item.QuestionId, item.ContentHash) is { } known)
+            if (FindInMemory(item.QuestionId, item.ContentHash) is { } inMemory)
             {
-                found[item.ContentHash] = known;
+                found[item.ContentHash] = inMemory;
             }
             else
             {
-                unknown.Add(item.ContentHash);
+                hashesToLoad.Add(item.ContentHash);
             }
         }
 
-        if (unknown.Count > 0)
+        if (hashesToLoad.Count > 0)
         {
-            var contents = await db.Contents.Where(content => unknown.Contains(content.Hash)).ToListAsync(cancel);
+            var contents = await db.Contents.Where(content => hashesToLoad.Contains(content.Hash)).ToListAsync(cancel);
             foreach (var content in contents)
             {
                 found[content.Hash] = Restore(content);

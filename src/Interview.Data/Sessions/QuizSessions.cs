@@ -65,6 +65,7 @@ public sealed class QuizSessions
             return found;
         }
 
+        // The session ended at its deadline, which may still be extended for an outage.
         await _heartbeat.ConfirmDeadline(session, cancel);
         return await _reader.Find(user, session, cancel);
     }
@@ -83,7 +84,7 @@ public sealed class QuizSessions
     /// <exception cref="DatabaseUnavailableException">Nothing was saved; it's safe to retry.</exception>
     public Task<AnswerResult> Answer(Submission submission, CancellationToken cancel = default)
     {
-        // Date the answer before it waits for its turn.
+        // Record the arrival time before the answer waits in the session's write queue.
         var received = submission with { ReceivedAt = submission.ReceivedAt ?? _time.GetNow() };
         return _saves.Run(submission.Session, SaveKind.Answer, () => _recorder.Record(received, cancel));
     }

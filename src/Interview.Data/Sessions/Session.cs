@@ -62,8 +62,8 @@ public sealed record Session(
             }
 
             return Items.GroupBy(item => item.Question.Id, StringComparer.Ordinal)
-                .Where(asked => asked.ToList() is [{ WasMissed: true }])
-                .Select(asked => asked.Key);
+                .Where(questionItems => questionItems.Count() == 1 && questionItems.First().WasMissed)
+                .Select(questionItems => questionItems.Key);
         }
     }
 

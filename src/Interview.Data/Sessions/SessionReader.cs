@@ -28,7 +28,9 @@ internal sealed class SessionReader(
             .OrderBy(attempt => attempt.Try)
             .ToListAsync(cancel);
         var tries = attempts.ToLookup(attempt => attempt.Place);
-        var asked = await questions.LoadAll(db, items, cancel);
+        var questionsByHash = await questions.LoadAll(db, items, cancel);
+        var sessionItems = items.Select(
+            item => ToSessionItem(row.Mode, item, questionsByHash[item.ContentHash], [.. tries[item.Place]]));
         return new Session(
             row.Id,
             row.Quiz,
@@ -39,7 +41,7 @@ internal sealed class SessionReader(
             row.Deadline,
             row.EndedAt(time.GetNow()),
             row.Position,
-            [.. items.Select(item => ToSessionItem(row.Mode, item, asked[item.ContentHash], [.. tries[item.Place]]))])
+            [.. sessionItems])
         {
             Wishes = row.Wishes is { } options ? PracticeOptions.FromJson(options) : null,
             Paused = TimeSpan.FromSeconds(row.PausedSeconds),

@@ -31,6 +31,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
         var asked = quiz.Sections.SelectMany(section => section.Questions, (section, question) =>
             new PlannedQuestion(section.Name, section.Title, question.Id, question.ContentHash, question)
             {
+                // A question that isn't a drawn variant has a seed of 0, and gets a random one.
                 Seed = question.Seed == 0 ? null : question.Seed,
             });
         return transactions.Run(db => Write(db, session, [.. asked]), cancel);
@@ -54,21 +55,22 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
             return new(SessionOutcome.StillRunning);
         }
 
-        var right = db.QueryCorrectAttempts(ended.Mode)
+        var correctPlaces = db.QueryCorrectAttempts(ended.Mode)
             .Where(attempt => attempt.SessionId == session)
             .Select(attempt => attempt.Place);
-        var wrong = await db.QueryScoredItems()
-            .Where(item => item.SessionId == session && !right.Contains(item.Place))
+        var missedItems = await db.QueryScoredItems()
+            .Where(item => item.SessionId == session && !correctPlaces.Contains(item.Place))
             .OrderBy(item => item.Place)
             .ToListAsync();
-        var asked = await questions.LoadAll(db, wrong, CancellationToken.None);
-        wrong.RemoveAll(item => asked[item.ContentHash] is CodeQuestion || QuestionIds.IsReserved(item.QuestionId));
-        if (wrong.Count == 0)
+        var questionsByHash = await questions.LoadAll(db, missedItems, CancellationToken.None);
+        missedItems.RemoveAll(
+            item => questionsByHash[item.ContentHash] is CodeQuestion || QuestionIds.IsReserved(item.QuestionId));
+        if (missedItems.Count == 0)
         {
             return new(SessionOutcome.NoQuestionsLeft);
         }
 
-        var retryId = await Write(db, CreateRetrySession(ended, now), wrong.ConvertAll(ToRetryQuestion));
+        var retryId = await Write(db, CreateRetrySession(ended, now), missedItems.ConvertAll(ToRetryQuestion));
         return new(SessionOutcome.Succeeded, retryId);
     }
 
