@@ -50,7 +50,7 @@ internal sealed class BankOptions(Defaults defaults)
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)
             {
                 arguments.InvocationConfiguration.Error.WriteLine(e.Message);
-                return 1;
+                return ExitCode.Failed;
             }
         });
         return command;

@@ -59,7 +59,7 @@ internal static class CheckCommand
         // The JSON output keeps its released shape, so the cues go to standard error there.
         GuesserTable.Write(console.Output, TestWiseGuessing.Play(bank), asJson);
         GuesserTable.WriteCues(asJson ? console.Error : console.Output, TestWiseGuessing.MeasureCues(bank));
-        return 0;
+        return ExitCode.Done;
     }
 
     private static int CheckFile(QuestionFileCheck check, InvocationConfiguration console, bool asJson)
@@ -70,7 +70,7 @@ internal static class CheckCommand
             WriteJson(console.Output, check.Claims);
         }
 
-        return check.Faults.IsEmpty ? 0 : 1;
+        return check.Faults.IsEmpty ? ExitCode.Done : ExitCode.Failed;
     }
 
     private static int Prove(QuestionBank bank, InvocationConfiguration console, bool asJson)
@@ -99,7 +99,7 @@ internal static class CheckCommand
             console.Error.WriteLine($"Errors in the bank: {faults.Length}. Run lint to see them.");
         }
 
-        return faults.IsEmpty && claims.All(claim => claim.Holds) ? 0 : 1;
+        return faults.IsEmpty && claims.All(claim => claim.Holds) ? ExitCode.Done : ExitCode.Failed;
     }
 
     private static bool HasUncheckedKey(Question question)

@@ -24,7 +24,7 @@ internal static class CoverageCommand
                 Write(output, modules);
             }
 
-            return 0;
+            return ExitCode.Done;
         });
     }
 

@@ -51,9 +51,11 @@ internal static class ExportCommand
     private static List<Question> SelectQuestions(QuestionBank bank, string? topic, string? quiz)
     {
         IEnumerable<Question> questions = quiz is null ? bank.Questions : bank.FindQuiz(quiz)?.Questions ?? [];
-        return [.. questions.Where(question =>
-            topic is null || $"{question.Topic}/".StartsWith($"{topic}/", StringComparison.Ordinal))];
+        return [.. questions.Where(question => topic is null || IsInTopicOrModule(question, topic))];
     }
+
+    private static bool IsInTopicOrModule(Question question, string slug) =>
+        question.Topic == slug || question.Topic.StartsWith($"{slug}/", StringComparison.Ordinal);
 
     private static byte[]? ReadPicture(string[] folders, string address)
     {

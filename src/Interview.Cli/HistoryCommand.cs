@@ -18,6 +18,12 @@ internal sealed class HistoryCommand
     private const int MaxLines = 12;
     private const int MaxColumns = 120;
 
+    /// <summary>The characters that a truncated line keeps at its start.</summary>
+    private const int HeadLength = 60;
+
+    /// <summary>The characters that a truncated line keeps at its end.</summary>
+    private const int TailLength = 50;
+
     private static readonly UTF8Encoding StrictUtf8 =
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
@@ -140,7 +146,8 @@ internal sealed class HistoryCommand
 
         foreach (var line in FormatLines(history, operations).Take(MaxLines))
         {
-            output.WriteLine(line.Length > MaxColumns ? $"  {line[..60]} … {line[^50..]}" : $"  {line}");
+            var shown = line.Length > MaxColumns ? $"{line[..HeadLength]} … {line[^TailLength..]}" : line;
+            output.WriteLine($"  {shown}");
         }
 
         if (operations.Length > MaxLines)
@@ -161,5 +168,5 @@ internal sealed class HistoryCommand
         });
 
     private static IEnumerable<string> FormatLines(HistoryFile history, ImmutableArray<int> operations) =>
-        operations.Select(item => history.LineOf(history.Operations[item]));
+        operations.Select(index => history.LineOf(history.Operations[index]));
 }

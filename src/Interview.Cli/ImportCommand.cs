@@ -8,7 +8,9 @@ namespace Interview.Cli;
 /// <summary><c>import</c>: converts another program's export to question files.</summary>
 internal sealed class ImportCommand
 {
+    // These two estimate how much memory linting the imported files takes.
     private const int LintBytesPerQuestion = 10_000;
+    private const long LintBytesPerCharacter = 10;
 
     private readonly SheetArguments _sheet = new();
     private readonly Argument<string> _file = new("FILE") { Description = "The file to read." };
@@ -64,8 +66,8 @@ internal sealed class ImportCommand
     {
         var folder = new ModuleFolder(arguments.GetRequiredValue(_to));
         var error = arguments.InvocationConfiguration.Error;
-        var read = Read(arguments, path, folder.Module);
-        var import = read.Among(folder.Module, folder.ReadQuestions());
+        var beforeRenaming = Read(arguments, path, folder.Module);
+        var import = beforeRenaming.Among(folder.Module, folder.ReadQuestions());
         if (import.Problem is { } problem)
         {
             foreach (var note in import.Notes.Where(note => note != problem))
@@ -87,7 +89,7 @@ internal sealed class ImportCommand
             folder.Write(import);
         }
 
-        var renamed = read.Files.Zip(import.Files)
+        var renamed = beforeRenaming.Files.Zip(import.Files)
             .Where(file => file.First.Name != file.Second.Name)
             .Select(file => $"{file.First.Name}.md is another question, so this one is {file.Second.Name}.md.");
         Report(arguments, import, folder, path, renamed);
@@ -129,7 +131,8 @@ internal sealed class ImportCommand
             notes.WriteLine(line);
         }
 
-        return import with { Notes = [.. layout.Warnings.Select(warning => new Note(1, warning)), .. import.Notes] };
+        var warnings = layout.Warnings.Select(warning => new Note(Line: 1, warning));
+        return import with { Notes = [.. warnings, .. import.Notes] };
     }
 
     private void Report(
@@ -138,7 +141,7 @@ internal sealed class ImportCommand
         var output = arguments.InvocationConfiguration.Output;
         var isDryRun = arguments.GetValue(_dryRun);
         var files = import.Files.Select(file => ModuleFolder.GetPath(folder.Module, file)).ToList();
-        var lintBytes = import.Files.Sum(file => LintBytesPerQuestion + (10L * file.Text.Length));
+        var lintBytes = import.Files.Sum(file => LintBytesPerQuestion + (LintBytesPerCharacter * file.Text.Length));
         var canLint = lintBytes < LimitedReader.AvailableMemory;
         var gaps = isDryRun || !canLint ? [] : folder.Lint(import.Files).ToList();
         var gapCount = canLint ? $"{gaps.Count}" : "not checked, because lint needs more memory";

@@ -38,7 +38,7 @@ internal static class LintCommand
                 Write(output, bank, faults, isStrict ? [] : advice);
             }
 
-            return faults.IsEmpty ? 0 : 1;
+            return faults.IsEmpty ? ExitCode.Done : ExitCode.Failed;
         });
         command.Add(strict);
         return command;

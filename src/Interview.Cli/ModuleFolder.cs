@@ -96,11 +96,11 @@ internal sealed class ModuleFolder(string path)
             foreach (var name in names)
             {
                 var target = GetTarget(name);
-                var old = Path.Combine(scratch, $"{name}.old");
+                var backup = Path.Combine(scratch, $"{name}.old");
                 if (File.Exists(target))
                 {
-                    File.Move(target, old);
-                    undo.Push(() => File.Move(old, target));
+                    File.Move(target, backup);
+                    undo.Push(() => File.Move(backup, target));
                 }
 
                 File.Move(Path.Combine(scratch, name), target);

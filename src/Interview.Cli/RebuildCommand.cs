@@ -35,12 +35,12 @@ internal sealed class RebuildCommand(Defaults defaults)
             await services.PrepareInterviewDatabase();
             var changed = await services.GetRequiredService<QuestionRatings>().Rebuild();
             await arguments.InvocationConfiguration.Output.WriteLineAsync($"Ratings that changed: {changed}.");
-            return 0;
+            return ExitCode.Done;
         }
         catch (DatabaseUnavailableException reason)
         {
             await arguments.InvocationConfiguration.Error.WriteLineAsync(reason.Message);
-            return 1;
+            return ExitCode.Failed;
         }
     }
 }

@@ -6,7 +6,7 @@ namespace Interview.Cli;
 /// <summary>Reads text files in the encodings that editors use.</summary>
 internal static class SavedFile
 {
-    /// <summary>Far more than any code or exercise, even in UTF-32, and some 14,000 questions.</summary>
+    /// <summary>Enough for any code or exercise, even in UTF-32, or for a table of about 14,000 questions.</summary>
     private const int MaxBytes = 1024 * 1024;
 
     /// <summary>Reads a file's text and normalizes its line endings to LF.</summary>

@@ -12,7 +12,7 @@ internal static class SavedTable
     /// <exception cref="FormatException">It can't be read; the message names the line and the cause.</exception>
     public static List<TableRow> Read(string path, TextWriter notes, params string[] columns)
     {
-        var lines = SavedFile.Read(path, notes, "Split it.").Split('\n');
+        var lines = SavedFile.Read(path, notes, limit: "Split it.").Split('\n');
         var (headerLine, separator, names) = FindHeader(path, lines, columns);
         var rows = new List<TableRow>();
         using var table = CsvCells.Open(string.Join('\n', lines[headerLine..]), separator, comment: '#');
@@ -21,7 +21,8 @@ internal static class SavedTable
             while (table.Read())
             {
                 var cells = Enumerable.Range(0, table.FieldCount).Select(cell => table.GetString(cell).Trim()).ToList();
-                if (cells.Exists(cell => cell.Trim('`').Length > 0))
+                var isEmptyOrCodeFence = cells.TrueForAll(cell => cell.Trim('`').Length == 0);
+                if (!isEmptyOrCodeFence)
                 {
                     var line = headerLine + (int)table.LineNumber;
                     rows.Add(new TableRow(line, SelectCells($"{path}:{line}", cells, names, columns)));

@@ -52,6 +52,7 @@ internal sealed class SheetArguments
 
     private static ColumnRole ParseRole(string name)
     {
+        // Enum.TryParse would also accept a number.
         if (!name.Any(char.IsDigit) && Enum.TryParse<ColumnRole>(name, ignoreCase: true, out var role))
         {
             return role;

@@ -67,8 +67,8 @@ internal static class SiteSettings
     public static void AddDefaults(ConfigurationManager settings)
     {
         // These override the bundled settings file, but not the user's settings.
-        var file = settings.Sources.Index().First(source => source.Item is JsonConfigurationSource).Index;
-        settings.Sources.Insert(file + 1, new MemoryConfigurationSource
+        var bundledFileIndex = settings.Sources.Index().First(source => source.Item is JsonConfigurationSource).Index;
+        settings.Sources.Insert(bundledFileIndex + 1, new MemoryConfigurationSource
         {
             InitialData = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase)
             {

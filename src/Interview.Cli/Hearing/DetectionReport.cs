@@ -13,12 +13,12 @@ internal sealed class DetectionReport(string path, List<DetectionResult> results
 
     private int Misheard => results.Count(result => !result.Passage.MakesPoint && result.IsHeard);
 
-    private IEnumerable<LabeledPassage> Errors =>
+    private IEnumerable<LabeledPassage> MisclassifiedPassages =>
         results.Where(result => result.IsHeard != result.Passage.MakesPoint).Select(result => result.Passage);
 
     public void WriteText(TextWriter output)
     {
-        foreach (var row in Errors)
+        foreach (var row in MisclassifiedPassages)
         {
             var text = row.Text.ReplaceLineEndings(" ");
             output.WriteLine($"{path}:{row.Line}: {GetOutcome(row)}: {text} ({row.Mock.Slug}: {row.Point.Text})");
@@ -31,7 +31,7 @@ internal sealed class DetectionReport(string path, List<DetectionResult> results
 
     public void WriteJson(TextWriter output)
     {
-        foreach (var row in Errors)
+        foreach (var row in MisclassifiedPassages)
         {
             output.WriteLine(JsonSerializer.Serialize(new
             {

@@ -10,6 +10,7 @@ namespace Interview.Cli.Hearing;
 internal sealed class ModelListener(AiSettings settings, QuestionBank bank, TextWriter progress)
 {
     private const int MaxRetries = 3;
+    private const int MaxRetryDelayMinutes = 2;
 
     /// <summary>Sends one request for each distinct passage.</summary>
     /// <exception cref="IOException">A request failed, so the counts would be wrong.</exception>
@@ -25,8 +26,11 @@ internal sealed class ModelListener(AiSettings settings, QuestionBank bank, Text
             var timeout = index == 0 ? ChatClient.LoadTimeout : settings.Timeout;
             var request = ReviewPrompt.Build(round, round.Script.Points);
             var review = new AiReviewParser(round).Parse(await Send(client, request, timeout));
-            results.AddRange(passage.Select(row =>
-                new DetectionResult(row, review?.Marks.ContainsKey($"{RuleFindings.GetPosition(row.Point)}") == true)));
+            foreach (var row in passage)
+            {
+                var isHeard = review?.Marks.ContainsKey($"{RuleFindings.GetPosition(row.Point)}") == true;
+                results.Add(new DetectionResult(row, isHeard));
+            }
         }
 
         return [.. results.OrderBy(result => result.Passage.Line)];
@@ -35,8 +39,13 @@ internal sealed class ModelListener(AiSettings settings, QuestionBank bank, Text
     private async Task<string> Send(ChatClient client, ChatRequest request, TimeSpan timeout)
     {
         var result = await client.Complete(request, timeout, CancellationToken.None);
-        for (var retry = 0; retry < MaxRetries && result.RetryAfter is { TotalMinutes: <= 2 } delay; retry++)
+        for (var retry = 0; retry < MaxRetries; retry++)
         {
+            if (result.RetryAfter is not { } delay || delay.TotalMinutes > MaxRetryDelayMinutes)
+            {
+                break;
+            }
+
             await progress.WriteLineAsync($"Rate limited. Retrying in {(int)delay.TotalSeconds} s.");
             await Task.Delay(delay);
             result = await client.Complete(request, timeout, CancellationToken.None);

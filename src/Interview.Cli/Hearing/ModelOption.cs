@@ -50,7 +50,7 @@ internal sealed class ModelOption(Defaults defaults)
 
             if (!token.StartsWith("--Interviewer:", StringComparison.OrdinalIgnoreCase))
             {
-                // What follows an equals sign could be a key.
+                // Don't print what follows an equals sign, which could be an API key.
                 throw new FormatException($"Unrecognized argument \"{token.Split('=')[0]}\".");
             }
 

@@ -10,6 +10,9 @@ namespace Interview.Cli.Judging;
 /// <param name="path">The file that was judged.</param>
 internal sealed class JudgmentText(TextWriter output, string path)
 {
+    /// <summary>The width of a step's number and the gaps around its place, plus two spaces of indentation.</summary>
+    private const int NoteIndent = 10;
+
     // The output goes to a file or a terminal, not into a page.
     private static readonly JsonSerializerOptions Json =
         new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
@@ -74,7 +77,7 @@ internal sealed class JudgmentText(TextWriter output, string path)
                 .Append(FormatFields("state", step.Fields.Where(field => showsAll || field.Changed)));
             foreach (var note in notes.Where(note => note.Length > 0))
             {
-                output.WriteLine($"{"".PadRight(width + 10)}{note}");
+                output.WriteLine($"{new string(' ', width + NoteIndent)}{note}");
             }
         }
     }

@@ -7,6 +7,7 @@ namespace Interview.Cli.Judging;
 /// <summary><c>mutate</c>: lists the changes to a model solution that the exercise's check doesn't catch.</summary>
 internal static class MutateCommand
 {
+    private const int NoFindings = 0;
     private const int HasFindings = 1;
     private const int InvalidInput = 2;
 
@@ -55,7 +56,7 @@ internal static class MutateCommand
             "Add a case that fails each of these, or list it under \"## Equivalent mutants\", followed by the reason:",
             report.Survivors);
         WriteList(output, "These entries lack a reason, or match no surviving mutant:", report.StaleEntries);
-        return report.Survivors.Count + report.StaleEntries.Count == 0 ? 0 : HasFindings;
+        return report.Survivors.Count + report.StaleEntries.Count == 0 ? NoFindings : HasFindings;
     }
 
     private static void WriteList(TextWriter output, string heading, IReadOnlyList<string> items)

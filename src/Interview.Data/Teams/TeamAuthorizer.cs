@@ -52,9 +52,9 @@ internal sealed class TeamAuthorizer(
         var member = await db.Members
             .SingleOrDefaultAsync(row => row.OrganizationId == organization && row.UserId == user, cancel);
         var role = member?.Role ?? await FindKeyRole(db, user, organization, right, cancel);
-        if (role is { } known && known.Allows(right))
+        if (role is { } grantedRole && grantedRole.Allows(right))
         {
-            return new TeamContext(db, user, organization, known, time.GetNow())
+            return new TeamContext(db, user, organization, grantedRole, time.GetNow())
             {
                 VisibleAssessments = ViewerAccess.GetVisibleIds(member),
             };

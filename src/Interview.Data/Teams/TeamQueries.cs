@@ -34,9 +34,9 @@ internal static class TeamQueries
     /// <summary>Queries one candidate.</summary>
     public static IQueryable<CandidateRow> QueryCandidate(this TeamContext work, Guid id)
     {
-        var seen = work.QueryAllAssessments();
+        var visibleAssessments = work.QueryAllAssessments();
         return work.Db.Candidates.Where(
-            row => row.Id == id && seen.Any(assessmentRow => assessmentRow.Id == row.AssessmentId));
+            row => row.Id == id && visibleAssessments.Any(assessmentRow => assessmentRow.Id == row.AssessmentId));
     }
 
     /// <summary>Queries all of the team's candidates, including those that the member can't see.</summary>
@@ -51,15 +51,16 @@ internal static class TeamQueries
     public static IQueryable<LiveInterviewRow> QueryInterviews(this TeamContext work)
     {
         var user = work.User;
-        var team = work.QueryTeamCandidates();
-        var interviews = work.Db.LiveInterviews.Where(row => team.Any(candidate => candidate.Id == row.CandidateId));
+        var teamCandidates = work.QueryTeamCandidates();
+        var interviews = work.Db.LiveInterviews
+            .Where(row => teamCandidates.Any(candidate => candidate.Id == row.CandidateId));
         if (work.VisibleAssessments is not { } visible)
         {
             return interviews;
         }
 
-        var seen = team.Where(candidate => visible.Contains(candidate.AssessmentId));
-        return interviews.Where(row => seen.Any(candidate => candidate.Id == row.CandidateId)
+        var visibleCandidates = teamCandidates.Where(candidate => visible.Contains(candidate.AssessmentId));
+        return interviews.Where(row => visibleCandidates.Any(candidate => candidate.Id == row.CandidateId)
             || work.Db.PanelMembers.Any(member => member.InterviewId == row.Id && member.MemberId == user));
     }
 

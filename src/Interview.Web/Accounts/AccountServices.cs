@@ -23,6 +23,9 @@ namespace Interview.Web.Accounts;
 /// <summary>Registers the account services and endpoints.</summary>
 internal static class AccountServices
 {
+    /// <summary>OWASP's recommendation for PBKDF2 with SHA-512.</summary>
+    private const int PasswordHashIterations = 210_000;
+
     private static readonly TimeSpan StepLifetime = TimeSpan.FromMinutes(10);
 
     public static IServiceCollection AddAccounts(
@@ -56,7 +59,7 @@ internal static class AccountServices
                 .RequireAuthenticatedUser()
                 .RequireAssertion(context => context.User.IsSignedInRecently(
                     ((HttpContext)context.Resource!).RequestServices.GetRequiredService<TimeProvider>())));
-        services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 210_000) // OWASP, for SHA-512
+        services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = PasswordHashIterations)
             .Configure<DataProtectionTokenProviderOptions>(links => links.TokenLifespan = TimeSpan.FromHours(3))
             .Configure<IdentityPasskeyOptions>(passkeys => PasskeyRules.Apply(passkeys, SiteUrl.Read(configuration)));
         services.AddSignInSteps(configuration);
@@ -83,13 +86,13 @@ internal static class AccountServices
     private static IServiceCollection AddEmails(
         this IServiceCollection services, IConfiguration configuration, IHostEnvironment environment)
     {
-        var delivery = CreateEmailTransport(configuration, environment);
-        if (delivery is not null)
+        var transport = CreateEmailTransport(configuration, environment);
+        if (transport is not null)
         {
-            services.AddSingleton(delivery);
+            services.AddSingleton(transport);
         }
 
-        var signUp = SignUpRule.Read(configuration, sendsEmails: delivery is not null);
+        var signUp = SignUpRule.Read(configuration, sendsEmails: transport is not null);
         return services
             .AddSingleton(SiteUrl.Read(configuration))
             .AddSingleton(signUp)

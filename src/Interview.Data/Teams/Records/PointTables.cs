@@ -29,14 +29,20 @@ public sealed class PointTables
 
             var board = await Scoreboard.Load(_cohorts, work, row, cancel);
             var attempts = board.Attempts.OrderBy(attempt => attempt.Candidate!.Number).ToList();
-            var questions = attempts.SelectMany(attempt => attempt.Items)
-                .Where(item => !item.IsLeftOut)
-                .Select(item => (item.Slot?.Number, Column: new PointColumn(item.Question.Id, item.Question.Title)))
-                .OrderBy(entry => entry.Number).ThenBy(entry => entry.Column.Id, StringComparer.Ordinal)
-                .Select(entry => entry.Column)
-                .DistinctBy(column => column.Id, StringComparer.Ordinal);
-            return new PointTable([.. questions], [.. attempts.Select(attempt => BuildRow(board, attempt))]);
+            return new PointTable(ListColumns(attempts), [.. attempts.Select(attempt => BuildRow(board, attempt))]);
         }, cancel);
+
+    /// <summary>Lists each question that counts toward the score once, in set order.</summary>
+    private static ImmutableArray<PointColumn> ListColumns(List<GradedAttempt> attempts)
+    {
+        var countedItems = attempts.SelectMany(attempt => attempt.Items).Where(item => !item.IsLeftOut);
+        var questions = countedItems
+            .OrderBy(item => item.Slot?.Number)
+            .ThenBy(item => item.Question.Id, StringComparer.Ordinal)
+            .Select(item => item.Question)
+            .DistinctBy(question => question.Id, StringComparer.Ordinal);
+        return [.. questions.Select(question => new PointColumn(question.Id, question.Title))];
+    }
 
     /// <summary>
     /// Builds a row. The external ID is hidden from blind graders, because it identifies the candidate.

@@ -64,14 +64,25 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
 
     private ImmutableArray<Correction> TextCorrections => Corrections.RemoveAll(correction => !correction.ChangesText);
 
-    private ScoredAnswer AfterTextCorrections => TextCorrections switch
+    private ScoredAnswer AfterTextCorrections
     {
-        [] => Saved,
-        [.., { Entry.Same: null } byPlace] => ScoreByPosition(byPlace.Text.Draw(Saved.Question.Seed)),
-        var texts => ApplyCorrections(texts),
-    };
+        get
+        {
+            var textCorrections = TextCorrections;
+            if (textCorrections.IsEmpty)
+            {
+                return Saved;
+            }
 
-    private ScoredAnswer Intended =>
+            var latest = textCorrections[^1];
+            var wasScoredByPosition = latest.Entry.Same is null;
+            return wasScoredByPosition
+                ? ScoreByPosition(latest.Text.Draw(Saved.Question.Seed))
+                : ApplyCorrections(textCorrections);
+        }
+    }
+
+    private ScoredAnswer AfterRereading =>
         Reread is null ? Saved : Saved with { Response = Reread, Score = Saved.Question.Mark(Reread).Score };
 
     public AnswerScoring With(Correction correction) => this with { Corrections = Corrections.Add(correction) };
@@ -83,7 +94,7 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
         return variant is null ? null : new ResponseMapper(Saved.Question, variant, correction.Entry.Same!);
     }
 
-    /// <summary>Matches on the text of the chosen option.</summary>
+    /// <summary>Gives full credit if the chosen option's text is among the correct ones, and none otherwise.</summary>
     private static ScoredAnswer ScoreByKey(ScoredAnswer answer, HashSet<string> correct)
     {
         if (answer.Response is null)
@@ -97,7 +108,7 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
 
     private ScoredAnswer ApplyCorrections(ImmutableArray<Correction> corrections)
     {
-        var answer = Intended;
+        var answer = AfterRereading;
         foreach (var correction in corrections.Where(correction => correction.Entry.Same is not null))
         {
             answer = ApplyCorrection(answer, correction);

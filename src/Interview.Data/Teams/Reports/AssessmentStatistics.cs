@@ -20,7 +20,7 @@ public sealed record AssessmentStatistics(TestStatistics Test, ImmutableArray<It
         var items = attempts
             .SelectMany(attempt => attempt.Items, (attempt, item) => (Paper: attempt, Item: item))
             .GroupBy(asked => asked.Item.ContentHash, StringComparer.Ordinal)
-            .Select(same => ItemReport.Compute([.. same]));
+            .Select(answersToQuestion => ItemReport.Compute([.. answersToQuestion]));
         var withAllCodeScored = attempts.FindAll(
             attempt => !attempt.Items.Any(item => item is { Question: CodeQuestion, Score: null }));
         return new AssessmentStatistics(

@@ -10,10 +10,10 @@ internal static class AttemptScores
     public static RankedCandidate Summarize(GradedAttempt attempt, bool isNamed)
     {
         var row = attempt.Candidate!;
-        var modules = TallyByTopic(attempt, topic => topic.Split('/')[0])
+        var modules = TallyByTopic(attempt, GetModuleSlug)
             .Where(module => module.Tally.Count > 1) // one question says too little about a topic
             .OrderByDescending(module => module.Tally.Share).ToList();
-        var isEven = modules.Count == 0 || modules[0].Tally.Share == modules[^1].Tally.Share;
+        var areModulesTied = modules.Count == 0 || modules[0].Tally.Share == modules[^1].Tally.Share;
         return new RankedCandidate(
             row.Id,
             row.Number,
@@ -21,8 +21,8 @@ internal static class AttemptScores
             attempt.Points,
             attempt.MaxPoints,
             EstimateRange(attempt),
-            isEven ? null : modules[0].Key,
-            isEven ? null : modules[^1].Key,
+            areModulesTied ? null : modules[0].Key,
+            areModulesTied ? null : modules[^1].Key,
             attempt.Metadata.Reviews.Length,
             !attempt.IsScored,
             row.Decision)
@@ -47,6 +47,8 @@ internal static class AttemptScores
     /// <summary>Returns the scores grouped by level, excluding ungraded answers.</summary>
     public static ImmutableArray<(int Key, Tally Tally)> TallyByLevel(GradedAttempt attempt) =>
         Tally.By(ListGraded(attempt), item => item.Question.Level, item => item.Score!.Value);
+
+    private static string GetModuleSlug(string topic) => topic.Split('/')[0];
 
     private static (double Low, double High)? EstimateRange(GradedAttempt attempt)
     {

@@ -160,7 +160,10 @@ public sealed class CandidateDecisions
         }
     }
 
-    /// <summary>Keeps the comparison and the scorecards' export in step with the person's page.</summary>
+    /// <summary>
+    /// Copies a decision to the person's interview-only records, so that the comparison and the scorecard export match
+    /// the person's page.
+    /// </summary>
     private static async Task CopyToInterviews(TeamContext work, Guid candidate, Decision decision)
     {
         if (await QueryInterviewOnly(work).AnyAsync())

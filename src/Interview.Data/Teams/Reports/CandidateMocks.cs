@@ -72,18 +72,18 @@ public sealed class CandidateMocks
         _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
             var db = work.Db;
-            var own = work.QueryCandidate(candidate);
+            var candidateQuery = work.QueryCandidate(candidate);
 
             // The update locks the row until the transaction ends, so an interview is attached only once.
             var locked = await db.MockSessions
                 .Where(row => row.Id == session && row.InterviewerId == user)
-                .Where(row => own.Any(candidateRow => candidateRow.BrowserId == row.CandidateId))
+                .Where(row => candidateQuery.Any(candidateRow => candidateRow.BrowserId == row.CandidateId))
                 .Where(row => db.MockEvents.Any(
                     eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended))
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, row => row.LastChange));
             if (locked == 0)
             {
-                return await own.AnyAsync() ? TeamOutcome.InvalidInterview : TeamOutcome.NotFound;
+                return await candidateQuery.AnyAsync() ? TeamOutcome.InvalidInterview : TeamOutcome.NotFound;
             }
 
             if (await db.CandidateInterviews.AnyAsync(row => row.SessionId == session))
@@ -132,13 +132,13 @@ public sealed class CandidateMocks
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<CandidateMock>?>(user, organization, TeamRight.Read, async work =>
         {
-            var own = work.QueryCandidate(candidate);
-            if (!await own.AnyAsync(cancel))
+            var candidateQuery = work.QueryCandidate(candidate);
+            if (!await candidateQuery.AnyAsync(cancel))
             {
                 return null;
             }
 
-            return await LoadInterviews(work, own, cancel);
+            return await LoadInterviews(work, candidateQuery, cancel);
         }, cancel);
 
     /// <summary>
@@ -188,7 +188,7 @@ public sealed class CandidateMocks
             var id = row.Session.Id;
             var host = row.Session.IsAssessed ? row.Host : null;
 
-            // The candidate's role shows all papers but the private one.
+            // Read the session in the candidate's role, which leaves out the interviewer's private notes.
             var session = MockSessionStore.ToSession(
                 row.Session, MockRole.Candidate, events[id], closed.Contains(id), host);
             return ToMock(work, row.Interview, session with { Snapshot = snapshots.GetValueOrDefault(id) }, row.By);

@@ -89,8 +89,8 @@ public sealed class CandidateReviews
     /// <summary>Determines whether every manually graded answer has a valid grade.</summary>
     private static bool AreComplete(GradedAttempt attempt, IReadOnlyList<RubricGrade> marks)
     {
-        var open = attempt.Items.Where(item => item.TakesMarks).ToDictionary(item => item.Place);
-        return marks.Select(mark => mark.Place).Order().SequenceEqual(open.Keys.Order())
-            && marks.All(mark => mark.IsValidFor(open[mark.Place]));
+        var gradableItems = attempt.Items.Where(item => item.TakesMarks).ToDictionary(item => item.Place);
+        return marks.Select(mark => mark.Place).Order().SequenceEqual(gradableItems.Keys.Order())
+            && marks.All(mark => mark.IsValidFor(gradableItems[mark.Place]));
     }
 }

@@ -56,6 +56,8 @@ internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
     {
         var db = work.Db;
         var finished = await AttemptVersion.List(db, assessment.Id, work.Now, cancel);
+
+        // Reuse the unchanged attempts from the cache, and load and score the others.
         var versions = finished
             .Where(attempt => cached?.Attempts.Contains(attempt) == true && !changedAnswers.Contains(attempt.Session))
             .ToHashSet();
@@ -94,6 +96,9 @@ internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
         }
     }
 
+    /// <summary>A cached cohort, and the versions that show whether it's still current.</summary>
+    /// <param name="Attempts">The versions of the attempts whose scores can be reused.</param>
+    /// <param name="Watched">The attempts whose answers can still change, which every read checks.</param>
     private sealed record Entry(
         CohortVersion Version, Cohort Cohort, HashSet<AttemptVersion> Attempts, List<AnswersVersion> Watched);
 }

@@ -28,6 +28,8 @@ internal sealed record CohortVersion(
     {
         var db = work.Db;
         var candidates = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
+
+        // Reader version 0 marks the questions whose answers from an earlier release haven't been rechecked.
         var unrepaired = await db.Set<ContentRow>().CountAsync(row => row.ReaderVersion == 0, cancel);
         var accounts = await db.Accounts.Select(row => row.Id).Where(id => contributors.Contains(id))
             .ToListAsync(cancel);

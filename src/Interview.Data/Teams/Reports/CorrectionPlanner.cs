@@ -68,6 +68,17 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         return saved is { Response: not null, Question: not (OpenQuestion or CodeQuestion) } ? saved : null;
     }
 
+    /// <summary>Describes the corrected parse of a saved answer, or returns null if it doesn't differ.</summary>
+    private static string? DescribeReread(ScoredAnswer? saved, string? reread)
+    {
+        if (saved is null || reread is null || reread == saved.Response)
+        {
+            return null;
+        }
+
+        return saved.Question.Describe(reread).Plain;
+    }
+
     private Correction? PlanKeyChange(IReadOnlySet<int> key)
     {
         var currentKey = Correction.FindAnswerKey(GradingVersion, Corrections);
@@ -85,9 +96,9 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         return Correction.CreateKeyChange(Corrections.Length + 1, (ChoiceQuestion)GradingVersion, key);
     }
 
-    private Correction? PlanTextChange(CorrectionRequest request, Question? today)
+    private Correction? PlanTextChange(CorrectionRequest request, Question? published)
     {
-        var text = FindCorrectedText(request, today);
+        var text = FindCorrectedText(request, published);
         if (text is null or OpenQuestion or CodeQuestion || text.Kind != Asked.Kind)
         {
             return null;
@@ -96,11 +107,11 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         return Correction.CreatePending(Corrections.Length + 1, text, request.Same);
     }
 
-    private Question? FindCorrectedText(CorrectionRequest request, Question? today)
+    private Question? FindCorrectedText(CorrectionRequest request, Question? published)
     {
         if (request.CorrectedHash != GradingVersion.ContentHash)
         {
-            return request.CorrectedHash == today?.ContentHash ? today : null;
+            return request.CorrectedHash == published?.ContentHash ? published : null;
         }
 
         var hasMisscoredAnswer = Stored.Grade(drawsVariants: false)
@@ -147,17 +158,17 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     private ScoreChange ComputeScoreChange(GradedAttempt before, GradedAttempt after)
     {
         var candidate = before.Candidate!;
-        var old = FindAnswer(before);
-        var changed = FindAnswer(after);
-        var saved = FindAutoGradedAnswer(old);
+        var answerBefore = FindAnswer(before);
+        var answerAfter = FindAnswer(after);
+        var saved = FindAutoGradedAnswer(answerBefore);
         return new ScoreChange(
             candidate.Id,
             candidate.Name ?? $"Candidate {candidate.Number}",
             candidate.Decision,
-            saved?.Question.Describe(saved.Response!).Plain ?? "",
-            old?.Scoring.Reread is { } meant && meant != saved?.Response ? saved?.Question.Describe(meant).Plain : null,
-            (old?.Score ?? 0) * (old?.Points ?? 0),
-            (changed?.Score ?? 0) * (changed?.Points ?? 0))
+            Answer: saved?.Question.Describe(saved.Response!).Plain ?? "",
+            Meant: DescribeReread(saved, answerBefore?.Scoring.Reread),
+            Before: (answerBefore?.Score ?? 0) * (answerBefore?.Points ?? 0),
+            After: (answerAfter?.Score ?? 0) * (answerAfter?.Points ?? 0))
         {
             Totals = (before.Points, after.Points),
             ShareChange = (after.Tally.Share ?? 0) - (before.Tally.Share ?? 0),

@@ -133,7 +133,7 @@ public sealed class Corrections
             return new Commit(work => SaveUndo(work, planner, changes));
         }, cancel);
 
-    /// <summary>Hides the decisions about those whom the member still has to score.</summary>
+    /// <summary>Hides the decisions about candidates for whom the member still owes a scorecard.</summary>
     private static async Task<CorrectionPreview> HideDecisions(
         TeamContext work, CorrectionPreview preview, CancellationToken cancel)
     {
@@ -252,10 +252,10 @@ public sealed class Corrections
         }
 
         var id = planner.Asked.Id;
-        var today = _bank.FindPublic(id)
+        var published = _bank.FindPublic(id)
             ?? (await _reserved.ListAllowed(work, _bank, cancel)).FirstOrDefault(question => question.Id == id)
             ?? (await _items.ListPublished(work, cancel)).Find(question => question.Id == id);
-        return planner.PlanNext(request, today) is { } next ? (planner, next) : null;
+        return planner.PlanNext(request, published) is { } next ? (planner, next) : null;
     }
 
     private async Task<CorrectionPlanner?> FindUndoable(

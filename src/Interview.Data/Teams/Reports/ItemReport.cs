@@ -93,17 +93,17 @@ public sealed record ItemReport(
     private static double ComputeRestScore(GradedAttempt attempt, AttemptItem item)
     {
         var points = 0.0;
-        var highest = 0.0;
+        var maxPoints = 0.0;
         foreach (var other in attempt.Items)
         {
             if (other.Place != item.Place && other.Score is { } score)
             {
                 points += score * other.Points;
-                highest += other.Points;
+                maxPoints += other.Points;
             }
         }
 
-        return highest > 0 ? Math.Min(1, points / highest) : 0;
+        return maxPoints > 0 ? Math.Min(1, points / maxPoints) : 0;
     }
 
     /// <summary>Computes who chose each option from all candidates' choices, ordered strongest first.</summary>
@@ -112,7 +112,7 @@ public sealed record ItemReport(
     [
         .. choice.Options.Select((option, place) =>
         {
-            var picked = picks.ConvertAll(own => own.Contains(option.Text) ? 1.0 : 0);
+            var picked = picks.ConvertAll(chosenOptions => chosenOptions.Contains(option.Text) ? 1.0 : 0);
             var topGroupSize = (int)Math.Ceiling(picked.Count * TopGroupFraction);
             var bandSize = (picked.Count + MaxBands - 1) / MaxBands;
             return new OptionShare(option, picked.Average())

@@ -66,20 +66,21 @@ public sealed class Openers
                 return TeamOutcome.NotFound;
             }
 
-            var own = work.Db.CandidateInterviews
+            var interviewQuery = work.Db.CandidateInterviews
                 .Where(row => row.CandidateId == candidate && row.SessionId == session && row.InterviewerId == user);
 
             // The update locks the row until the transaction ends, so concurrent grades aren't lost.
-            var locked = await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Notes, row => row.Notes));
+            var locked = await interviewQuery
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Notes, row => row.Notes));
             if (locked == 0)
             {
                 return TeamOutcome.NotFound;
             }
 
-            var marks = ParseGrades(await own.Select(row => row.OpenerMarks).SingleAsync());
+            var marks = ParseGrades(await interviewQuery.Select(row => row.OpenerMarks).SingleAsync());
             var changed = mark is { } given ? marks.SetItem(place, given) : marks.Remove(place);
             var json = JsonSerializer.Serialize(changed, Json);
-            await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenerMarks, json));
+            await interviewQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenerMarks, json));
             return TeamOutcome.Succeeded;
         }, cancel);
 

@@ -51,7 +51,8 @@ public sealed class OutdatedKeys
     {
         var options = current.Options.Select(option => option.Text.Html).ToList();
         var positions = asked.Options.Select(option => options.IndexOf(option.Text.Html)).ToList();
-        if (asked.Prompt.Html != current.Prompt.Html || positions.Contains(-1))
+        var hasRemovedOption = positions.Contains(-1);
+        if (asked.Prompt.Html != current.Prompt.Html || hasRemovedOption)
         {
             return null;
         }

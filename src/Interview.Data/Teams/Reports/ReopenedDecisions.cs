@@ -40,7 +40,11 @@ internal static class ReopenedDecisions
         TeamContext work, Guid assessment, Guid id, CancellationToken cancel)
     {
         var decisions = await work.Db.Candidates.Where(row => row.AssessmentId == assessment)
-            .Join(work.Db.Decisions, row => row.Id, row => row.CandidateId, (_, row) => new { row.CandidateId, row.Id })
+            .Join(
+                work.Db.Decisions,
+                candidate => candidate.Id,
+                decision => decision.CandidateId,
+                (_, decision) => new { decision.CandidateId, decision.Id })
             .ToListAsync(cancel);
         return
         [

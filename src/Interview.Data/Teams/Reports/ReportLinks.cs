@@ -121,7 +121,7 @@ public sealed class ReportLinks
 
     internal static async Task<TeamOutcome> Withdraw(TeamContext work, Guid link)
     {
-        if (await QueryForTeam(work).SingleOrDefaultAsync(row => row.Id == link) is not { } known)
+        if (await QueryForTeam(work).SingleOrDefaultAsync(row => row.Id == link) is not { } linkRow)
         {
             return TeamOutcome.NotFound;
         }
@@ -134,14 +134,16 @@ public sealed class ReportLinks
 
         await DeletionLog.Add(work.Db, DeletionKind.ReportLink, link, work.Now);
         await work.WriteAuditEntry(
-            TeamAction.WithdrewReport, link, new AuditDetails { Assessment = known.AssessmentId });
+            TeamAction.WithdrewReport, link, new AuditDetails { Assessment = linkRow.AssessmentId });
         return TeamOutcome.Succeeded;
     }
 
     internal static IQueryable<ReportLinkRow> QueryForTeam(TeamContext work)
     {
-        var own = work.Db.Assessments.Where(row => row.OrganizationId == work.Organization).Select(row => row.Id);
-        return work.Db.ReportLinks.Where(row => own.Contains(row.AssessmentId));
+        var teamAssessmentIds = work.Db.Assessments
+            .Where(row => row.OrganizationId == work.Organization)
+            .Select(row => row.Id);
+        return work.Db.ReportLinks.Where(row => teamAssessmentIds.Contains(row.AssessmentId));
     }
 }
 

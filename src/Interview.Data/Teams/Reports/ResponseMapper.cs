@@ -27,14 +27,14 @@ internal sealed class ResponseMapper
         _corrected = corrected;
         _before = QuestionPart.Extract(asked);
         _after = QuestionPart.Extract(corrected);
-        MatchParts((old, now) => now.Text == old.Text);
+        MatchParts((oldPart, newPart) => newPart.Text == oldPart.Text);
         Reworded =
         [
-            .. _before.Where(old => !_places.ContainsKey(old.Place))
-                .Select(old => new RewordedPart(old, [.. ListUnmatched(old)]))
+            .. _before.Where(oldPart => !_places.ContainsKey(oldPart.Place))
+                .Select(oldPart => new RewordedPart(oldPart, [.. ListUnmatched(oldPart)]))
                 .Where(part => !part.Choices.IsEmpty),
         ];
-        MatchParts((old, now) => same.GetValueOrDefault(old.Place, -1) == now.Place);
+        MatchParts((oldPart, newPart) => same.TryGetValue(oldPart.Place, out var place) && place == newPart.Place);
     }
 
     /// <summary>The parts whose text no longer appears but may have been reworded.</summary>
@@ -53,15 +53,15 @@ internal sealed class ResponseMapper
 
     private void MatchParts(Func<QuestionPart, QuestionPart, bool> isSame)
     {
-        foreach (var old in _before.Where(old => !_places.ContainsKey(old.Place)))
+        foreach (var oldPart in _before.Where(part => !_places.ContainsKey(part.Place)))
         {
-            if (ListUnmatched(old).FirstOrDefault(now => isSame(old, now)) is { } found)
+            if (ListUnmatched(oldPart).FirstOrDefault(newPart => isSame(oldPart, newPart)) is { } found)
             {
-                _places[old.Place] = found.Place;
+                _places[oldPart.Place] = found.Place;
             }
         }
     }
 
-    private IEnumerable<QuestionPart> ListUnmatched(QuestionPart old) =>
-        _after.Where(now => now.IsRow == old.IsRow && !_places.ContainsValue(now.Place));
+    private IEnumerable<QuestionPart> ListUnmatched(QuestionPart oldPart) =>
+        _after.Where(newPart => newPart.IsRow == oldPart.IsRow && !_places.ContainsValue(newPart.Place));
 }

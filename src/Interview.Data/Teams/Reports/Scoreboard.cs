@@ -14,6 +14,9 @@ namespace Interview.Data.Teams.Reports;
 /// </remarks>
 internal sealed class Scoreboard
 {
+    /// <summary>Shares of the points that are equal to this many decimal places tie in the ranking.</summary>
+    private const int ShareDecimals = 9;
+
     private readonly TeamContext _reader;
     private readonly bool _isBlindGrader;
     private readonly TimeSpan _limit;
@@ -48,8 +51,8 @@ internal sealed class Scoreboard
     private IReadOnlyList<RankedCandidate> CachedRanking => _view.Ranking ??=
     [
         .. Attempts.Select(Summarize)
-            .OrderByDescending(ranked => ranked.Highest > 0 ? Math.Round(ranked.Points / ranked.Highest, 9) : 0)
-            .ThenBy(ranked => ranked.Highest > 0) // not graded yet comes before everything wrong
+            .OrderByDescending(GetRoundedShare)
+            .ThenBy(ranked => ranked.Highest > 0) // An ungraded attempt ranks above one that scored zero.
             .ThenBy(ranked => ranked.Number),
     ];
 
@@ -79,6 +82,9 @@ internal sealed class Scoreboard
     public GradedAttempt RedactIfBlind(GradedAttempt attempt) => IsBlind(attempt) ? attempt.Unreviewed : attempt;
 
     public RankedCandidate Rank(GradedAttempt attempt) => HideDecisionIfUnscored(Summarize(attempt));
+
+    private static double GetRoundedShare(RankedCandidate ranked) =>
+        ranked.Highest > 0 ? Math.Round(ranked.Points / ranked.Highest, ShareDecimals) : 0;
 
     private RankedCandidate HideDecisionIfUnscored(RankedCandidate candidate) => _unscored.Contains(candidate.Id)
         ? candidate with { Decision = Decision.Open, SentDecision = null, NeedsScorecard = true }

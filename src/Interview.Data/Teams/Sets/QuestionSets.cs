@@ -184,9 +184,9 @@ public sealed class QuestionSets
     /// <summary>Returns a published version of an organization's set, or null.</summary>
     internal static async Task<FrozenSet?> FindVersion(TeamContext work, Guid set, int number, CancellationToken cancel)
     {
-        var own = QuerySet(work, set);
+        var visibleSet = QuerySet(work, set);
         var json = await work.Db.SetVersions
-            .Where(version => version.SetId == set && version.Number == number && own.Any())
+            .Where(version => version.SetId == set && version.Number == number && visibleSet.Any())
             .Select(version => version.Frozen)
             .SingleOrDefaultAsync(cancel);
         return json is null ? null : FrozenSet.Deserialize(json);

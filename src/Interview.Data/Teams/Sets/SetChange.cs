@@ -8,16 +8,17 @@ public abstract record SetChange
     /// <summary>Lists the changes between two versions: sections, questions, order, and exclusion groups.</summary>
     public static ImmutableArray<SetChange> Between(FrozenSet before, FrozenSet after)
     {
-        var old = before.Definition;
-        var now = after.Definition;
-        var sections =
-            MatchPairs([.. old.Sections], [.. now.Sections], HasSameTitle, (a, b) => a.Parts.Intersect(b.Parts).Any());
+        var oldDefinition = before.Definition;
+        var newDefinition = after.Definition;
+        var sections = MatchPairs([.. oldDefinition.Sections], [.. newDefinition.Sections], HasSameTitle, SharesPart);
 
         // Renaming a section doesn't count as moving its questions.
         var renamed = ListEntries(before).ConvertAll(entry => entry with
         {
             Section = sections.Find(pair => pair.Before?.Title == entry.Section).After?.Title ?? entry.Section,
         });
+        var removedGroups = DiffExclusionGroups(oldDefinition, without: newDefinition);
+        var addedGroups = DiffExclusionGroups(newDefinition, without: oldDefinition);
         return
         [
             .. sections.Where(pair => GetSettings(pair.Before) != GetSettings(pair.After))
@@ -25,12 +26,14 @@ public abstract record SetChange
             .. MatchPairs(renamed, ListEntries(after), (a, b) => a == b, (a, b) => a.Subject == b.Subject)
                 .Where(pair => pair.Before != pair.After)
                 .Select(pair => new PartChange(pair.Before, pair.After)),
-            .. ListOrderChanges(sections, now),
-            .. DiffExclusionGroups(old, now).Select(ids => new ExclusionChange(ids, IsApart: false)),
-            .. DiffExclusionGroups(now, old).Select(ids => new ExclusionChange(ids, IsApart: true)),
+            .. ListOrderChanges(sections, newDefinition),
+            .. removedGroups.Select(ids => new ExclusionChange(ids, IsApart: false)),
+            .. addedGroups.Select(ids => new ExclusionChange(ids, IsApart: true)),
         ];
 
         static bool HasSameTitle(SetSection a, SetSection b) => a.Title == b.Title;
+
+        static bool SharesPart(SetSection a, SetSection b) => a.Parts.Intersect(b.Parts).Any();
     }
 
     private static (string, int, bool)? GetSettings(SetSection? section) =>
@@ -40,21 +43,21 @@ public abstract record SetChange
     /// Pairs each old item with an identical new one, or else a similar one, then lists the added items.
     /// </summary>
     private static List<(T? Before, T? After)> MatchPairs<T>(
-        List<T> old, List<T> now, Func<T, T, bool> isSame, Func<T, T, bool> isAlike)
+        List<T> oldItems, List<T> newItems, Func<T, T, bool> isSame, Func<T, T, bool> isAlike)
         where T : class
     {
-        var unmatched = now.ToList();
+        var unmatched = newItems.ToList();
         var pairs = new List<(T? Before, T? After)>();
-        foreach (var item in old)
+        foreach (var item in oldItems)
         {
             pairs.Add((item, TakeMatch(item, isSame)));
         }
 
-        for (var index = 0; index < old.Count; index++)
+        for (var index = 0; index < oldItems.Count; index++)
         {
             if (pairs[index].After is null)
             {
-                pairs[index] = (old[index], TakeMatch(old[index], isAlike));
+                pairs[index] = (oldItems[index], TakeMatch(oldItems[index], isAlike));
             }
         }
 
@@ -78,10 +81,10 @@ public abstract record SetChange
     }
 
     private static IEnumerable<OrderChange> ListOrderChanges(
-        List<(SetSection? Before, SetSection? After)> sections, SetDefinition now)
+        List<(SetSection? Before, SetSection? After)> sections, SetDefinition newDefinition)
     {
         var inBoth = sections.Where(pair => pair is (not null, not null)).ToList();
-        if (IsReordered([.. inBoth.Select(pair => pair.After!)], now.Sections))
+        if (IsReordered([.. inBoth.Select(pair => pair.After!)], newDefinition.Sections))
         {
             yield return new OrderChange(Section: null);
         }
@@ -92,8 +95,9 @@ public abstract record SetChange
         }
     }
 
-    private static bool IsReordered<T>(ImmutableArray<T> old, ImmutableArray<T> now) =>
-        !old.Intersect(now).SequenceEqual(now.Intersect(old));
+    /// <summary>Determines whether the items that are in both lists come in a different order.</summary>
+    private static bool IsReordered<T>(ImmutableArray<T> oldItems, ImmutableArray<T> newItems) =>
+        !oldItems.Intersect(newItems).SequenceEqual(newItems.Intersect(oldItems));
 
     private static IEnumerable<ImmutableArray<string>> DiffExclusionGroups(
         SetDefinition definition, SetDefinition without) =>

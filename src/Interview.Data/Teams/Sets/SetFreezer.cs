@@ -12,10 +12,11 @@ internal sealed class SetFreezer
     private const int MaxQuestions = 100;
 
     private const int MaxMinutes = 24 * 60;
+    private const int MaxPoints = 1000;
 
     private readonly SetDefinition _definition;
     private readonly List<SetFault> _faults = [];
-    private readonly HashSet<string> _fixed = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _fixedGroups = new(StringComparer.Ordinal);
     private readonly List<(DrawnPart Draw, HashSet<string> Groups)> _draws = [];
 
     private SetFreezer(SetDefinition definition, IEnumerable<Question> questions)
@@ -63,14 +64,16 @@ internal sealed class SetFreezer
     {
         if (_faults.Count > 0)
         {
-            return new SetCheck(version, 0, 0, Faults) { PossibleQuestions = ListPossibleQuestions() };
+            return new SetCheck(version, Questions: 0, PublicQuestions: 0, Faults)
+            {
+                PossibleQuestions = ListPossibleQuestions(),
+            };
         }
 
         return new SetCheck(version, _definition.Questions, ComputeMaxPublicQuestions(), [])
         {
             PossibleQuestions = ListPossibleQuestions(),
-            HasMixedDraws =
-                _draws.Exists(entry => ListMatching(entry.Draw).DistinctBy(item => item.IsPublic).Count() > 1),
+            HasMixedDraws = _draws.Exists(entry => MatchesPublicAndNonPublic(entry.Draw)),
         };
     }
 
@@ -89,14 +92,19 @@ internal sealed class SetFreezer
         ];
     }
 
+    private bool MatchesPublicAndNonPublic(DrawnPart draw) =>
+        ListMatching(draw).DistinctBy(item => item.IsPublic).Count() > 1;
+
     private ImmutableArray<Question> ListPossibleQuestions()
     {
-        var drawn = _draws.SelectMany((entry, index) =>
-            {
-                var mayDrawPublic = ComputeMaxPublicDrawn(index) > 0;
-                return ListMatching(entry.Draw).Where(item => mayDrawPublic || !item.IsPublic);
-            })
-            .Select(item => item.Question).ToHashSet(StringComparer.Ordinal);
+        var drawn = new HashSet<string>(StringComparer.Ordinal);
+        for (var index = 0; index < _draws.Count; index++)
+        {
+            var mayDrawPublic = ComputeMaxPublicDrawn(index) > 0;
+            var drawable = ListMatching(_draws[index].Draw).Where(item => mayDrawPublic || !item.IsPublic);
+            drawn.UnionWith(drawable.Select(item => item.Question));
+        }
+
         return [.. Questions.Where(question => drawn.Contains(question.Id) || _definition.HasFixedQuestion(question))];
     }
 
@@ -119,7 +127,7 @@ internal sealed class SetFreezer
     }
 
     private IEnumerable<FrozenItem> ListMatching(DrawnPart draw) => Set.Items.Where(item =>
-        draw.Matches(item) && !_fixed.Contains(_definition.GetExclusionGroup(item.Question)));
+        draw.Matches(item) && !_fixedGroups.Contains(_definition.GetExclusionGroup(item.Question)));
 
     private void CheckSet()
     {
@@ -143,7 +151,7 @@ internal sealed class SetFreezer
 
     private void CheckSection(int place, SetSection section)
     {
-        if (section.Points is not (> 0 and <= 1000))
+        if (section.Points is not (> 0 and <= MaxPoints))
         {
             _faults.Add(new SetFault(place, null, "Points per question must be above 0 and at most 1,000."));
         }
@@ -179,7 +187,7 @@ internal sealed class SetFreezer
                 : "This question isn't published, or no longer exists. Publish it, or remove it here.";
         }
 
-        var isNewGroup = _fixed.Add(_definition.GetExclusionGroup(part.Question));
+        var isNewGroup = _fixedGroups.Add(_definition.GetExclusionGroup(part.Question));
         return isNewGroup ? null : "The set already has this question, or one from the same group. Remove one of them.";
     }
 
@@ -192,7 +200,7 @@ internal sealed class SetFreezer
         var groups = Questions
             .Where(draw.Matches)
             .Select(question => _definition.GetExclusionGroup(question.Id))
-            .Where(group => !_fixed.Contains(group))
+            .Where(group => !_fixedGroups.Contains(group))
             .ToHashSet(StringComparer.Ordinal);
         var left = groups.Count
             - _draws.Where(earlier => earlier.Groups.Overlaps(groups)).Sum(earlier => (long)earlier.Draw.Count);

@@ -8,14 +8,11 @@ public sealed class SetMerge
 {
     private SetMerge(SetDraft basis, SetDraft mine, SetDraft theirs)
     {
-        var before = basis.Definition;
-        var own = mine.Definition;
-        var other = theirs.Definition;
         Draft = new SetDraft(
             MergeValue(basis.Title, mine.Title, theirs.Title),
             new SetDefinition(
-                MergeSections(before.Sections, own.Sections, other.Sections),
-                MergeList(before.Apart, own.Apart, other.Apart)));
+                MergeSections(basis.Definition.Sections, mine.Definition.Sections, theirs.Definition.Sections),
+                MergeList(basis.Definition.Apart, mine.Definition.Apart, theirs.Definition.Apart)));
     }
 
     /// <summary>The merged draft. In a conflict, "mine" wins.</summary>
@@ -31,19 +28,19 @@ public sealed class SetMerge
     public static bool AreEqual<T>(T first, T other) =>
         JsonSerializer.Serialize(first) == JsonSerializer.Serialize(other);
 
-    private static int FindIndex<T>(ImmutableArray<T> list, T item) =>
-        list.ToList().FindIndex(other => AreEqual(other, item));
+    private static bool Contains<T>(ImmutableArray<T> list, T item) => list.Any(other => AreEqual(other, item));
 
     /// <summary>Sections have no IDs, so they're matched by unchanged content, or else by position.</summary>
-    private static int FindSectionIndex(ImmutableArray<SetSection> basis, int place, ImmutableArray<SetSection> now)
+    /// <returns>The index of a base section in the edited list, or -1 if it was removed.</returns>
+    private static int FindSectionIndex(ImmutableArray<SetSection> basis, int place, ImmutableArray<SetSection> edited)
     {
         var section = basis[place];
-        if (place < now.Length && now[place].Title == section.Title)
+        if (place < edited.Length && edited[place].Title == section.Title)
         {
             return place;
         }
 
-        var sections = now.ToList();
+        var sections = edited.ToList();
         var withSameTitle = sections.FindIndex(other => other.Title == section.Title);
         if (withSameTitle >= 0)
         {
@@ -56,7 +53,7 @@ public sealed class SetMerge
             return withSameParts;
         }
 
-        return place < now.Length && now.Length >= basis.Length ? place : -1;
+        return place < edited.Length && edited.Length >= basis.Length ? place : -1;
     }
 
     private T MergeValue<T>(T basis, T mine, T theirs)
@@ -77,18 +74,19 @@ public sealed class SetMerge
     /// <summary>Applies my additions and removals to their list. Two different reorderings conflict.</summary>
     private ImmutableArray<T> MergeList<T>(ImmutableArray<T> basis, ImmutableArray<T> mine, ImmutableArray<T> theirs)
     {
-        var removed = basis.Where(item => FindIndex(mine, item) < 0).ToImmutableArray();
-        var added = mine.Where(item => FindIndex(basis, item) < 0).ToImmutableArray();
+        var removed = basis.Where(item => !Contains(mine, item)).ToImmutableArray();
+        var added = mine.Where(item => !Contains(basis, item)).ToImmutableArray();
         var isOnlyMoved = removed.IsEmpty && added.IsEmpty;
-        if (isOnlyMoved || AreEqual(basis, theirs) || removed.Any(item => FindIndex(theirs, item) < 0))
+        var isRemovedByBoth = removed.Any(item => !Contains(theirs, item));
+        if (isOnlyMoved || AreEqual(basis, theirs) || isRemovedByBoth)
         {
             return MergeValue(basis, mine, theirs);
         }
 
         return
         [
-            .. theirs.Where(item => FindIndex(removed, item) < 0),
-            .. added.Where(item => FindIndex(theirs, item) < 0),
+            .. theirs.Where(item => !Contains(removed, item)),
+            .. added.Where(item => !Contains(theirs, item)),
         ];
     }
 
@@ -117,7 +115,7 @@ public sealed class SetMerge
             }
         }
 
-        return merged.AddRange(mine[basis.Length..].Where(section => FindIndex(theirs, section) < 0));
+        return merged.AddRange(mine[basis.Length..].Where(section => !Contains(theirs, section)));
     }
 
     private SetSection MergeSection(SetSection basis, SetSection mine, SetSection theirs) => new(

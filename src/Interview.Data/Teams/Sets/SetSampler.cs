@@ -100,7 +100,10 @@ internal static class SetSampler
     {
         var pool = set.Items.Where(draw.Matches).ToList();
         var drawn = new List<FrozenItem>();
-        foreach (var item in Pool.Draw(pool, pool.Count, item => item.IsPublic && !draw.TakesPublic ? 1 : 0, seed))
+
+        // The least seen items come first, so counting public questions as seen makes them the last resort.
+        var shuffled = Pool.Draw(pool, pool.Count, timesSeen: item => item.IsPublic && !draw.TakesPublic ? 1 : 0, seed);
+        foreach (var item in shuffled)
         {
             if (drawn.Count < draw.Count && taken.Add(set.Definition.GetExclusionGroup(item.Question)))
             {

@@ -9,14 +9,23 @@ namespace Interview.Data.Teams.Sets;
 /// <param name="Part">The fixed question or draw that fills the slot.</param>
 public sealed record SetSlot(int Number, int Section, double Points, SetPart Part)
 {
-    internal static ImmutableArray<SetSlot> ListForSet(FrozenSet set) =>
-    [
-        .. set.Definition.Sections.Index()
-            .SelectMany(section => section.Item.Parts, (section, part) => (section, part))
-            .SelectMany(entry => Enumerable.Repeat(entry, entry.part is DrawnPart draw ? draw.Count : 1))
-            .Select((entry, number) => new SetSlot(
-                number, entry.section.Index, set.GetPoints(entry.section.Item, entry.part), entry.part)),
-    ];
+    internal static ImmutableArray<SetSlot> ListForSet(FrozenSet set)
+    {
+        var slots = new List<SetSlot>();
+        foreach (var (sectionIndex, section) in set.Definition.Sections.Index())
+        {
+            foreach (var part in section.Parts)
+            {
+                var questionCount = part is DrawnPart draw ? draw.Count : 1;
+                foreach (var number in Enumerable.Range(slots.Count, questionCount))
+                {
+                    slots.Add(new SetSlot(number, sectionIndex, set.GetPoints(section, part), part));
+                }
+            }
+        }
+
+        return [.. slots];
+    }
 
     /// <summary>Removes and returns the free slot that a question fills, or null if there's none.</summary>
     internal static SetSlot? Take(List<SetSlot> free, int section, FrozenItem item)

@@ -23,8 +23,8 @@ public static class TrialRuns
     /// <summary>Deletes a person's runs of an organization's sets, which can show its own questions.</summary>
     internal static async Task Delete(InterviewDb db, Guid organization, Guid user)
     {
-        var start = GetSlugPrefix(organization);
-        var runs = db.Sessions.Where(row => row.UserId == user && row.Quiz.StartsWith(start));
+        var slugPrefix = GetSlugPrefix(organization);
+        var runs = db.Sessions.Where(row => row.UserId == user && row.Quiz.StartsWith(slugPrefix));
         foreach (var run in await runs.Select(row => row.Id).ToListAsync())
         {
             await AnswerRevision.Update(db, user);

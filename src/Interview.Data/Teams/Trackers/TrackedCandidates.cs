@@ -31,25 +31,25 @@ public sealed class TrackedCandidates
                 .Where(row => row.AssessmentId == assessment && row.KeyHash != null && !row.IsColleague)
                 .OrderByDescending(row => row.Number)
                 .ToListAsync();
-            var known = invited.Find(row => row.ExternalId == application.Id) ?? invited.Find(HasSameEmail);
-            if (known is null)
+            var invitation = invited.Find(row => row.ExternalId == application.Id) ?? invited.Find(HasSameEmail);
+            if (invitation is null)
             {
                 return new Tracking(TrackingState.NotInvited, Guid.Empty);
             }
 
-            var hasOtherId = known.ExternalId is not null && known.ExternalId != application.Id;
-            var hasOtherTracker = known.Tracker is not null && known.Tracker != application.Tracker;
+            var hasOtherId = invitation.ExternalId is not null && invitation.ExternalId != application.Id;
+            var hasOtherTracker = invitation.Tracker is not null && invitation.Tracker != application.Tracker;
             if (hasOtherId || hasOtherTracker)
             {
-                return new Tracking(TrackingState.OtherApplication, known.Id);
+                return new Tracking(TrackingState.OtherApplication, invitation.Id);
             }
 
-            if (known.SessionId is null && !HasSameEmail(known))
+            if (invitation.SessionId is null && !HasSameEmail(invitation))
             {
-                return new Tracking(TrackingState.OtherAddress, known.Id);
+                return new Tracking(TrackingState.OtherAddress, invitation.Id);
             }
 
-            return await LinkApplication(work, known, application);
+            return await LinkApplication(work, invitation, application);
 
             bool HasSameEmail(CandidateRow row) => row.HasEmail(application.Email);
         }, cancel);
@@ -70,23 +70,26 @@ public sealed class TrackedCandidates
             return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
         }, cancel);
 
-    private static async Task<Tracking> LinkApplication(TeamContext work, CandidateRow known, Application application)
+    private static async Task<Tracking> LinkApplication(
+        TeamContext work, CandidateRow invitation, Application application)
     {
-        if (known.Tracker != application.Tracker || known.TrackerAddress != application.Address)
+        if (invitation.Tracker != application.Tracker || invitation.TrackerAddress != application.Address)
         {
-            var own = work.QueryCandidate(known.Id);
-            await InvitationStore.SetTracker(own, application);
-            await FinalResultPublisher.FlagCandidate(work, known.Id);
-            await work.WriteAuditEntry(TeamAction.TrackedCandidate, known.Id, $"{application.Tracker}");
-            var linked = await own.SingleAsync();
-            if (linked.ToldResult is not null || linked.PublishedStatus != InvitationStatus.Invited)
+            var candidateQuery = work.QueryCandidate(invitation.Id);
+            await InvitationStore.SetTracker(candidateQuery, application);
+            await FinalResultPublisher.FlagCandidate(work, invitation.Id);
+            await work.WriteAuditEntry(TeamAction.TrackedCandidate, invitation.Id, $"{application.Tracker}");
+            var linked = await candidateQuery.SingleAsync();
+            var hasProgressToReport =
+                linked.ToldResult is not null || linked.PublishedStatus != InvitationStatus.Invited;
+            if (hasProgressToReport)
             {
                 var type = linked.ToldResult is null ? WebhookEvents.InvitationUpdated : WebhookEvents.ResultFinal;
                 await WebhookEvents.NotifyTracker(work, application.Tracker, type, linked);
             }
         }
 
-        return new Tracking(TrackingState.Followed, known.Id);
+        return new Tracking(TrackingState.Followed, invitation.Id);
     }
 }
 

@@ -113,7 +113,8 @@ public sealed class TrackerConnections
         TeamContext work, Tracker tracker, string address, string key, string encryptedSecret)
     {
         await work.Lock();
-        var before = await WebhookEndpoints.QueryWithTrackers(work).SingleOrDefaultAsync(row => row.Tracker == tracker);
+        var previous = await WebhookEndpoints.QueryWithTrackers(work)
+            .SingleOrDefaultAsync(row => row.Tracker == tracker);
         var added = await ApiKeys.Add(work, $"{tracker}", Scopes, key);
         if (added is not { Succeeded: true, Value: var id })
         {
@@ -130,11 +131,11 @@ public sealed class TrackerConnections
             CreatedAt = work.Now,
         });
         await work.WriteAuditEntry(TeamAction.ConnectedTracker, id, $"{tracker}");
-        if (before is not null)
+        if (previous is not null)
         {
-            await work.Db.Deliveries.Where(row => row.WebhookId == before.Id)
+            await work.Db.Deliveries.Where(row => row.WebhookId == previous.Id)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.WebhookId, id));
-            await ApiKeys.Withdraw(work, before.Id);
+            await ApiKeys.Withdraw(work, previous.Id);
         }
 
         return key;

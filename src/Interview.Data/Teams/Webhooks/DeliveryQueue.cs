@@ -87,11 +87,11 @@ public sealed class DeliveryQueue
         _transactions.Run(async db =>
         {
             var now = _time.GetNow();
-            var own = db.Deliveries.Where(row => row.Id == delivery);
-            var tries = await own.Select(row => row.Tries).SingleOrDefaultAsync();
+            var deliveryQuery = db.Deliveries.Where(row => row.Id == delivery);
+            var tries = await deliveryQuery.Select(row => row.Tries).SingleOrDefaultAsync();
             var dueAt = GetRetryTime(outcome, tries, now);
             var deliveredAt = outcome.HasArrived ? now : (DateTimeOffset?)null;
-            return await own.ExecuteUpdateAsync(rows => rows
+            return await deliveryQuery.ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Tries, tries + 1)
                 .SetProperty(row => row.Outcome, outcome.Text)
                 .SetProperty(row => row.DueAt, dueAt)

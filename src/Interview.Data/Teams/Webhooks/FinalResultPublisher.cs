@@ -30,13 +30,15 @@ internal sealed class FinalResultPublisher(
     /// <summary>Compares the flagged results with what was last published.</summary>
     public async Task PublishChanges(CancellationToken cancel)
     {
-        var ended = time.GetNow() - TypedAnswers.Grace;
+        var graceCutoff = time.GetNow() - TypedAnswers.Grace;
         await using var db = await contexts.CreateDbContextAsync(cancel);
+
+        // An attempt that wasn't submitted early can still receive typed text until the grace period is over.
         var due = await db.Candidates
             .Where(row => row.ResultDueAt != null)
             .Where(row => db.Sessions.Any(
                 sessionRow => sessionRow.Id == row.SessionId
-                    && (sessionRow.FinishedAt < sessionRow.Deadline || sessionRow.Deadline <= ended)))
+                    && (sessionRow.FinishedAt < sessionRow.Deadline || sessionRow.Deadline <= graceCutoff)))
             .Select(row => row.Id)
             .ToListAsync(cancel);
         foreach (var candidate in due)

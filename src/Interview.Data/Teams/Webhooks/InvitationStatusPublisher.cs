@@ -13,7 +13,9 @@ internal sealed class InvitationStatusPublisher(
     TimeProvider time,
     ILogger<InvitationStatusPublisher> log)
 {
-    /// <summary>How often to check every invitation. Only an older node changes a closed one unannounced.</summary>
+    /// <summary>
+    /// How often to check every invitation. Only an older node changes a closed invitation without publishing it.
+    /// </summary>
     private static readonly TimeSpan FullScanInterval = TimeSpan.FromHours(1);
 
     private DateTimeOffset _nextFullScan;

@@ -45,13 +45,13 @@ public sealed class TimedEvents
     public async Task PublishDue(CancellationToken cancel = default)
     {
         var now = _time.GetNow();
-        var ended = now - TypedAnswers.Grace;
+        var graceCutoff = now - TypedAnswers.Grace;
         await _heartbeat.Beat(cancel);
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var sessions = await db.Candidates
             .Where(row => row.SessionId != null && !row.IsFinished)
             .Join(db.Sessions, row => row.SessionId, session => (Guid?)session.Id, (_, session) => session)
-            .Where(session => session.FinishedAt != null || session.Deadline <= ended)
+            .Where(session => session.FinishedAt != null || session.Deadline <= graceCutoff)
             .Select(session => session.Id)
             .ToListAsync(cancel);
         var assessments = await db.Assessments

@@ -97,9 +97,9 @@ public sealed class WebhookEndpoints
         Guid user, Guid organization, Guid delivery, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
-            var own = QueryWithTrackers(work).Select(webhook => webhook.Id);
+            var webhookIds = QueryWithTrackers(work).Select(webhook => webhook.Id);
             var updated = await work.Db.Deliveries
-                .Where(row => row.Id == delivery && own.Contains(row.WebhookId))
+                .Where(row => row.Id == delivery && webhookIds.Contains(row.WebhookId))
                 .ExecuteUpdateAsync(rows => rows
                     .SetProperty(row => row.DueAt, work.Now)
                     .SetProperty(row => row.Tries, 0)

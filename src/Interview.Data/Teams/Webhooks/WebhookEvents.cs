@@ -70,8 +70,14 @@ internal static class WebhookEvents
             var isFinished = candidate.PublishedStatus == InvitationStatus.Finished;
             var tracker = isFinished && candidate.ToldResult is not null ? null : candidate.Tracker;
             var data = ToEventData(candidate) with { Status = candidate.PublishedStatus };
-            deliveries.AddRange(receivers.Where(row => row.Tracker == null ? !isFinished : row.Tracker == tracker)
-                .Select(row => CreateDelivery(row.Id, InvitationUpdated, data, now, due: now)));
+            foreach (var receiver in receivers)
+            {
+                var needsEvent = receiver.Tracker is null ? !isFinished : receiver.Tracker == tracker;
+                if (needsEvent)
+                {
+                    deliveries.Add(CreateDelivery(receiver.Id, InvitationUpdated, data, now, due: now));
+                }
+            }
         }
 
         await Enqueue(db, deliveries, now);
@@ -138,9 +144,9 @@ internal static class WebhookEvents
             return;
         }
 
-        var old = now - Retention;
+        var retentionCutoff = now - Retention;
         await db.Deliveries
-            .Where(row => webhooks.Contains(row.WebhookId) && row.CreatedAt <= old && row.DueAt == null)
+            .Where(row => webhooks.Contains(row.WebhookId) && row.CreatedAt <= retentionCutoff && row.DueAt == null)
             .ExecuteDeleteAsync();
         db.Deliveries.AddRange(deliveries);
         await db.SaveChangesAsync();

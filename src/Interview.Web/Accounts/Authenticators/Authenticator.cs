@@ -48,7 +48,8 @@ internal sealed class Authenticator(
         }
         catch (CryptographicException)
         {
-            return null; // made by somebody else, or with keys that are gone
+            // The value is forged, or was protected with keys that no longer exist.
+            return null;
         }
     }
 

@@ -68,11 +68,11 @@ internal sealed class AccountEmails(
     /// <inheritdoc cref="EmailOutbox.SimulateSend"/>
     public Task SimulateSend() => outbox.SimulateSend();
 
-    private static Email BuildEmail(string address, string subject, string before, EmailLink link, string after) =>
+    private static Email BuildEmail(string address, string subject, string intro, EmailLink link, string closing) =>
         new(
             address,
             $"{subject} ({EmailLayout.SiteName})",
-            $"{before}\n\n{link.Address}\n\n{after}\n")
+            $"{intro}\n\n{link.Address}\n\n{closing}\n")
         {
             Links = [link],
         };

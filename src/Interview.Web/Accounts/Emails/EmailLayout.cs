@@ -11,7 +11,7 @@ internal static class EmailLayout
     public const string SiteName = "Interview";
 
     private const string Font = "font:16px/1.55 -apple-system,'Segoe UI',Roboto,Helvetica,Arial,sans-serif";
-    private const string Table = """<table role="presentation" cellpadding="0" cellspacing="0" border="0" """;
+    private const string TableTagStart = """<table role="presentation" cellpadding="0" cellspacing="0" border="0" """;
 
     /// <summary>
     /// The sender's name. The address is the site's, so a company must never be able to pose as the site.
@@ -31,8 +31,8 @@ internal static class EmailLayout
         <title>{Encode(email.Subject)}</title>
         </head>
         <body style="margin:0;background:#f8f8f6">
-        {Table}width="100%"><tr><td align="center" style="padding:32px 12px">
-        {Table}width="100%" style="max-width:560px;table-layout:fixed;overflow-wrap:break-word">
+        {TableTagStart}width="100%"><tr><td align="center" style="padding:32px 12px">
+        {TableTagStart}width="100%" style="max-width:560px;table-layout:fixed;overflow-wrap:break-word">
         <tr><td style="{Font};padding:0 4px 14px;color:#161a22;font-weight:700">
         {Encode(email.Sender ?? SiteName)}
         </td></tr>
@@ -54,7 +54,7 @@ internal static class EmailLayout
     private static string RenderHtml(EmailPart part) => part switch
     {
         { Address: { } address, IsButton: true } => $"""
-            {Table}style="margin:4px 0 24px"><tr>
+            {TableTagStart}style="margin:4px 0 24px"><tr>
             <td style="{Font};border-radius:11px;background:#2c50c9">
             <a{RenderHref(address)} style="display:inline-block;padding:12px 24px;color:#ffffff;font-weight:600;
             text-decoration:none">{Encode(part.Text)}</a>

@@ -108,7 +108,9 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
                 new TextPart("plain") { Text = email.Text },
                 new TextPart("html") { Text = EmailLayout.RenderHtml(email) },
             },
-            MessageId = $"{id:n}@{site.Domain}", // the same for every try, and not this machine's name
+
+            // Unlike the default, this ID is the same for every attempt and doesn't contain this machine's name.
+            MessageId = $"{id:n}@{site.Domain}",
             From = { new MailboxAddress(EmailLayout.FormatSender(email, site.Name), site.Address) },
             To = { new MailboxAddress("", email.Address) },
         };

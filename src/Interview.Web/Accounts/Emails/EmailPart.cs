@@ -16,8 +16,8 @@ internal sealed record EmailPart(string Text, string? Address = null, bool IsBut
         var links = email.Links ?? [];
         while (FindFirstLink(rest, links) is { } link)
         {
-            var at = rest.IndexOf(link.Address, StringComparison.Ordinal);
-            foreach (var paragraph in SplitParagraphs(rest[..at]))
+            var linkStart = rest.IndexOf(link.Address, StringComparison.Ordinal);
+            foreach (var paragraph in SplitParagraphs(rest[..linkStart]))
             {
                 yield return paragraph;
             }
@@ -25,7 +25,7 @@ internal sealed record EmailPart(string Text, string? Address = null, bool IsBut
             yield return new EmailPart(link.Label, link.Address, IsButton: link == links[0]);
 
             // In a team's own sentence, a period may follow the link.
-            rest = rest[(at + link.Address.Length)..].TrimStart('.', ',');
+            rest = rest[(linkStart + link.Address.Length)..].TrimStart('.', ',');
         }
 
         foreach (var paragraph in SplitParagraphs(rest))
@@ -34,7 +34,7 @@ internal sealed record EmailPart(string Text, string? Address = null, bool IsBut
         }
     }
 
-    /// <summary>One URL can be a prefix of another, so the longest wins.</summary>
+    /// <summary>Finds the earliest link in a text. If one URL is a prefix of another, the longer one wins.</summary>
     private static EmailLink? FindFirstLink(string text, IReadOnlyList<EmailLink> links) => links
         .Where(link => link.Address.Length > 0 && text.Contains(link.Address, StringComparison.Ordinal))
         .OrderBy(link => text.IndexOf(link.Address, StringComparison.Ordinal))

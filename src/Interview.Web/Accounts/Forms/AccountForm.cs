@@ -9,7 +9,7 @@ namespace Interview.Web.Accounts.Forms;
 /// <summary>The base class for statically rendered account pages that post a form.</summary>
 public abstract class AccountForm : DeferredComponent
 {
-    private (string? From, string? Email) _counted;
+    private (string? From, string? Email) _lastAttempt;
 
     /// <summary>The request.</summary>
     [CascadingParameter]
@@ -78,21 +78,23 @@ public abstract class AccountForm : DeferredComponent
     {
         if (email?.Length > EmailAddress.MaxLength)
         {
-            Problem = EmailAddress.InvalidMessage; // what is counted is kept for a while
+            // The rate limiter keeps each counted address in memory, so an overlong one is rejected first.
+            Problem = EmailAddress.InvalidMessage;
             return false;
         }
 
         if (browser is null)
         {
-            _counted = (From: Context.Connection.RemoteIpAddress?.ToString(), Email: email);
+            _lastAttempt = (From: Context.Connection.RemoteIpAddress?.ToString(), Email: email);
         }
         else
         {
-            _counted = (From: null, Email: browser);
+            // A known browser has its own limit, so its ID takes the place of the email address.
+            _lastAttempt = (From: null, Email: browser);
         }
 
         var form = GetType().Name;
-        var isAllowed = Limits.TryAcquire(form, _counted.From, _counted.Email);
+        var isAllowed = Limits.TryAcquire(form, _lastAttempt.From, _lastAttempt.Email);
         if (!isAllowed)
         {
             Log.TooManyTries(form);
@@ -105,7 +107,7 @@ public abstract class AccountForm : DeferredComponent
     }
 
     /// <summary>Refunds the last attempt because it succeeded.</summary>
-    protected void RefundAttempt() => Limits.Refund(GetType().Name, _counted.From, _counted.Email);
+    protected void RefundAttempt() => Limits.Refund(GetType().Name, _lastAttempt.From, _lastAttempt.Email);
 
     /// <summary>Shows Identity's errors for a change, if any.</summary>
     /// <returns>True if the change succeeded.</returns>

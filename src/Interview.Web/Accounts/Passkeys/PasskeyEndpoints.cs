@@ -21,12 +21,14 @@ internal static class PasskeyEndpoints
         routes.MapPost("/account/passkeys/ask", GetRequestOptions);
         routes.MapPost("/account/passkeys/sign-in", SignIn);
 
-        var own = routes.MapGroup("/account/passkeys").RequireAuthorization(SignInClaims.RecentSignInPolicy);
-        own.MapPost("/offer", GetCreationOptions);
-        own.MapPost("/add", Add);
-        own.MapPost("/remove", Remove);
+        var recentlySignedIn = routes.MapGroup("/account/passkeys")
+            .RequireAuthorization(SignInClaims.RecentSignInPolicy);
+        recentlySignedIn.MapPost("/offer", GetCreationOptions);
+        recentlySignedIn.MapPost("/add", Add);
+        recentlySignedIn.MapPost("/remove", Remove);
     }
 
+    // The unused form parameter makes ASP.NET Core require an antiforgery token.
     private static async Task<IResult> GetRequestOptions([FromForm] string? _, AccountSignIn signIn) =>
         TypedResults.Text(await signIn.MakePasskeyRequestOptionsAsync(null), "application/json");
 
@@ -96,7 +98,8 @@ internal static class PasskeyEndpoints
         }
         catch (InvalidOperationException)
         {
-            return null; // Identity has no other word for an answer that comes too late
+            // Identity throws this exception if a response arrives after its challenge has expired.
+            return null;
         }
     }
 

@@ -42,7 +42,8 @@ internal static class PasskeyOwner
         }
         catch (Exception fault) when (fault is JsonException or ArgumentException)
         {
-            return credential; // Identity refuses it
+            // Pass the malformed credential on, so that Identity rejects it.
+            return credential;
         }
     }
 }

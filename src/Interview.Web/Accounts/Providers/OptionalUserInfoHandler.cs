@@ -37,7 +37,7 @@ internal sealed partial class OptionalUserInfoHandler(
             }
             catch (HttpRequestException reason) when (reason.StatusCode == HttpStatusCode.Unauthorized)
             {
-                // AD FS can reject its own access tokens there. The ID token has already identified the user.
+                // AD FS's UserInfo endpoint can reject its own access tokens. The ID token already identifies the user.
                 UserInfoRefused(log, Scheme.Name);
             }
         }

@@ -15,8 +15,8 @@ internal static class ProviderClaims
     private const string DomainVerifiedClaim = "xms_edov";
 
     private const string Email = "email";
-    private const string Google = "https://accounts.google.com";
-    private const string GoogleOrganization = "hd";
+    private const string GoogleIssuer = "https://accounts.google.com";
+    private const string GoogleHostedDomainClaim = "hd";
 
     /// <summary>
     /// The email address that the provider verified. Null if it verified none, sent several, or can't know whether the
@@ -78,7 +78,7 @@ internal static class ProviderClaims
     /// employees keep accounts with their old address.
     /// </summary>
     private static bool IsCurrent(ClaimsPrincipal person, string email) =>
-        !person.HasClaim(claim => claim.Issuer == Google)
-        || person.HasClaim(claim => claim.Type == GoogleOrganization)
+        !person.HasClaim(claim => claim.Issuer == GoogleIssuer)
+        || person.HasClaim(claim => claim.Type == GoogleHostedDomainClaim)
         || email.EndsWith("@gmail.com", StringComparison.OrdinalIgnoreCase);
 }

@@ -16,7 +16,9 @@ internal static class ProviderEndpoints
         routes.MapPost("/account/providers/remove", Remove).RequireAuthorization(SignInClaims.RecentSignInPolicy);
     }
 
-    /// <summary>Uses a link because our forms can't lead to another site. It changes no state.</summary>
+    /// <summary>
+    /// Redirects to a provider. It's a GET because our forms can't lead to another site, and it changes no state.
+    /// </summary>
     private static async Task<IResult> Challenge(
         string provider,
         string? returnUrl,
@@ -30,8 +32,9 @@ internal static class ProviderEndpoints
             return TypedResults.NotFound();
         }
 
-        var back = $"/account/provider?returnUrl={Uri.EscapeDataString(LocalUrl.GetOrDefault(returnUrl, "/account"))}";
-        var properties = signIn.ConfigureExternalAuthenticationProperties(provider, back);
+        var next = LocalUrl.GetOrDefault(returnUrl, "/account");
+        var redirectUrl = $"/account/provider?returnUrl={Uri.EscapeDataString(next)}";
+        var properties = signIn.ConfigureExternalAuthenticationProperties(provider, redirectUrl);
         PendingSignInCookies.DeleteOldest(context);
         try
         {

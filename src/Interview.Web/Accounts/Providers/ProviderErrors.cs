@@ -28,7 +28,7 @@ internal static partial class ProviderErrors
             text = text.Replace(secret!, Redacted, StringComparison.Ordinal);
         }
 
-        // Names in error messages can be as long as tokens, but have no digits.
+        // Redact long words that look like tokens. Names in error messages can be as long, but have no digits.
         text = LongWord().Replace(text, word => word.Value.Any(char.IsAsciiDigit) ? Redacted : word.Value);
         text = InvisibleCharacters().Replace(text, " ");
         return text.Length > MaxLength ? $"{text[..MaxLength]}…" : text;

@@ -38,9 +38,12 @@ internal sealed class ReauthenticationMiddleware(RequestDelegate next, CompanySi
 
         await signIns.End(user.GetVisitorId()!.Value, user.GetSignInId()!.Value, context.RequestAborted);
         await context.SignOutAsync();
-        if (page.IsAssignableTo(typeof(AccountForm)) && metadata.GetMetadata<IAuthorizeData>() is null)
+        var isAnonymousAccountPage =
+            page.IsAssignableTo(typeof(AccountForm)) && metadata.GetMetadata<IAuthorizeData>() is null;
+        if (isAnonymousAccountPage)
         {
-            await next(context); // on the way into an account already
+            // The user is already on a page that leads to signing in, so no redirect is needed.
+            await next(context);
             return;
         }
 
