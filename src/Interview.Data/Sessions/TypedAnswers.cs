@@ -91,7 +91,7 @@ public sealed class TypedAnswers
                 return new(SessionOutcome.NotFound);
             }
 
-            // In an exam, saving it would replace the last answer that fit with one that can't count.
+            // In an exam, saving text that's too long would replace the last answer with one that can't count.
             if (IsTooLong(asked.Question, draft.Text))
             {
                 return new(SessionOutcome.TextTooLong);
@@ -154,11 +154,12 @@ public sealed class TypedAnswers
         var response = question.Read(text).Response ?? item.PassingCode;
         if (response is not null)
         {
-            var given = new Submission(session.UserId, session.Id, item.Place, Try: 1, text, last?.Row.Certainty)
+            var submission = new Submission(session.UserId, session.Id, item.Place, Try: 1, text, last?.Row.Certainty)
             {
                 Took = last?.Took,
             };
-            await AttemptLog.Add(db, AnswerRecorder.CreateGradedAttempt(given, session, item, question, response, now));
+            var attempt = AnswerRecorder.CreateGradedAttempt(submission, session, item, question, response, now);
+            await AttemptLog.Add(db, attempt);
         }
     }
 

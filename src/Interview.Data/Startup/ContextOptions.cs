@@ -32,7 +32,6 @@ internal static class ContextOptions
             // These errors are also thrown, and the code that catches them reports them.
             .Log((RelationalEventId.ConnectionError, LogLevel.Debug))
             .Log((CoreEventId.QueryIterationFailed, LogLevel.Debug))
-            // A test checks the model against the migrations. Checking at startup takes as long as everything else
-            // here.
+            // Checking the model against the migrations would slow down startup, so a test does it instead.
             .Ignore(RelationalEventId.PendingModelChangesWarning));
 }

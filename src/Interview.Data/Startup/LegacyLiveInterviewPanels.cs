@@ -29,16 +29,19 @@ internal static class LegacyLiveInterviewPanels
         var scorecards = await db.Scorecards.Where(card => card.InterviewId == interview.Id).ToListAsync(cancel);
         var submitted = scorecards.FindAll(card => card.Content is not null);
         var id = interview.Id.ToString();
+
+        // The panel starts with the members who have a draft for this interview.
         var panel = await db.Drafts.Where(draft => draft.Text != "" && draft.Name.Contains(id))
             .Select(draft => draft.UserId)
             .ToHashSetAsync(cancel);
 
-        // Once others have scored it, a creator who wrote nothing only set it up.
+        // If others have scored the interview, a creator who wrote nothing is assumed to have only set it up.
         if (submitted.Count == 0 && creator != Guid.Empty)
         {
             panel.Add(creator);
         }
 
+        // A scorecard without content means that the member opted out.
         panel.ExceptWith(scorecards.Select(card => card.MemberId));
         panel.UnionWith(submitted.Select(card => card.MemberId));
         var existingMembers = await db.PanelMembers
@@ -50,7 +53,7 @@ internal static class LegacyLiveInterviewPanels
             new PanelMemberRow { InterviewId = interview.Id, MemberId = member, AddedAt = interview.CreatedAt }));
         await db.SaveChangesAsync(cancel);
 
-        // Its screen used to clear by itself, and must not come back. Showing a question resumes the interview.
+        // End the interview, so that its last question doesn't reappear on the screen. Showing a question resumes it.
         var endedAt = submitted.Max(card => (DateTimeOffset?)card.At) ?? interview.ShownAt;
         await db.LiveInterviews.Where(row => row.Id == interview.Id).ExecuteUpdateAsync(
             rows => rows.SetProperty(row => row.CreatedBy, creator).SetProperty(row => row.EndedAt, endedAt), cancel);

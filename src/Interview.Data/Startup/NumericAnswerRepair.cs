@@ -16,12 +16,15 @@ namespace Interview.Data.Startup;
 /// </summary>
 internal static class NumericAnswerRepair
 {
+    private const int UnrepairedVersion = 0;
+    private const int RepairedVersion = 1;
+
     /// <summary>Repairs the answers in one transaction, so an interrupted repair reruns at the next startup.</summary>
     /// <param name="db">The database, which no other process may be using.</param>
     /// <param name="frozen">Provides the question snapshots. Not called if there's nothing to repair.</param>
     public static async Task Repair(InterviewDb db, Func<QuestionSnapshots> frozen, CancellationToken cancel)
     {
-        var unrepaired = db.Contents.Where(content => content.ReaderVersion == 0);
+        var unrepaired = db.Contents.Where(content => content.ReaderVersion == UnrepairedVersion);
         if (!await unrepaired.AnyAsync(cancel))
         {
             return;
@@ -41,7 +44,8 @@ internal static class NumericAnswerRepair
             }
         }
 
-        await unrepaired.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReaderVersion, 1), cancel);
+        await unrepaired.ExecuteUpdateAsync(
+            rows => rows.SetProperty(row => row.ReaderVersion, RepairedVersion), cancel);
         await transaction.CommitAsync(cancel);
     }
 
@@ -49,10 +53,10 @@ internal static class NumericAnswerRepair
     /// Loads the questions that accept typed numbers, by hash. Parses only texts that name such a kind.
     /// </summary>
     private static async Task<Dictionary<string, Question>> LoadNumericQuestions(
-        InterviewDb db, Func<QuestionSnapshots> frozen, CancellationToken cancel)
+        InterviewDb db, Func<QuestionSnapshots> getSnapshots, CancellationToken cancel)
     {
         var contents = await db.Contents
-            .Where(content => content.ReaderVersion == 0)
+            .Where(content => content.ReaderVersion == UnrepairedVersion)
             .Where(content => content.Source.Contains("numeric")
                 || content.Source.Contains("cloze")
                 || content.Source.Contains("predict"))
@@ -61,7 +65,7 @@ internal static class NumericAnswerRepair
         var questions = new Dictionary<string, Question>(StringComparer.Ordinal);
         foreach (var content in contents)
         {
-            var question = await frozen().Load(db, content.QuestionId, content.Hash, cancel);
+            var question = await getSnapshots().Load(db, content.QuestionId, content.Hash, cancel);
             if (question is NumericQuestion or ClozeQuestion or PredictQuestion)
             {
                 questions[content.Hash] = question;
@@ -106,9 +110,9 @@ internal static class NumericAnswerRepair
     /// <summary>
     /// Returns null for a response that the question doesn't accept, such as when the learner gave up.
     /// </summary>
-    private static (string Response, double Score)? Regrade(Question frozen, AttemptRow attempt)
+    private static (string Response, double Score)? Regrade(Question snapshot, AttemptRow attempt)
     {
-        var question = frozen.Draw(unchecked((ulong)attempt.Seed));
+        var question = snapshot.Draw(unchecked((ulong)attempt.Seed));
         try
         {
             var response = question.Reread(attempt.Response);
@@ -125,8 +129,8 @@ internal static class NumericAnswerRepair
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Reread, misgraded.Corrected.Response), cancel);
 
     /// <summary>
-    /// Replaces a misgraded attempt. In practice, the last try counts and a correct try would have been the last, so
-    /// it's also appended after any later tries.
+    /// Replaces a misgraded attempt. In practice mode, only the last try counts, so the corrected attempt is also
+    /// appended if the last try scored lower.
     /// </summary>
     private static async Task Replace(InterviewDb db, MisgradedAnswer misgraded, CancellationToken cancel)
     {

@@ -22,7 +22,8 @@ internal sealed class PostgreSqlInitializer(
     /// </remarks>
     protected override async Task Open(InterviewDb db, CancellationToken cancel)
     {
-        db.Database.SetCommandTimeout(TimeSpan.Zero); // a large table takes its time
+        // Zero turns the timeout off, because migrating a large table can take a long time.
+        db.Database.SetCommandTimeout(TimeSpan.Zero);
         await db.Database.OpenConnectionAsync(cancel);
         await db.Database.ExecuteSqlRawAsync("SELECT pg_advisory_lock(hashtext('interview migrations'))", cancel);
     }

@@ -4,7 +4,8 @@ using System.Text;
 
 namespace Interview.Data.Teams;
 
-/// <summary>Generates and hashes the secret keys in links. A key is never stored in plaintext.</summary>
+/// <summary>Generates and hashes the secret keys in links.</summary>
+/// <remarks>A live interview's key is stored in plaintext, so that interviewers can see the link again.</remarks>
 internal static class LinkKey
 {
     private const int Bytes = 32;

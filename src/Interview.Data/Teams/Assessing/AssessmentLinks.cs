@@ -42,9 +42,9 @@ public sealed class AssessmentLinks
             return null;
         }
 
-        var attempt = candidate?.SessionId;
-        await _heartbeat.ConfirmDeadline(attempt, cancel);
-        var session = await db.Sessions.SingleOrDefaultAsync(row => row.Id == attempt, cancel);
+        var sessionId = candidate?.SessionId;
+        await _heartbeat.ConfirmDeadline(sessionId, cancel);
+        var session = await db.Sessions.SingleOrDefaultAsync(row => row.Id == sessionId, cancel);
         var organization = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
         var deadline = candidate is null ? assessment.Terms.ComputeDeadline(now) : candidate.Deadline;
@@ -88,7 +88,7 @@ public sealed class AssessmentLinks
             var assessmentId = await linked.Select(row => row.Id).SingleOrDefaultAsync();
             var number = await TeamQueries.ReserveNextNumber(db, assessmentId);
 
-            // Read after that lock, so that a change of the terms can't miss the new invitation.
+            // Reserving a number locks the assessment. Read it now, so a change of terms can't miss this invitation.
             var assessment = await linked.SingleOrDefaultAsync();
             if (assessment is null)
             {

@@ -44,8 +44,8 @@ public sealed class AssessmentResults
         }
 
         // Hide the score while typed text still counts, or a candidate could try answers until one is right.
-        var run = await db.Sessions.SingleAsync(sessionRow => sessionRow.Id == session, cancel);
-        var view = run.AcceptsText(now) ? CandidateView.Nothing : assessment.Terms.Shows;
+        var storedSession = await db.Sessions.SingleAsync(sessionRow => sessionRow.Id == session, cancel);
+        var view = storedSession.AcceptsText(now) ? CandidateView.Nothing : assessment.Terms.Shows;
         var showsPoints = view != CandidateView.Nothing && attempt.IsScored;
         var result = new AssessmentResult(
             showsPoints ? attempt.Points : null, showsPoints ? attempt.MaxPoints : null, [])
@@ -55,7 +55,7 @@ public sealed class AssessmentResults
             QuestionCount = attempt.Items.Length,
             Answered = attempt.Items.Count(item => item.Response is not null),
             HasLateText = attempt.Items.Any(item => item.Uncounted?.Late is not null),
-            RanOutOfTime = run.EndedAt(now) == run.Deadline,
+            RanOutOfTime = storedSession.EndedAt(now) == storedSession.Deadline,
         };
         if (view != CandidateView.Answers || now < assessment.Terms.ClosesAt)
         {
@@ -72,8 +72,8 @@ public sealed class AssessmentResults
     internal static async Task<HashSet<string>> ListQuestionsInUse(
         InterviewDb db, Guid organization, DateTimeOffset now, CancellationToken cancel)
     {
-        var ended = now - TypedAnswers.Grace;
-        var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > ended);
+        var deadlineCutoff = now - TypedAnswers.Grace;
+        var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > deadlineCutoff);
         var sets = await db.Assessments
             .Where(row => row.OrganizationId == organization)
             .Where(row => row.Terms.ClosesAt > now || db.Candidates.Any(

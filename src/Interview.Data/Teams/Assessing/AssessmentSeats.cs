@@ -66,11 +66,11 @@ public sealed class AssessmentSeats
         }, cancel);
     }
 
-    /// <summary>Continues a running or reopened attempt in this browser, and locks out the previous one.</summary>
+    /// <summary>Continues a running or reopened attempt in this browser, and locks out the previous browser.</summary>
     /// <returns>The candidate's ID.</returns>
     public async Task<TeamResult<Guid>> Continue(string key, Guid browser, CancellationToken cancel = default)
     {
-        // An outage that has just ended must not be added to a clock that restarts after it.
+        // Record any outage that has just ended first, so that its time isn't added to the restarted clock.
         await _heartbeat.Beat(cancel);
         var result = await _transactions.Run(
             db => ApplyInBrowser(db, key, invitation => invitation.Continue(browser)), cancel);

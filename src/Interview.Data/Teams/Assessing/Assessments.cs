@@ -220,11 +220,8 @@ public sealed class Assessments
             row.Version,
             row.Terms,
             row.OpenKeyHash == null ? (int?)null : row.OpenMost,
-            db.Candidates.Count(
-                candidateRow =>
-                    candidateRow.AssessmentId == row.Id && candidateRow.KeyHash != null && !candidateRow.IsColleague),
-            db.Candidates.Count(
-                candidateRow => candidateRow.AssessmentId == row.Id
-                    && candidateRow.SessionId != null
-                    && !candidateRow.IsColleague)));
+            db.Candidates.Count(invited =>
+                invited.AssessmentId == row.Id && invited.KeyHash != null && !invited.IsColleague),
+            db.Candidates.Count(started =>
+                started.AssessmentId == row.Id && started.SessionId != null && !started.IsColleague)));
 }

@@ -160,7 +160,7 @@ public sealed class CandidateData
     /// <summary>Saves the grades under new IDs that don't reveal a timestamp.</summary>
     private static async Task CopyAnonymously(InterviewDb db, AssessmentRow assessment, GradedAttempt attempt)
     {
-        var at = assessment.Terms.OpensAt;
+        var opensAt = assessment.Terms.OpensAt;
         var session = new SessionRow
         {
             Id = Guid.NewGuid(),
@@ -169,11 +169,11 @@ public sealed class CandidateData
             Title = assessment.Terms.Title,
             Mode = QuizMode.Exam,
             AsksCertainty = false,
-            StartedAt = at,
-            Deadline = at,
-            FinishedAt = at,
+            StartedAt = opensAt,
+            Deadline = opensAt,
+            FinishedAt = opensAt,
         };
-        db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = at });
+        db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = opensAt });
         db.Sessions.Add(session);
         var items = await db.SessionItems.Where(item => item.SessionId == attempt.Session).ToListAsync();
         db.SessionItems.AddRange(items.Select(item => new SessionItemRow
@@ -187,9 +187,9 @@ public sealed class CandidateData
             Seed = item.Seed,
         }));
         await db.SaveChangesAsync();
-        foreach (var (item, asked) in attempt.Items.Zip(items.OrderBy(item => item.Place)))
+        foreach (var (item, itemRow) in attempt.Items.Zip(items.OrderBy(item => item.Place)))
         {
-            await AttemptLog.Add(db, CreateAttemptRow(session, asked, item));
+            await AttemptLog.Add(db, CreateAttemptRow(session, itemRow, item));
         }
     }
 
@@ -200,7 +200,7 @@ public sealed class CandidateData
     private static string? GetSavedChoice(AttemptItem item) =>
         item.Question is ChoiceQuestion or TrueFalseQuestion ? item.Scoring.Saved.Response : null;
 
-    private static AttemptRow CreateAttemptRow(SessionRow session, SessionItemRow asked, AttemptItem item)
+    private static AttemptRow CreateAttemptRow(SessionRow session, SessionItemRow itemRow, AttemptItem item)
     {
         var savedChoice = GetSavedChoice(item);
         var isUngradedCode = item is { Question: CodeQuestion, Score: null };
@@ -209,10 +209,10 @@ public sealed class CandidateData
             Id = Guid.NewGuid(),
             UserId = session.UserId,
             SessionId = session.Id,
-            Place = asked.Place,
-            QuestionId = asked.QuestionId,
-            ContentHash = asked.ContentHash,
-            Seed = asked.Seed,
+            Place = itemRow.Place,
+            QuestionId = itemRow.QuestionId,
+            ContentHash = itemRow.ContentHash,
+            Seed = itemRow.Seed,
             Try = 1,
             Response = savedChoice ?? AttemptRow.GaveUp,
             Score = savedChoice is null ? (item.Score ?? 0) : item.Scoring.Saved.Score,

@@ -20,13 +20,13 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
         var seed = SetSampler.GenerateSeed();
         var expectedScores = await LoadExpectedScores(db, assessment, set, cancel);
         var drawn = SetSampler.PickBalanced(set, seed, expectedScores);
-        var varied = await LoadQuestionsWithVariants(db, drawn.SelectMany(items => items), cancel);
-        var seeds = await DrawVariantSeeds(db, assessment, varied, seed, cancel);
+        var withVariants = await LoadQuestionsWithVariants(db, drawn.SelectMany(items => items), cancel);
+        var seeds = await DrawVariantSeeds(db, assessment, withVariants, seed, cancel);
         return
         [
-            .. drawn.SelectMany((items, place) => items.Select(item => new SessionStarter.PlannedQuestion(
-                $"{place + 1}",
-                set.Definition.Sections[place].Title,
+            .. drawn.SelectMany((items, sectionIndex) => items.Select(item => new SessionStarter.PlannedQuestion(
+                $"{sectionIndex + 1}",
+                set.Definition.Sections[sectionIndex].Title,
                 item.Question,
                 item.ContentHash,
                 ToKeep: null)
@@ -53,34 +53,35 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
             return item => DrawBalancing.Expected(item.Level, answers: 0, share: 0);
         }
 
-        var answers = await db.Sessions
+        var lastTries = db.Sessions
             .Where(session => session.Quiz == quiz && session.FinishedAt != null)
             .Join(db.Attempts, session => (Guid?)session.Id, attempt => attempt.SessionId, (_, attempt) => attempt)
             .Where(attempt => hashes.Contains(attempt.ContentHash) && !db.Attempts.Any(later =>
-                later.SessionId == attempt.SessionId && later.Place == attempt.Place && later.Try > attempt.Try))
+                later.SessionId == attempt.SessionId && later.Place == attempt.Place && later.Try > attempt.Try));
+        var stats = await lastTries
             .GroupBy(attempt => attempt.ContentHash)
             .Select(group => new { group.Key, Count = group.Count(), Share = group.Average(attempt => attempt.Score) })
             .ToListAsync(cancel);
-        var known =
-            answers.ToDictionary(entry => entry.Key, entry => (entry.Count, entry.Share), StringComparer.Ordinal);
+        var statsByHash =
+            stats.ToDictionary(entry => entry.Key, entry => (entry.Count, entry.Share), StringComparer.Ordinal);
         return item =>
         {
-            var (count, share) = known.GetValueOrDefault(item.ContentHash);
+            var (count, share) = statsByHash.GetValueOrDefault(item.ContentHash);
             return DrawBalancing.Expected(item.Level, count, share);
         };
     }
 
     /// <summary>Draws a variant of each question, and returns the seeds by question ID.</summary>
     private static async Task<Dictionary<string, ulong>> DrawVariantSeeds(
-        InterviewDb db, AssessmentRow assessment, List<Question> varied, ulong seed, CancellationToken cancel)
+        InterviewDb db, AssessmentRow assessment, List<Question> withVariants, ulong seed, CancellationToken cancel)
     {
-        if (varied.Count == 0)
+        if (withVariants.Count == 0)
         {
             return new Dictionary<string, ulong>(StringComparer.Ordinal);
         }
 
-        var usedSeeds = await LoadUsedSeeds(db, assessment, varied, cancel);
-        return varied.ToDictionary(
+        var usedSeeds = await LoadUsedSeeds(db, assessment, withVariants, cancel);
+        return withVariants.ToDictionary(
             question => question.Id,
             question => VariantSelector.Draw(question, seed, [.. usedSeeds[question.ContentHash]]).Seed,
             StringComparer.Ordinal);
@@ -88,10 +89,10 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
 
     /// <summary>Loads the seeds given to earlier candidates, keyed by content hash.</summary>
     private static async Task<ILookup<string, ulong>> LoadUsedSeeds(
-        InterviewDb db, AssessmentRow assessment, List<Question> varied, CancellationToken cancel)
+        InterviewDb db, AssessmentRow assessment, List<Question> withVariants, CancellationToken cancel)
     {
         var quiz = GradedAttempts.GetQuizSlug(assessment.Id);
-        var hashes = varied.ConvertAll(question => question.ContentHash);
+        var hashes = withVariants.ConvertAll(question => question.ContentHash);
         var asked = await db.Sessions
             .Where(session => session.Quiz == quiz)
             .Join(

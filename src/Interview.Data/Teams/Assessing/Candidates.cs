@@ -20,7 +20,7 @@ public sealed class Candidates
     internal const int MaxEmailLength = 254;
 
     private const int MaxNameLength = 200;
-    private const int MaxUnsentListed = 10;
+    private const int MaxUndeliveredListed = 10;
 
     private readonly TeamAuthorizer _authorizer;
 
@@ -71,18 +71,18 @@ public sealed class Candidates
             var count = await found.CountAsync(cancel);
             var pageCount = Math.Max(1, (count + PageSize - 1) / PageSize);
             var shownPage = Math.Clamp(page, 1, pageCount);
-            var missed = InvitationRecord.Query(work.Db, all, work.Now)
+            var undeliveredQuery = InvitationRecord.Query(work.Db, all, work.Now)
                 .Where(invitation => invitation.Status == InvitationStatus.Undelivered)
                 .Select(invitation => invitation.Row.Email!);
             var total = search.Length == 0 ? count : await all.CountAsync(cancel);
-            var undelivered = await missed.ToListAsync(cancel);
+            var undelivered = await undeliveredQuery.ToListAsync(cancel);
             return new CandidateList(
                 await LoadCandidates(work, found.Skip((shownPage - 1) * PageSize).Take(PageSize), cancel),
                 shownPage,
                 count,
                 total,
                 undelivered.Count,
-                [.. undelivered.Take(MaxUnsentListed)]);
+                [.. undelivered.Take(MaxUndeliveredListed)]);
         }, cancel);
 
     /// <summary>Returns an assessment's candidate, or null if not found or the user lacks access.</summary>

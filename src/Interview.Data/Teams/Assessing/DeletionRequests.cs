@@ -28,6 +28,8 @@ public sealed class DeletionRequests
             var now = _time.GetNow();
             var result = await InvitationStore.Apply(
                 db, db.QueryCandidateByLink(key), now, invitation => invitation.RequestDeletion());
+
+            // A repeated request adds no audit entry, and notifies no one.
             if (result.Value is { AuditEntries.IsEmpty: false } changed)
             {
                 var candidate = changed.Row;

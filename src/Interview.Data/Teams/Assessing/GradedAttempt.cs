@@ -48,5 +48,9 @@ internal sealed record GradedAttempt(AttemptMetadata Metadata, ImmutableArray<At
     /// <summary>Returns the answers that need a grade and that the member can still grade.</summary>
     public IEnumerable<AttemptItem> ListAwaitingGrade(Guid member) => Items.Where(item => item.MarksMissing > 0
         && item.FindGradeBy(member) is null
-        && !Metadata.Reviews.Any(review => review.Reviewer == member && review.Marks.IsEmpty));
+        && !HasOptedOut(member));
+
+    /// <summary>A review without grades means that the member chose not to grade this attempt.</summary>
+    private bool HasOptedOut(Guid member) =>
+        Metadata.Reviews.Any(review => review.Reviewer == member && review.Marks.IsEmpty);
 }

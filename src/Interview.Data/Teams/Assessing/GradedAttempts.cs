@@ -60,17 +60,17 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     {
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
         var hashes = only is null ? null : set.Items.Where(only).Select(item => item.ContentHash).ToList();
-        var sittings = new List<AttemptMetadata>();
+        var metadata = new List<AttemptMetadata>();
         var answers = new List<SavedAnswer>();
         if (hashes is null || hashes.Count > 0)
         {
-            sittings = await LoadMetadata(db, sessionIds, cancel);
+            metadata = await LoadMetadata(db, sessionIds, cancel);
             answers = await LoadAnswers(db, sessionIds, hashes, cancel);
         }
 
         var answersBySession = answers.ToLookup(answer => answer.Session);
         var corrections = await db.Corrections.Where(row => row.AssessmentId == assessment.Id).ToListAsync(cancel);
-        return await Assemble(db, assessment, set, sittings, answersBySession, corrections, cancel);
+        return await Assemble(db, assessment, set, metadata, answersBySession, corrections, cancel);
     }
 
     /// <summary>Reads the finished attempts of many assessments with a fixed number of queries.</summary>
@@ -96,7 +96,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         var finished =
             QueryFinishedSessions(db, work.Now).Where(row => quizzes.Contains(row.Quiz)).Select(row => row.Id);
         var hashes = rows.SelectMany(row => row.Set.Items.Where(only), (_, item) => item.ContentHash).ToList();
-        var sittings = (await LoadMetadata(db, finished, cancel)).ToLookup(sitting => sitting.Candidate?.AssessmentId);
+        var metadata = (await LoadMetadata(db, finished, cancel)).ToLookup(attempt => attempt.Candidate?.AssessmentId);
         var answers = (await LoadAnswers(db, finished, hashes, cancel)).ToLookup(answer => answer.Session);
         var corrections = (await db.Corrections.Where(row => ids.Contains(row.AssessmentId)).ToListAsync(cancel))
             .ToLookup(row => row.AssessmentId);
@@ -104,7 +104,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         foreach (var row in rows)
         {
             var id = row.Assessment.Id;
-            stored.Add(await Assemble(db, row.Assessment, row.Set, sittings[id], answers, corrections[id], cancel));
+            stored.Add(await Assemble(db, row.Assessment, row.Set, metadata[id], answers, corrections[id], cancel));
         }
 
         return stored;
@@ -154,13 +154,14 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
             await db.Sessions.Where(row => sessionIds.Contains(row.Id)).OrderBy(row => row.Id).ToListAsync(cancel);
         var candidateRows = db.Candidates.Where(row => sessionIds.Contains(row.SessionId!.Value));
         var candidates = await candidateRows.ToDictionaryAsync(row => row.SessionId!.Value, cancel);
-        var reviews = (await candidateRows
+        var reviewRows = await candidateRows
             .Join(
                 db.Reviews,
                 candidate => candidate.Id,
                 review => review.CandidateId,
                 (candidate, review) => new { candidate.SessionId, review.ReviewerId, review.Marks })
-            .ToListAsync(cancel))
+            .ToListAsync(cancel);
+        var reviews = reviewRows
             .ToLookup(review => review.SessionId, review => (review.ReviewerId, RubricGrade.Deserialize(review.Marks)));
         return sessions.ConvertAll(session => new AttemptMetadata(
             session.Id,
@@ -175,19 +176,22 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         InterviewDb db,
         AssessmentRow assessment,
         FrozenSet set,
-        IEnumerable<AttemptMetadata> sittings,
+        IEnumerable<AttemptMetadata> metadata,
         ILookup<Guid, SavedAnswer> answers,
         IEnumerable<CorrectionRow> corrections,
         CancellationToken cancel)
     {
-        var attempts = sittings.Where(sitting => answers.Contains(sitting.Session))
-            .Select(sitting =>
-                (sitting, Answers: answers[sitting.Session].OrderBy(answer => (answer.Place, answer.Try)).ToList()))
-            .ToList();
-        var asked = attempts.SelectMany(attempt => attempt.Answers, (_, answer) => answer.ContentHash)
+        var attempts = new List<(AttemptMetadata Sitting, List<SavedAnswer> Answers)>();
+        foreach (var entry in metadata.Where(entry => answers.Contains(entry.Session)))
+        {
+            var orderedAnswers = answers[entry.Session].OrderBy(answer => (answer.Place, answer.Try)).ToList();
+            attempts.Add((entry, orderedAnswers));
+        }
+
+        var askedHashes = attempts.SelectMany(attempt => attempt.Answers, (_, answer) => answer.ContentHash)
             .ToHashSet(StringComparer.Ordinal);
         var texts = new Dictionary<string, Question>(StringComparer.Ordinal);
-        foreach (var item in set.Items.Where(item => asked.Contains(item.ContentHash)))
+        foreach (var item in set.Items.Where(item => askedHashes.Contains(item.ContentHash)))
         {
             texts[item.ContentHash] = await LoadQuestion(db, item, cancel);
         }

@@ -126,7 +126,7 @@ internal sealed partial record Invitation
         return With(row).Audit(TeamAction.ReopenedAttempt, new() { Detail = $"{minutes}" });
     }
 
-    /// <summary>Gives back the time that was lost to an outage. An attempt that timed out in it continues.</summary>
+    /// <summary>Gives back the time lost to an outage. An attempt that timed out during the outage continues.</summary>
     public Invitation CompensateForOutage(TimeRange outage)
     {
         if (Status == InvitationStatus.Expired && Row.Deadline > outage.Start && Now < Terms.ClosesAt)
@@ -171,7 +171,8 @@ internal sealed partial record Invitation
     public Invitation ReleaseBrowser() => SetBrowser(null);
 
     /// <summary>
-    /// Binds the attempt to a browser. An open tab knows only the learner's ID, so a new ID keeps it from answering.
+    /// Binds the attempt to a browser. An unfinished attempt also gets a new learner ID, so that a tab that's still
+    /// open in the previous browser can't answer.
     /// </summary>
     private Invitation SetBrowser(Guid? browser) => With(Row with
     {

@@ -145,8 +145,8 @@ internal sealed partial record Invitation(
     /// <summary>Records the team's decision, which also cancels an unused offer to continue.</summary>
     public Invitation Decide(Decision decision, string reason)
     {
-        var closed = Reopen(minutes: 0).Value ?? this;
-        return closed.With(Row with { Decision = decision, ReopenedMinutes = null }).Audit(
+        var withoutOffer = Reopen(minutes: 0).Value ?? this;
+        return withoutOffer.With(Row with { Decision = decision, ReopenedMinutes = null }).Audit(
             TeamAction.DecidedCandidate,
             new() { Detail = $"{decision}", Before = $"{Row.Decision}", After = $"{decision}", Reason = reason });
     }

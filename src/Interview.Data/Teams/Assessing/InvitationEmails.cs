@@ -53,15 +53,15 @@ public static class InvitationEmails
         var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.OrganizationId);
         var since = work.Now.AddDays(-1);
 
-        // IDs are time-ordered and key the log, so this bound skips older entries.
-        var first = Guid.CreateVersion7(since);
-        var sent = await work.Db.AuditEntries
+        // The log's key is a time-ordered ID, so a lower bound on the ID lets the database skip older entries.
+        var minId = Guid.CreateVersion7(since);
+        var loggedCounts = await work.Db.AuditEntries
             .Where(row => owned.Contains(row.OrganizationId)
-                && row.Id > first
+                && row.Id > minId
                 && row.Act == act
                 && row.At > since)
             .Select(row => row.Detail)
             .ToListAsync();
-        return sent.Sum(item => int.Parse(item, CultureInfo.InvariantCulture));
+        return loggedCounts.Sum(count => int.Parse(count, CultureInfo.InvariantCulture));
     }
 }

@@ -46,6 +46,8 @@ internal static partial class InvitationStore
             if (result.Value is { } after)
             {
                 var row = after.Row with { PublishedStatus = GetStatusToPublish(before, after) };
+
+                // Attach a copy, because SetValues overwrites the tracked row and the original is still needed.
                 db.Attach(before.Row with { }).CurrentValues.SetValues(row);
                 await DeleteMergedOutages(db, after);
                 AddRecords(member ?? new TeamContext(db, row.Id, team, TeamRole.Viewer, now), after);
@@ -101,7 +103,9 @@ internal static partial class InvitationStore
         return after.Status;
     }
 
-    /// <summary>An outage can be given back in parts. Its latest entry covers them all.</summary>
+    /// <summary>
+    /// Deletes the earlier entries for an outage. Its time can be given back in parts, and the new entry covers them.
+    /// </summary>
     private static async Task DeleteMergedOutages(InterviewDb db, Invitation invitation)
     {
         if (invitation.Evidence is not { Kind: EvidenceKind.Outage } outage)
@@ -109,7 +113,8 @@ internal static partial class InvitationStore
             return;
         }
 
-        var end = outage.At.AddSeconds(outage.Size - 1); // the size is rounded
+        // The duration is rounded to seconds, so stop a second early to stay within the outage.
+        var end = outage.At.AddSeconds(outage.Size - 1);
         await db.Evidence
             .Where(row => row.CandidateId == invitation.Row.Id && row.Kind == EvidenceKind.Outage)
             .Where(row => row.At >= outage.At && row.At < end)
@@ -160,6 +165,7 @@ internal static partial class InvitationStore
         var isLinkReplaced = after.KeyHash != before.KeyHash;
         if (isLinkReplaced || after.SessionId != before.SessionId)
         {
+            // An email without a follow-up kind is the invitation itself.
             await db.Emails.Where(row => row.CandidateId == after.Id)
                 .Where(row => row.Later == FollowUpEmailKind.Reminder || (isLinkReplaced && row.Later == null))
                 .ExecuteDeleteAsync();
@@ -186,8 +192,9 @@ internal static partial class InvitationStore
     private static bool HasNewStatus(Invitation before, CandidateRow after)
     {
         // After an upgrade, don't publish old invitations' existing statuses, unless a tracking system is waiting.
-        var isAwaited = after is { Tracker: not null, ToldResult: null };
-        var isBackfill = before.Row.PublishedStatus is null && after.PublishedStatus == before.Status && !isAwaited;
+        var isTrackerWaiting = after is { Tracker: not null, ToldResult: null };
+        var isBackfill =
+            before.Row.PublishedStatus is null && after.PublishedStatus == before.Status && !isTrackerWaiting;
         return after.PublishedStatus != before.Row.PublishedStatus && !after.IsColleague && !isBackfill;
     }
 

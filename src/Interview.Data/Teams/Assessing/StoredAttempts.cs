@@ -44,7 +44,7 @@ internal sealed record StoredAttempts(
     public List<GradedAttempt> Grade(bool drawsVariants)
     {
         var slots = SetSlot.ListForSet(Set);
-        var frozen = Set.Items.ToDictionary(item => item.ContentHash, StringComparer.Ordinal);
+        var itemsByHash = Set.Items.ToDictionary(item => item.ContentHash, StringComparer.Ordinal);
         return Attempts.ConvertAll(attempt =>
         {
             var freeSlots = slots.ToList();
@@ -56,9 +56,9 @@ internal sealed record StoredAttempts(
                 var isLastTry = attempt.Answers.ElementAtOrDefault(index + 1)?.Place != answer.Place;
                 if (isLastTry)
                 {
-                    var section = int.Parse(answer.Section, CultureInfo.InvariantCulture) - 1;
-                    var slot = SetSlot.Take(freeSlots, section, frozen[answer.ContentHash]);
-                    var item = BuildItem(answer, Set.Definition.Sections[section], slot, tookMs, drawsVariants);
+                    var sectionIndex = int.Parse(answer.Section, CultureInfo.InvariantCulture) - 1;
+                    var slot = SetSlot.Take(freeSlots, sectionIndex, itemsByHash[answer.ContentHash]);
+                    var item = BuildItem(answer, Set.Definition.Sections[sectionIndex], slot, tookMs, drawsVariants);
                     items.Add(ReviewScoring.ApplyGrades(item, attempt.Sitting, Assessment.HasOneReviewer));
                     tookMs = 0;
                 }

@@ -27,7 +27,8 @@ internal static partial class VariantSelector
             return question;
         }
 
-        var medianDigits = GenerateVariants(family, 0).Select(CountDigits).Order().ElementAt(VariantsToTry / 2);
+        var sortedDigitCounts = GenerateVariants(family, baseSeed: 0).Select(CountDigits).Order();
+        var medianDigits = sortedDigitCounts.ElementAt(VariantsToTry / 2);
         var useCounts = taken.CountBy(family.IndexOf).ToDictionary();
         return GenerateVariants(family, seed)
             .OrderByDescending(HasTypicalDifficulty)
@@ -38,8 +39,8 @@ internal static partial class VariantSelector
             variant.Level == question.Level && Math.Abs(CountDigits(variant) - medianDigits) <= 1;
     }
 
-    private static IEnumerable<Question> GenerateVariants(Family family, ulong first) =>
-        Enumerable.Range(1, VariantsToTry).Select(step => family.Draw(unchecked(first + (ulong)step)));
+    private static IEnumerable<Question> GenerateVariants(Family family, ulong baseSeed) =>
+        Enumerable.Range(1, VariantsToTry).Select(step => family.Draw(unchecked(baseSeed + (ulong)step)));
 
     /// <summary>
     /// Counts the digits of all numbers in the calculation. Leading and trailing zeros add no difficulty.

@@ -38,7 +38,7 @@ public sealed class LiveInterviewControls
             return TeamOutcome.Succeeded;
         }), cancel);
 
-    /// <summary>Sets who interviews. Those who have submitted a scorecard stay in any case.</summary>
+    /// <summary>Sets the interviewers. Members who have submitted a scorecard always stay on the panel.</summary>
     public Task<TeamOutcome> SetPanel(
         Guid user, Guid organization, Guid interview, IReadOnlyList<Guid> panel, CancellationToken cancel = default) =>
         _authorizer.Write(

@@ -74,7 +74,7 @@ public sealed class LiveInterviewKits
                 [.. items.Select(item => (item, loaded[item.ContentHash].Draw(item.Seed)))]);
         }, cancel);
 
-    /// <summary>Publishes the draft unless that needs approval. Then the latest approved version is used.</summary>
+    /// <summary>Publishes the draft if the member can, and otherwise returns the latest published version.</summary>
     internal async Task<TeamResult<int>> EnsureVersion(TeamContext work, Guid set)
     {
         if (await CanPublish(work))
@@ -98,7 +98,8 @@ public sealed class LiveInterviewKits
     /// <summary>Lists the stages of a mock interview as questions, or none if there's no such mock.</summary>
     internal List<Question> ListStages(string mock)
     {
-        // A stage's title starts with its name, which tells "chat-sizing" from "chat-app-sizing".
+        // Rebuild each ID from the stage's name, which starts its title. Matching by prefix would give the mock "chat"
+        // the stages of "chat-app".
         return [.. _bank.MockQuestions.Where(stage => stage.Id == GetId(stage.Title.Split(':')[0]))];
 
         string GetId(string stageName) => $"mocks/{mock}-{stageName.ToLowerInvariant().Replace(' ', '-')}";
@@ -110,7 +111,8 @@ public sealed class LiveInterviewKits
         var stages = ListStages(mock);
         await QuestionSnapshots.SaveAll(work.Db, stages);
         return stages.Select(stage =>
-            new LiveInterviewItem("Task", stage.Id, stage.ContentHash, stage.Seed, stage.Title, 1, CountCriteria(stage))
+            new LiveInterviewItem(
+                Section: "Task", stage.Id, stage.ContentHash, stage.Seed, stage.Title, Points: 1, CountCriteria(stage))
             {
                 IsExtra = true,
             });
@@ -138,7 +140,9 @@ public sealed class LiveInterviewKits
         return new LiveInterviewKit(set.Title, frozen.Definition.Minutes, [.. drawn]);
     }
 
-    private static ulong GetSeed(QuestionSetRow set) => BitConverter.ToUInt64(set.Id.ToByteArray(), sizeof(ulong));
+    /// <summary>Returns the last eight bytes of the set's ID, so that the set always gets the same draw.</summary>
+    private static ulong GetSeed(QuestionSetRow set) =>
+        BitConverter.ToUInt64(set.Id.ToByteArray(), startIndex: sizeof(ulong));
 
     private static async Task<bool> CanPublish(TeamContext work) =>
         work.Role.Allows(TeamRight.Review) && !await SetReviews.AreRequired(work);

@@ -11,7 +11,7 @@ internal static class LiveInterviewPanels
     public static Task<bool> Includes(TeamContext work, Guid interview) =>
         work.Db.PanelMembers.AnyAsync(row => row.InterviewId == interview && row.MemberId == work.User);
 
-    /// <summary>Queries the interviews that the member can run. They have its link, and control its screen.</summary>
+    /// <summary>Queries the interviews whose link the member can see and whose screen they can control.</summary>
     public static IQueryable<LiveInterviewRow> QueryControlled(TeamContext work)
     {
         if (work.Role.Allows(TeamRight.Review))

@@ -12,11 +12,13 @@ namespace Interview.Data.Teams.Interviews;
 /// <remarks>Those candidates belong to an interview-only assessment, so that the usual retention applies.</remarks>
 public sealed class LiveInterviews
 {
-    /// <summary>For this long, a set's new candidates share one deletion date.</summary>
+    /// <summary>How long an interview-only assessment takes new candidates, who share its deletion date.</summary>
     private const int OpenDays = 30;
     private const int RetentionDays = 366;
 
-    /// <summary>An interview is deleted with its record, so it doesn't join one that has fewer days left.</summary>
+    /// <summary>
+    /// The retention that a candidate's record must have left to get a new interview, which is deleted with the record.
+    /// </summary>
     private const int MinRemainingDays = 30;
 
     private readonly TeamAuthorizer _authorizer;
@@ -53,7 +55,7 @@ public sealed class LiveInterviews
             var records = await CandidateIdentity.ListRecords(work, request.Email);
             if (request.Candidate is { } candidate && !records.Contains(candidate))
             {
-                // Only a merge makes two people one.
+                // The address belongs to another person, and only an explicit merge may combine two people.
                 if (records.Count > 0)
                 {
                     return TeamOutcome.InvalidPerson;
@@ -75,7 +77,7 @@ public sealed class LiveInterviews
     /// <summary>Finds an interview-only assessment.</summary>
     public Task<Assessment?> FindRecords(
         Guid user, Guid organization, Guid records, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, work => QueryRecords(work)
+        _authorizer.Read(user, organization, TeamRight.Read, work => QueryInterviewOnly(work)
             .Where(row => row.Id == records)
             .Select(row => new Assessment(row.Id, row.SetId, row.Version, row.Terms, null, 0, 0))
             .SingleOrDefaultAsync(cancel), cancel);
@@ -85,7 +87,7 @@ public sealed class LiveInterviews
         Guid user, Guid organization, Guid records, DateTimeOffset date, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
-            var query = QueryRecords(work).Where(row => row.Id == records);
+            var query = QueryInterviewOnly(work).Where(row => row.Id == records);
             var assessment = await query.SingleOrDefaultAsync();
             if (assessment is null)
             {
@@ -104,10 +106,10 @@ public sealed class LiveInterviews
             return TeamOutcome.Succeeded;
         }, cancel);
 
-    private static IQueryable<AssessmentRow> QueryRecords(TeamContext work) =>
+    private static IQueryable<AssessmentRow> QueryInterviewOnly(TeamContext work) =>
         work.QueryAllAssessments().Where(row => row.IsInterviewOnly);
 
-    // A placeholder such as "n/a" would make different people one.
+    // Records with the same address count as one person, so a placeholder such as "n/a" would merge different people.
     private static bool IsEmailOrEmpty(string email) =>
         string.IsNullOrWhiteSpace(email)
         || (email.Length <= Candidates.MaxEmailLength
@@ -165,17 +167,17 @@ public sealed class LiveInterviews
 
     private static async Task<Guid> AddRecord(TeamContext work, QuestionSetRow set, int version, NewCandidate person)
     {
-        var records = await QueryRecords(work)
+        var assessment = await QueryInterviewOnly(work)
             .FirstOrDefaultAsync(row => row.SetId == set.Id && row.Version == version && row.Terms.ClosesAt > work.Now);
-        if (records is null)
+        if (assessment is null)
         {
-            records = CreateInterviewOnlyAssessment(work, set, version);
-            work.Db.Assessments.Add(records);
+            assessment = CreateInterviewOnlyAssessment(work, set, version);
+            work.Db.Assessments.Add(assessment);
         }
 
-        // There's no test to invite them to, so they have no invitation link.
-        var number = await TeamQueries.ReserveNextNumber(work.Db, records.Id);
-        var candidate = Invitation.CreateRow(records, number, person, key: null, work.Now);
+        // There's no test to invite the candidate to, so they have no invitation link.
+        var number = await TeamQueries.ReserveNextNumber(work.Db, assessment.Id);
+        var candidate = Invitation.CreateRow(assessment, number, person, key: null, work.Now);
         await InvitationStore.Add(work.Db, [candidate]);
         return candidate.Id;
     }

@@ -37,7 +37,7 @@ public sealed record Scorecard(ImmutableArray<ScorecardAnswer> Answers, Recommen
 
 /// <summary>An interviewer's evaluation of one answer.</summary>
 /// <param name="Found">The rubric points that the candidate made, or null if the question wasn't scored.</param>
-/// <param name="IsPartial">Whether they count half.</param>
+/// <param name="IsPartial">Whether those rubric points earn only half credit.</param>
 public sealed record ScorecardAnswer(ImmutableArray<int>? Found, string Notes = "", bool IsPartial = false)
 {
     /// <summary>Returns the points earned, or null if the question wasn't scored.</summary>

@@ -69,7 +69,7 @@ public sealed class Scorecards
             return TeamOutcome.Succeeded;
         }
 
-        // The member may have opted out in data format 5.
+        // Delete the empty scorecard that data format 5 stored if the member opted out.
         await query.ExecuteDeleteAsync();
         return await Add(work, interview, scorecard);
     }

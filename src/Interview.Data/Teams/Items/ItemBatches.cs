@@ -29,7 +29,8 @@ public sealed class ItemBatches
             return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write(user, organization, TeamRight.Curate, work => Save(work, edits, ""), cancel);
+        return await _authorizer.Write(
+            user, organization, TeamRight.Curate, work => Save(work, edits, comment: ""), cancel);
     }
 
     /// <summary>Retires questions, including drafts, unless one has changed since the member saw it.</summary>
@@ -128,7 +129,7 @@ public sealed class ItemBatches
         var action = state == ItemState.Retired ? TeamAction.RetiredItem : TeamAction.PublishedItem;
         foreach (var question in questions.Where(question => rows[question.Id].State != state))
         {
-            ItemEvents.AddUnsaved(work, rows[question.Id].Id, question.ContentHash, step, "");
+            ItemEvents.AddUnsaved(work, rows[question.Id].Id, question.ContentHash, step, comment: "");
             Audit(work, action, question);
         }
 

@@ -6,11 +6,11 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Items;
 
-/// <summary>Saves the questions of an imported file, and undoes that, all or none.</summary>
+/// <summary>Saves the questions of an imported file, or undoes an import. Each operation is atomic.</summary>
 public sealed class ItemImports
 {
-    // A question's history has this comment, which also tells a later import where the question came from.
-    private const string FileComment = "Imported from ";
+    // Precedes the file name in a question's history. ListOrigins parses the name back out of that comment.
+    private const string FileCommentPrefix = "Imported from ";
     private const int MaxFileNameLength = 255;
 
     private readonly TeamAuthorizer _authorizer;
@@ -36,7 +36,7 @@ public sealed class ItemImports
             return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        var comment = fileName is { Length: <= MaxFileNameLength } ? FileComment + fileName : "";
+        var comment = fileName is { Length: <= MaxFileNameLength } ? FileCommentPrefix + fileName : "";
         return await _authorizer.Write(
             user, organization, TeamRight.Curate, work => Save(work, edits, comment), cancel);
     }
@@ -64,7 +64,7 @@ public sealed class ItemImports
         }, cancel);
 
     private static string? ParseFileName(string comment) =>
-        comment.StartsWith(FileComment, StringComparison.Ordinal) ? comment[FileComment.Length..] : null;
+        comment.StartsWith(FileCommentPrefix, StringComparison.Ordinal) ? comment[FileCommentPrefix.Length..] : null;
 
     private static async Task<TeamResult<ItemImport>> Save(
         TeamContext work, ImmutableArray<ItemEdit> edits, string comment)
@@ -83,7 +83,7 @@ public sealed class ItemImports
             var key = OwnQuestions.ParseKey(id)!.Value;
             var before = previous.GetValueOrDefault(key);
 
-            // A question that gets another ID was a copy of that one, and wasn't saved.
+            // A different ID means that the question duplicates another, so it wasn't saved.
             if (question.Id == id && before?.ContentHash != question.ContentHash)
             {
                 changes.Add(new ImportedItem(key, question.ContentHash, before));

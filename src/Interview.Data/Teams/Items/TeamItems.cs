@@ -172,7 +172,7 @@ public sealed class TeamItems
 
             foreach (var item in await waiting.Select(row => new { row.Id, row.ContentHash }).ToListAsync())
             {
-                ItemEvents.AddUnsaved(work, item.Id, item.ContentHash, ItemStep.Published, "");
+                ItemEvents.AddUnsaved(work, item.Id, item.ContentHash, ItemStep.Published, comment: "");
             }
 
             var count = await waiting.ExecuteUpdateAsync(
@@ -245,6 +245,7 @@ public sealed class TeamItems
         return found is null ? null : _own.ToQuestion(found);
     }
 
+    /// <summary>Queries the team's questions. A viewer who is restricted to some assessments gets none.</summary>
     internal static IQueryable<OwnQuestionRow> QueryRows(TeamContext work) => work.Db.OwnQuestions.Where(
         row => work.VisibleAssessments == null && row.OwnerId == work.Organization
             && row.OwnerKind == OwnerKind.Organization);

@@ -106,14 +106,14 @@ public sealed class ApiKeys
     /// <summary>Revokes a key, and stops callbacks to any applicant tracking system that uses it.</summary>
     internal static async Task<TeamOutcome> Withdraw(TeamContext work, Guid key)
     {
-        var own = QueryActive(work).Where(row => row.Id == key);
-        var name = await own.Select(row => row.Name).SingleOrDefaultAsync();
+        var keyQuery = QueryActive(work).Where(row => row.Id == key);
+        var name = await keyQuery.Select(row => row.Name).SingleOrDefaultAsync();
         if (name is null)
         {
             return TeamOutcome.NotFound;
         }
 
-        await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
+        await keyQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.KeyHash, (string?)null));
         await work.Db.Webhooks.Where(row => row.Id == key).ExecuteDeleteAsync();
         await DeletionLog.Add(work.Db, DeletionKind.ApiKey, key, work.Now);
         await work.WriteAuditEntry(TeamAction.WithdrewKey, key, name);

@@ -100,7 +100,8 @@ public sealed class IdempotentInvitations
             return null;
         }
 
-        return new InvitationAnswer(stored.Body == batch.Body ? stored.Links : null, IsRepeated: true, stored.Emails)
+        var isSameRequest = stored.Body == batch.Body;
+        return new InvitationAnswer(isSameRequest ? stored.Links : null, IsRepeated: true, stored.Emails)
         {
             Assessment = stored.Assessment,
         };
@@ -132,7 +133,7 @@ public sealed class IdempotentInvitations
     }
 
     /// <summary>
-    /// Lists duplicate or already invited emails, ignoring withdrawn invitations and, as mail servers do, case.
+    /// Lists the addresses that are duplicated or already invited, ignoring case. Withdrawn invitations don't count.
     /// </summary>
     private static async Task<List<string>> ListAlreadyInvited(
         TeamContext work, Guid assessment, IReadOnlyList<NewCandidate> people)
@@ -155,36 +156,36 @@ public sealed class IdempotentInvitations
         return [.. repeated.Distinct(StringComparer.OrdinalIgnoreCase)];
     }
 
-    private static async Task<StoredResponse?> FindStoredResponse(TeamContext work, string? request)
+    private static async Task<StoredResponse?> FindStoredResponse(TeamContext work, string? idempotencyKey)
     {
-        if (request is null)
+        if (idempotencyKey is null)
         {
             return null;
         }
 
         var user = work.User;
-        var hash = LinkKey.Hash(request);
+        var hash = LinkKey.Hash(idempotencyKey);
         var since = work.Now - Retention;
         await work.Db.ApiAnswers.Where(row => row.By == user && row.At <= since).ExecuteDeleteAsync();
-        var known = await work.Db.ApiAnswers.SingleOrDefaultAsync(row => row.By == user && row.RequestHash == hash);
-        if (known is null)
+        var stored = await work.Db.ApiAnswers.SingleOrDefaultAsync(row => row.By == user && row.RequestHash == hash);
+        if (stored is null)
         {
             return null;
         }
 
-        return JsonSerializer.Deserialize<StoredResponse>(TextEncryption.Decrypt(known.Answer, request));
+        return JsonSerializer.Deserialize<StoredResponse>(TextEncryption.Decrypt(stored.Answer, idempotencyKey));
     }
 
-    private static void StoreResponse(TeamContext work, string? request, StoredResponse answer)
+    private static void StoreResponse(TeamContext work, string? idempotencyKey, StoredResponse response)
     {
-        if (request is not null)
+        if (idempotencyKey is not null)
         {
             work.Db.ApiAnswers.Add(new ApiAnswerRow
             {
                 By = work.User,
-                RequestHash = LinkKey.Hash(request),
+                RequestHash = LinkKey.Hash(idempotencyKey),
                 OrganizationId = work.Organization,
-                Answer = TextEncryption.Encrypt(JsonSerializer.Serialize(answer), request),
+                Answer = TextEncryption.Encrypt(JsonSerializer.Serialize(response), idempotencyKey),
                 At = work.Now,
             });
         }
@@ -207,8 +208,8 @@ public sealed class IdempotentInvitations
             emails = [.. encrypted];
         }
 
-        var body = LinkKey.Hash($"{target}{JsonSerializer.Serialize(inviting.People)}");
-        return new Batch(inviting, body, keys, emails);
+        var bodyHash = LinkKey.Hash($"{target}{JsonSerializer.Serialize(inviting.People)}");
+        return new Batch(inviting, bodyHash, keys, emails);
     }
 
     private sealed record Batch(

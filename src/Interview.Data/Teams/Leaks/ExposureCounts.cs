@@ -14,6 +14,7 @@ internal sealed class ExposureCounts : IDisposable
     public async Task<IReadOnlyDictionary<string, int>> Load(
         TeamContext work, IQueryable<SessionRow> attempts, CancellationToken cancel)
     {
+        // Grouping by a constant computes both aggregates in one query.
         var version = await attempts.GroupBy(_ => 1)
             .Select(all => new SessionsVersion(all.Count(), all.Max(session => session.StartedAt)))
             .SingleOrDefaultAsync(cancel);

@@ -42,12 +42,12 @@ public sealed class Exposures
             var attempts = db.Sessions.Where(session => quizzes.Contains(session.Quiz)
                 && !db.Candidates.Any(
                     candidateRow => candidateRow.SessionId == session.Id && candidateRow.IsColleague));
-            var seen = await _counts.Load(work, attempts, cancel);
+            var askedCounts = await _counts.Load(work, attempts, cancel);
             var set = await TeamQueries.LoadSet(db, row, cancel);
-            var scored = set.Items
+            var autoGradedIds = set.Items
                 .Where(item => item.Kind is not ("open" or "code")).Select(item => item.Question).ToList();
-            var answers = await LoadAnswers(work, attempts, scored, cancel);
-            return seen.ToDictionary(
+            var answers = await LoadAnswers(work, attempts, autoGradedIds, cancel);
+            return askedCounts.ToDictionary(
                 entry => entry.Key, entry => Exposure.Of(entry.Value, [.. answers[entry.Key]]), StringComparer.Ordinal);
         }, cancel);
 
@@ -55,7 +55,8 @@ public sealed class Exposures
     /// Loads the answers to the given questions, each with the candidate's score on the rest of them.
     /// </summary>
     /// <remarks>
-    /// Deleted candidates' anonymous copies have no timestamps, so they can't be ordered and are skipped.
+    /// Deleted candidates' anonymous copies have no real timestamps, so they can't be ordered and are skipped. In such
+    /// a copy, the deadline equals the start.
     /// </remarks>
     private static async Task<ILookup<string, (TimedAnswer Answer, double Others)>> LoadAnswers(
         TeamContext work, IQueryable<SessionRow> attempts, List<string> questions, CancellationToken cancel)
@@ -99,7 +100,7 @@ public sealed class Exposures
         List<(string Question, TimedAnswer Answer)> answers)
     {
         var sum = answers.Sum(entry => entry.Answer.Score);
-        var others = Math.Max(1, answers.Count - 1);
-        return answers.Select(entry => (entry.Question, entry.Answer, (sum - entry.Answer.Score) / others));
+        var otherCount = Math.Max(1, answers.Count - 1);
+        return answers.Select(entry => (entry.Question, entry.Answer, (sum - entry.Answer.Score) / otherCount));
     }
 }

@@ -8,7 +8,7 @@ namespace Interview.Data.Teams.Leaks;
 /// <summary>An inverted index of model answers and solutions.</summary>
 internal sealed class ModelAnswerIndex(ImmutableArray<Question> questions)
 {
-    // Short answers coincide by chance, and code does so much more than prose.
+    // Short answers can match by chance, which is much more likely for code than for prose.
     private const int MinProseShingles = 15;
     private const int MinCodeShingles = 30;
     private const double MinProseOverlap = 0.4;
@@ -23,12 +23,13 @@ internal sealed class ModelAnswerIndex(ImmutableArray<Question> questions)
     /// <summary>Finds the closest match in the index or in the question itself, or returns null.</summary>
     public ModelAnswerMatch? Find(Question asked, string response)
     {
-        var answer = GetAddedShingles(asked, response);
-        var indexed = answer.SelectMany(hash => _byShingle[hash]).CountBy(model => model)
-            .Select(entry => Compare(entry.Key, entry.Value, answer.Count));
-        return ListModelAnswers(asked)
-            .Select(model => Compare(model, model.Hashes.Count(answer.Contains), answer.Count))
-            .Concat(indexed)
+        var shingles = GetAddedShingles(asked, response);
+        var sharedCounts = shingles.SelectMany(hash => _byShingle[hash]).CountBy(model => model);
+        var indexMatches = sharedCounts.Select(entry => Compare(entry.Key, entry.Value, shingles.Count));
+        var questionMatches = ListModelAnswers(asked)
+            .Select(model => Compare(model, model.Hashes.Count(shingles.Contains), shingles.Count));
+        return questionMatches
+            .Concat(indexMatches)
             .OfType<ModelAnswerMatch>()
             .MaxBy(match => match.Overlap);
     }

@@ -53,6 +53,8 @@ public sealed class ModelAnswerMatches
             var finishedIds = await GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now)
                 .Where(session => sessions.Contains(session)).ToListAsync(cancel);
             var finished = work.Db.Sessions.Select(session => session.Id).Where(id => finishedIds.Contains(id));
+
+            // Older sets don't record question kinds, so a question without a kind may have a model answer.
             return await _attempts.LoadStored(
                 work.Db, row, finished, item => item.Kind is null or "open" or "code", cancel);
         }, cancel);

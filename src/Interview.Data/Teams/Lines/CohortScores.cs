@@ -86,16 +86,16 @@ internal sealed class CohortScores
     /// </summary>
     private static IEnumerable<(string, double)> ComputeScoreDeltas(GradedAttempt attempt)
     {
-        var common = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Points);
-        var points = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Score!.Value * item.Points);
-        var share = common > 0 ? points / common : 0;
+        var commonMaxPoints = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Points);
+        var commonPoints = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Score!.Value * item.Points);
+        var commonShare = commonMaxPoints > 0 ? commonPoints / commonMaxPoints : 0;
         return attempt.Items.Where(item => item is { IsDrawn: true, IsLeftOut: false })
-            .Select(item => (item.ContentHash, item.Score!.Value - share));
+            .Select(item => (item.ContentHash, item.Score!.Value - commonShare));
     }
 
     /// <summary>
-    /// Compares an attempt with the passing score. A typed passing score may be within the margin of error of either
-    /// end. Zero still fails, and a perfect score still passes.
+    /// Compares an attempt with the passing score. A typed passing score may be within the margin of error of zero or
+    /// of the maximum, so those two scores are compared without the margin.
     /// </summary>
     private int? Compare(GradedAttempt attempt)
     {

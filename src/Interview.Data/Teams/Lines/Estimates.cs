@@ -180,14 +180,14 @@ public sealed class Estimates
     {
         var undecided = work.Db.Candidates.Where(
             row => row.SessionId != null && row.Name != null && !row.IsColleague && row.Decision == Decision.Open);
-        var begun = await work.QueryAssessments()
+        var inProgress = await work.QueryAssessments()
             .Where(row => row.PassingScore == null && work.Db.Estimates.Any(item => item.AssessmentId == row.Id))
             .Where(row => row.Terms.ClosesAt > work.Now || undecided.Any(item => item.AssessmentId == row.Id))
             .OrderByDescending(row => row.Id)
             .Take(MaxPending)
             .ToListAsync(cancel);
         var pending = new List<(Guid, string)>();
-        foreach (var row in begun)
+        foreach (var row in inProgress)
         {
             var estimates = await StoredEstimates.Load(work.Db, row.Id, cancel);
             var complete = estimates.ListComplete((await LoadWithoutAttempts(work, row, cancel)).Slots);
@@ -205,7 +205,7 @@ public sealed class Estimates
     private async Task<EstimateOverview> BuildSheet(TeamContext work, StoredAttempts stored, CancellationToken cancel)
     {
         var estimates = await StoredEstimates.Load(work.Db, stored.Assessment.Id, cancel);
-        var members = await work.Db.Members.Where(member => member.OrganizationId == work.Organization)
+        var memberEmails = await work.Db.Members.Where(member => member.OrganizationId == work.Organization)
             .Join(
                 work.Db.Accounts,
                 member => member.UserId,
@@ -214,8 +214,8 @@ public sealed class Estimates
             .ToDictionaryAsync(member => member.Id, member => member.Email, cancel);
         var done = estimates.ListComplete(stored.Slots);
         var own = estimates.Judges.FirstOrDefault(judge => judge.Member == work.User);
-        var busy = estimates.Judges.Except(done).Count(judge => members.ContainsKey(judge.Member));
-        var canSeeOthers = own is not null && busy == 0 && done.Count >= CutScore.MinJudges;
+        var unfinishedCount = estimates.Judges.Except(done).Count(judge => memberEmails.ContainsKey(judge.Member));
+        var canSeeOthers = own is not null && unfinishedCount == 0 && done.Count >= CutScore.MinJudges;
         var others = canSeeOthers ? done.FindAll(judge => judge != own) : [];
         var slots = new List<SlotEstimate>();
         foreach (var slot in stored.Slots)
@@ -227,8 +227,8 @@ public sealed class Estimates
                 [.. others.Select(judge => judge.Estimates[slot.Number])]));
         }
 
-        return new EstimateOverview(
-            [.. slots], [.. others.Select(judge => members.GetValueOrDefault(judge.Member))], done.Count, busy);
+        var otherEmails = others.Select(judge => memberEmails.GetValueOrDefault(judge.Member));
+        return new EstimateOverview([.. slots], [.. otherEmails], done.Count, unfinishedCount);
     }
 
     private async Task<ImmutableArray<Question>> LoadQuestions(

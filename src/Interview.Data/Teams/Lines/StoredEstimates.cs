@@ -12,11 +12,12 @@ internal sealed record StoredEstimates(ImmutableArray<MemberEstimates> Judges)
     public static async Task<StoredEstimates> Load(InterviewDb db, Guid assessment, CancellationToken cancel)
     {
         var rows = await db.Estimates.Where(row => row.AssessmentId == assessment).ToListAsync(cancel);
-        return new StoredEstimates(
-        [
-            .. rows.GroupBy(row => row.MemberId).OrderBy(own => own.Key).Select(own => new MemberEstimates(
-                own.Key, own.ToDictionary(row => row.Slot, row => row.Estimate), own.Any(row => row.FollowsScores))),
-        ]);
+        var rowsByMember = rows.GroupBy(row => row.MemberId).OrderBy(memberRows => memberRows.Key);
+        var judges = rowsByMember.Select(memberRows => new MemberEstimates(
+            Member: memberRows.Key,
+            Estimates: memberRows.ToDictionary(row => row.Slot, row => row.Estimate),
+            FollowsScores: memberRows.Any(row => row.FollowsScores)));
+        return new StoredEstimates([.. judges]);
     }
 
     /// <summary>Returns the members who have estimated every slot.</summary>

@@ -9,6 +9,8 @@ namespace Interview.Data.Teams.Lines;
 /// <remarks>It's stored out of the whole set's points, so excluding a question keeps the same percentage.</remarks>
 public sealed class TypedPassingScores
 {
+    private const int DecimalPlaces = 2;
+
     private readonly TeamAuthorizer _authorizer;
     private readonly GradedAttempts _attempts;
 
@@ -33,7 +35,7 @@ public sealed class TypedPassingScores
 
             var finished = GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now);
             var stored = await _attempts.LoadStored(work.Db, row, finished, only: _ => false, CancellationToken.None);
-            var maxPoints = Math.Round(stored.Slots.Sum(slot => slot.Points), 2);
+            var maxPoints = Math.Round(stored.Slots.Sum(slot => slot.Points), DecimalPlaces);
             var rounded = Round(points);
             var isValid = rounded is null || (rounded > 0 && rounded <= maxPoints);
             if (!isValid)
@@ -64,7 +66,7 @@ public sealed class TypedPassingScores
     private static double GetCountedShare(StoredAttempts stored) =>
         stored.Slots.Sum(slot => slot.Points) / SetSlot.ListForSet(stored.Set).Sum(slot => slot.Points);
 
-    private static double? Round(double? points) => points is { } value ? Math.Round(value, 2) : null;
+    private static double? Round(double? points) => points is { } value ? Math.Round(value, DecimalPlaces) : null;
 
     private static string Describe(double? points, double maxPoints) =>
         points is null ? "none" : string.Create(CultureInfo.InvariantCulture, $"{points} of {maxPoints} points");

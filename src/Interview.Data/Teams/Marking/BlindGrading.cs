@@ -113,17 +113,17 @@ public sealed class BlindGrading
         graded.Items.Where(item => item.TakesMarks && item.FindGradeBy(member) is not null)
             .Concat(graded.ListAwaitingGrade(member));
 
-    private static List<GradingBatch> GroupByQuestion(List<GradedAttempt> attempts, Guid member) =>
-    [
-        .. attempts
-            .SelectMany(
-                graded => ListGradable(graded, member),
-                (graded, item) => new BlindAnswer(graded.Session, item with { Score = null }, item.FindGradeBy(member)))
+    private static List<GradingBatch> GroupByQuestion(List<GradedAttempt> attempts, Guid member)
+    {
+        var answers = attempts.SelectMany(
+            graded => ListGradable(graded, member),
+            (graded, item) => new BlindAnswer(graded.Session, item with { Score = null }, item.FindGradeBy(member)));
+        var byQuestion = answers
             .GroupBy(answer => answer.Item.ContentHash, StringComparer.Ordinal)
             .OrderBy(group => group.Min(answer => answer.Item.Slot?.Number))
-            .ThenBy(group => group.Key, StringComparer.Ordinal)
-            .Select(group => new GradingBatch(group.Key, [.. ShuffleWithGradedFirst(group, member)])),
-    ];
+            .ThenBy(group => group.Key, StringComparer.Ordinal);
+        return [.. byQuestion.Select(group => new GradingBatch(group.Key, [.. ShuffleWithGradedFirst(group, member)]))];
+    }
 
     private static IOrderedEnumerable<BlindAnswer> ShuffleWithGradedFirst(
         IEnumerable<BlindAnswer> answers, Guid member) =>

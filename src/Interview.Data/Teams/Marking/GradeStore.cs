@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Marking;
 
 /// <summary>
-/// Saves a member's grades for an attempt. The caller must have locked the session and validated them.
+/// Saves a member's grades for an attempt. The caller must have locked the session and validated the grades.
 /// </summary>
 internal static class GradeStore
 {
@@ -23,17 +23,17 @@ internal static class GradeStore
         var member = work.User;
         var items = attempt.Items.ToDictionary(item => item.Place);
         var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
-        var all = marks.Select(mark => mark with { IsThird = IsThirdGrade(items[mark.Place], member) })
+        var mergedGrades = marks.Select(mark => mark with { IsThird = IsThirdGrade(items[mark.Place], member) })
             .UnionBy(before, mark => mark.Place)
             .OrderBy(mark => mark.Place);
-        var own = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
-        comment ??= await own.Select(row => row.Comment).SingleOrDefaultAsync() ?? "";
-        await own.ExecuteDeleteAsync();
+        var reviewQuery = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
+        comment ??= await reviewQuery.Select(row => row.Comment).SingleOrDefaultAsync() ?? "";
+        await reviewQuery.ExecuteDeleteAsync();
         work.Db.Reviews.Add(new ReviewRow
         {
             CandidateId = candidate.Id,
             ReviewerId = member,
-            Marks = RubricGrade.Serialize(all),
+            Marks = RubricGrade.Serialize(mergedGrades),
             Comment = comment,
             At = work.Now,
         });
@@ -61,17 +61,17 @@ internal static class GradeStore
         var reviews = db.Reviews.Where(row => candidate.Contains(row.CandidateId));
         foreach (var review in await reviews.ToListAsync())
         {
-            var own = reviews.Where(row => row.ReviewerId == review.ReviewerId);
+            var reviewQuery = reviews.Where(row => row.ReviewerId == review.ReviewerId);
             var marks = RubricGrade.Deserialize(review.Marks);
             if (marks is [var only] && only.Place == place && review.Comment.Length == 0)
             {
                 // A review without grades would mean that the member chose not to grade.
-                await own.ExecuteDeleteAsync();
+                await reviewQuery.ExecuteDeleteAsync();
                 continue;
             }
 
-            var others = RubricGrade.Serialize(marks.Where(mark => mark.Place != place));
-            await own.ExecuteUpdateAsync(set => set.SetProperty(row => row.Marks, others));
+            var remainingJson = RubricGrade.Serialize(marks.Where(mark => mark.Place != place));
+            await reviewQuery.ExecuteUpdateAsync(set => set.SetProperty(row => row.Marks, remainingJson));
         }
     }
 
@@ -89,6 +89,8 @@ internal static class GradeStore
         {
             var assessment = attempt.Candidate!.AssessmentId;
             var graders = await Graders.QueryIds(work.Db, assessment).ToListAsync();
+
+            // A grader can give a third grade if at least one of the disagreements is with another reviewer.
             var thirdGraders = graders.FindAll(id => disagreeingReviewers.Exists(reviewer => reviewer != id));
             await TeamNotifications.NotifyGradesDue(work, assessment, thirdGraders);
         }

@@ -98,10 +98,14 @@ public sealed class GradingTeams
     private static bool CanSeeGrades(AttemptItem item, Guid? blindGrader) =>
         blindGrader is null || item.MarksMissing == 0 || item.FindGradeBy(blindGrader.Value) is not null;
 
-    private static double? ComputeLeniency(List<(ReviewerGrade One, ReviewerGrade Other)> pairs, Guid member) => pairs
-        .Concat(pairs.Select(pair => (One: pair.Other, Other: pair.One)))
-        .Where(pair => pair.One.Reviewer == member)
-        .Average(pair => (double?)(pair.One.Mark.Found.Length - pair.Other.Mark.Found.Length));
+    /// <summary>Returns how many more rubric points a member awards than the other reviewer, on average.</summary>
+    private static double? ComputeLeniency(List<(ReviewerGrade One, ReviewerGrade Other)> pairs, Guid member)
+    {
+        var swapped = pairs.Select(pair => (One: pair.Other, Other: pair.One));
+        var pairsWithMemberFirst = pairs.Concat(swapped).Where(pair => pair.One.Reviewer == member);
+        return pairsWithMemberFirst
+            .Average(pair => (double?)(pair.One.Mark.Found.Length - pair.Other.Mark.Found.Length));
+    }
 
     private async Task<GradingReport> BuildReport(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {

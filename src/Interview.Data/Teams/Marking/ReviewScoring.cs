@@ -14,6 +14,7 @@ internal static class ReviewScoring
     /// </summary>
     public static AttemptItem ApplyGrades(AttemptItem item, AttemptMetadata sitting, bool hasOneReviewer)
     {
+        // Reviewers grade only written answers, and code that the judge couldn't decide.
         if (item is { Question: not OpenQuestion, Verdict: not Judge.Verdict.Unknown })
         {
             return item;
@@ -25,18 +26,18 @@ internal static class ReviewScoring
                 .SelectMany(review => review.Marks, (review, mark) => new ReviewerGrade(review.Reviewer, mark))
                 .Where(grade => grade.Mark.Place == item.Place),
         ];
-        var found = marks.Select(grade => (IReadOnlyCollection<int>)grade.Mark.Found).ToList();
-        var needed = CountNeededGrades(item, sitting, found, hasOneReviewer);
+        var awardedPoints = marks.Select(grade => (IReadOnlyCollection<int>)grade.Mark.Found).ToList();
+        var needed = CountNeededGrades(item, sitting, awardedPoints, hasOneReviewer);
         return item with
         {
             Marks = marks,
             MarksMissing = item.TakesMarks ? Math.Max(0, needed - marks.Length) : 0,
-            Score = ComputeScore(item, marks, found),
+            Score = ComputeScore(item, marks, awardedPoints),
         };
     }
 
     private static int CountNeededGrades(
-        AttemptItem item, AttemptMetadata sitting, List<IReadOnlyCollection<int>> found, bool hasOneReviewer)
+        AttemptItem item, AttemptMetadata sitting, List<IReadOnlyCollection<int>> awardedPoints, bool hasOneReviewer)
     {
         // One grade is enough for code, and for candidates whom the team has already decided on.
         var isOneEnough = hasOneReviewer
@@ -47,20 +48,23 @@ internal static class ReviewScoring
             return 1;
         }
 
-        var needsThird = found.Count == 2 && DoubleGrading.NeedThird(found[0], found[1], item.Rubric.Length);
+        var needsThird = awardedPoints.Count == 2
+            && DoubleGrading.NeedThird(awardedPoints[0], awardedPoints[1], item.Rubric.Length);
         return needsThird ? 3 : 2;
     }
 
     private static double? ComputeScore(
-        AttemptItem item, ImmutableArray<ReviewerGrade> marks, List<IReadOnlyCollection<int>> found)
+        AttemptItem item, ImmutableArray<ReviewerGrade> marks, List<IReadOnlyCollection<int>> awardedPoints)
     {
         if (marks.IsEmpty)
         {
             return item.Response is null ? item.Score : null;
         }
 
-        var points = item.Rubric.Length;
+        var rubricLength = item.Rubric.Length;
         var hasThirdGrade = marks.Any(grade => grade.Mark.IsThird);
-        return hasThirdGrade ? DoubleGrading.Majority(found, points) : DoubleGrading.Mean(found, points);
+        return hasThirdGrade
+            ? DoubleGrading.Majority(awardedPoints, rubricLength)
+            : DoubleGrading.Mean(awardedPoints, rubricLength);
     }
 }

@@ -7,6 +7,8 @@ namespace Interview.Data.Teams.Members;
 /// <summary>An organization's log of who did what and when. Members can't edit it.</summary>
 public sealed class AuditLog
 {
+    private const int MaxPageSize = 100;
+
     private readonly TeamAuthorizer _authorizer;
 
     internal AuditLog(TeamAuthorizer authorizer)
@@ -84,7 +86,7 @@ public sealed class AuditLog
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(page, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(size, 1);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(size, 100);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(size, MaxPageSize);
         var offset = (int)Math.Min((page - 1L) * size, int.MaxValue);
         return rows.Skip(offset).Take(size);
     }

@@ -38,8 +38,11 @@ internal sealed class CreatorLookup
     /// <summary>
     /// Returns the creator of a results link. The audit log records its assessment, time, and lifetime in days.
     /// </summary>
-    public GrantCreator GetCreator(ReportLinkRow link) => GetFirstCreator(_entries[link.AssessmentId].Where(entry =>
-        entry.Entry.At.AddDays(int.Parse(entry.Entry.Detail, CultureInfo.InvariantCulture)) == link.ExpiresAt));
+    public GrantCreator GetCreator(ReportLinkRow link) =>
+        GetFirstCreator(_entries[link.AssessmentId].Where(entry => GetLinkExpiry(entry.Entry) == link.ExpiresAt));
+
+    private static DateTimeOffset GetLinkExpiry(AuditEntryRow entry) =>
+        entry.At.AddDays(int.Parse(entry.Detail, CultureInfo.InvariantCulture));
 
     private static GrantCreator GetFirstCreator(IEnumerable<CreationEntry> entries) =>
         entries.Select(entry => new GrantCreator(entry.Entry.By, entry.Email))

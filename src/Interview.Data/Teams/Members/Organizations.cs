@@ -97,20 +97,20 @@ public sealed class Organizations
     {
         const string TrialPrefix = TrialRuns.Slug + "-";
         await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var studies = await db.Members
+        var hasStudiedPerTeam = await db.Members
             .Where(member => member.UserId == user)
             .Select(member => db.StudyPlans.Any(row => row.UserId == user)
                 || db.Sessions.Any(row => row.UserId == user && !row.Quiz.StartsWith(TrialPrefix))
                 || db.Attempts.Any(row => row.UserId == user && row.SessionId == null)
                 || db.MockSessions.Any(row => row.CandidateId == user))
             .ToListAsync(cancel);
-        if (studies.Count == 0)
+        if (hasStudiedPerTeam.Count == 0)
         {
             return SiteUsage.Studying;
         }
 
         // There's a row for each of the user's teams, and they all have the same value.
-        return studies[0] ? SiteUsage.Both : SiteUsage.Hiring;
+        return hasStudiedPerTeam[0] ? SiteUsage.Both : SiteUsage.Hiring;
     }
 
     /// <summary>Returns an organization and its members, or null if the user can't access it.</summary>

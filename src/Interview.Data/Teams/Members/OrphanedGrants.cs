@@ -51,17 +51,17 @@ public sealed class OrphanedGrants
     private static async Task<TeamOutcome> ResolveAll(TeamContext work, Guid member, Func<OrphanedGrant, Task> decide)
     {
         var unresolved = await ListUnresolved(work, CancellationToken.None);
-        var theirs = unresolved.FindAll(grant => grant.Maker.Id == member);
-        foreach (var grant in theirs)
+        var memberGrants = unresolved.FindAll(grant => grant.Maker.Id == member);
+        foreach (var grant in memberGrants)
         {
             await decide(grant);
         }
 
-        return theirs.Count > 0 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
+        return memberGrants.Count > 0 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;
     }
 
     /// <summary>
-    /// Lists the leftovers that need a decision. An owner's decision counts only while they remain an owner, so no one
+    /// Lists the grants that need a decision. An owner's decision counts only while they remain an owner, so no one
     /// can keep their own key for later.
     /// </summary>
     private static async Task<List<OrphanedGrant>> ListUnresolved(TeamContext work, CancellationToken cancel)

@@ -31,9 +31,9 @@ public sealed class ViewerAccess
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Manage, async work =>
         {
-            var own = work.Db.Members.Where(
+            var viewerQuery = work.Db.Members.Where(
                 row => row.OrganizationId == organization && row.UserId == member && row.Role == TeamRole.Viewer);
-            var viewer = await own.SingleOrDefaultAsync();
+            var viewer = await viewerQuery.SingleOrDefaultAsync();
             if (viewer is null)
             {
                 return TeamOutcome.NotFound;
@@ -42,7 +42,7 @@ public sealed class ViewerAccess
             var titles = await work.QueryAssessments().ToDictionaryAsync(row => row.Id, row => row.Terms.Title);
             var granted = assessments?.Where(titles.ContainsKey).Distinct().Order().ToList();
             var json = granted is null ? null : JsonSerializer.Serialize(granted);
-            await own.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, json));
+            await viewerQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Assessments, json));
             if (json == viewer.Assessments)
             {
                 return TeamOutcome.Succeeded;

@@ -81,11 +81,12 @@ public sealed class CandidateReminders
         && row.DeletionAskedAt == null
         && row.Decision == Decision.Open);
 
-    private Task<bool> TryEnqueue(CandidateRow read, byte[] email, DateTimeOffset deadline, CancellationToken cancel) =>
+    private Task<bool> TryEnqueue(
+        CandidateRow candidate, byte[] email, DateTimeOffset deadline, CancellationToken cancel) =>
         _transactions.Run(async db =>
         {
-            var id = read.Id;
-            var hash = read.KeyHash;
+            var id = candidate.Id;
+            var hash = candidate.KeyHash;
             var now = _time.GetNow();
             var unchanged = QueryAwaitingReminder(db).Where(row => row.Id == id && row.KeyHash == hash);
             var cleared = await InvitationStore.ClearReminder(unchanged);

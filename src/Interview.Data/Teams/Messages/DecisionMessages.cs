@@ -34,8 +34,8 @@ public sealed class DecisionMessages
         Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
         {
-            var own = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
-            if (own is null)
+            var assessmentRow = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+            if (assessmentRow is null)
             {
                 return null;
             }
@@ -47,7 +47,8 @@ public sealed class DecisionMessages
             hidden.UnionWith(unscored);
             var rows = await decided.OrderBy(row => row.Number).ToListAsync(cancel);
             rows.RemoveAll(row => hidden.Contains(row.Id));
-            return new DecisionList([.. rows.Select(ToDecidedCandidate)], own.AdvanceMessage, own.DeclineMessage)
+            return new DecisionList(
+                [.. rows.Select(ToDecidedCandidate)], assessmentRow.AdvanceMessage, assessmentRow.DeclineMessage)
             {
                 UnscoredCount = await QueryReachable(work.Db, assessment)
                     .CountAsync(row => unscored.Contains(row.Id), cancel),
@@ -142,7 +143,7 @@ public sealed class DecisionMessages
         var state = email is null ? EmailState.NoServer : EmailState.Waiting;
         await InvitationStore.SetSentDecision(work.QueryCandidate(candidate), letter, state, work.Now);
 
-        // An earlier decision that is delayed must not arrive after this one.
+        // Cancel queued follow-up emails, because an earlier decision must not arrive after this one.
         await work.Db.Emails.Where(row => row.CandidateId == candidate && row.Later != null).ExecuteDeleteAsync();
         if (email is not null)
         {
@@ -175,8 +176,8 @@ public sealed class DecisionMessages
     private async Task<Dictionary<Guid, byte[]>?> BuildEmails(
         TeamContext work, Guid assessment, DecisionMailing letter, CancellationToken cancel)
     {
-        var own = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
-        if (own is null)
+        var assessmentRow = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
+        if (assessmentRow is null)
         {
             return null;
         }
@@ -190,7 +191,8 @@ public sealed class DecisionMessages
         var rows = await QueryUnnotified(work.Db, assessment, letter).ToListAsync(cancel);
         foreach (var row in rows.Where(row => !string.IsNullOrEmpty(row.Email)))
         {
-            var addressee = await Addressee.Load(work.Db, own, row, _emails.UnprotectKey(row.LockedKey), cancel);
+            var key = _emails.UnprotectKey(row.LockedKey);
+            var addressee = await Addressee.Load(work.Db, assessmentRow, row, key, cancel);
             emails[row.Id] = _emails.Protect(letter.Write(addressee));
         }
 

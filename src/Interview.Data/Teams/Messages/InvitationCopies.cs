@@ -29,7 +29,7 @@ public sealed class InvitationCopies
                 return TeamOutcome.UnconfirmedEmail;
             }
 
-            if (!await InvitationEmails.TryReserveQuota(work, 1, TeamAction.EmailedSample))
+            if (!await InvitationEmails.TryReserveQuota(work, count: 1, TeamAction.EmailedSample))
             {
                 return TeamOutcome.TooManySamples;
             }
@@ -59,7 +59,7 @@ public sealed class InvitationCopies
                 return null;
             }
 
-            if (!await InvitationEmails.TryReserveQuota(work, 1))
+            if (!await InvitationEmails.TryReserveQuota(work, count: 1))
             {
                 return new RenewedLink(key, EmailState.OverLimit);
             }

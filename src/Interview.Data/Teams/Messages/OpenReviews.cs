@@ -51,40 +51,43 @@ public sealed class OpenReviews
 
     private static NoticeKinds GetSetNotice(TeamContext work, QuestionSetRow row, List<ItemEventRow> steps)
     {
-        var isOwn = row.ChangedBy == work.User;
+        var isAuthor = row.ChangedBy == work.User;
         if (row.IsInReview)
         {
-            return GetApprovalNotice(isOwn);
+            return GetApprovalNotice(isAuthor);
         }
 
         var isUnchanged = steps.LastOrDefault()?.ContentHash == LinkKey.Hash(row.Draft);
-        return isUnchanged ? GetChangesNotice(work, isOwn, steps) : NoticeKinds.None;
+        return isUnchanged ? GetChangesNotice(work, isAuthor, steps) : NoticeKinds.None;
     }
 
-    private static NoticeKinds GetApprovalNotice(bool isOwn) => isOwn ? NoticeKinds.None : NoticeKinds.ApprovalDue;
+    private static NoticeKinds GetApprovalNotice(bool isAuthor) =>
+        isAuthor ? NoticeKinds.None : NoticeKinds.ApprovalDue;
 
     /// <summary>
     /// Returns the member's change request notice, if any. Change requests go to the author and to the member who
     /// requested the review.
     /// </summary>
-    private static NoticeKinds GetChangesNotice(TeamContext work, bool isOwn, List<ItemEventRow> steps)
+    private static NoticeKinds GetChangesNotice(TeamContext work, bool isAuthor, List<ItemEventRow> steps)
     {
         if (steps is not [.., var reviewRequest, { Step: ItemStep.SentBack }])
         {
             return NoticeKinds.None;
         }
 
-        var isRecipient = isOwn || reviewRequest.By == work.User;
+        var isRecipient = isAuthor || reviewRequest.By == work.User;
         return isRecipient && work.Role.Allows(TeamRight.Curate) ? NoticeKinds.ChangesWanted : NoticeKinds.None;
     }
 
     private OpenReview? FindForItem(TeamContext work, OwnQuestionRow row, List<ItemEventRow> steps)
     {
-        var isOwn = steps.Exists(
+        var isAuthor = steps.Exists(
             eventRow => eventRow.Step == ItemStep.Written
                 && eventRow.ContentHash == row.ContentHash
                 && eventRow.By == work.User);
-        var kind = row.State == ItemState.InReview ? GetApprovalNotice(isOwn) : GetChangesNotice(work, isOwn, steps);
+        var kind = row.State == ItemState.InReview
+            ? GetApprovalNotice(isAuthor)
+            : GetChangesNotice(work, isAuthor, steps);
         if (kind == NoticeKinds.None)
         {
             return null;

@@ -11,10 +11,10 @@ namespace Interview.Data.Teams.People;
 /// </remarks>
 internal static class CandidateIdentity
 {
-    /// <summary>Lists the IDs of all records of the person who has a record, including that one.</summary>
+    /// <summary>Lists the IDs of the given record and of the same person's other records.</summary>
     public static Task<List<Guid>> ListRecords(TeamContext work, Guid candidate) => ListRecords(work, [candidate]);
 
-    /// <summary>Lists the IDs of all records of the people who have some records, including those.</summary>
+    /// <summary>Lists the IDs of the given records and of the same people's other records.</summary>
     public static async Task<List<Guid>> ListRecords(TeamContext work, List<Guid> candidates)
     {
         var found = await Load(work, QueryNamed(work).Where(row => candidates.Contains(row.Id)));
@@ -68,6 +68,7 @@ internal static class CandidateIdentity
                 continue;
             }
 
+            // This is a breadth-first search: the list grows as records with the same address or person ID are found.
             List<Identity> person = [first];
             for (var index = 0; index < person.Count; index++)
             {
@@ -88,7 +89,7 @@ internal static class CandidateIdentity
         return people;
     }
 
-    /// <summary>Makes records one person's. The caller passes all of that person's records.</summary>
+    /// <summary>Links records as belonging to one person. The caller passes all of that person's records.</summary>
     public static async Task Link(InterviewDb db, List<Guid> records)
     {
         await db.CandidateLinks.Where(link => records.Contains(link.CandidateId)).ExecuteDeleteAsync();

@@ -82,7 +82,7 @@ public sealed class CandidateProfiles
             return TeamOutcome.Succeeded;
         }, cancel);
 
-    /// <summary>Makes two people one, with the first one's name. Each record keeps its ID and its address.</summary>
+    /// <summary>Merges two people under the first one's name. Each record keeps its ID and its address.</summary>
     public Task<TeamOutcome> Merge(
         Guid user, Guid organization, Guid candidate, Guid duplicate, CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
@@ -127,7 +127,7 @@ public sealed class CandidateProfiles
     private static Task<bool> HasName(TeamContext work, Guid candidate) =>
         work.QueryCandidate(candidate).AnyAsync(row => row.Name != null && !row.IsColleague);
 
-    /// <summary>Logs each record that it renames, because a test's cached results follow its audit entries.</summary>
+    /// <summary>Renames records and logs each one, because audit entries invalidate a test's cached results.</summary>
     private static async Task SetName(TeamContext work, List<Guid> ids, string name, Guid loggedByCaller)
     {
         var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));

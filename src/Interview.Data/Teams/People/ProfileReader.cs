@@ -18,24 +18,27 @@ internal sealed class ProfileReader(
     public static async Task<ProfileReader> Load(
         TeamContext work, IQueryable<CandidateRow> candidates, WrittenAnswers written, CancellationToken cancel)
     {
-        var interviews = (await work.QueryInterviews()
+        var interviewRows = await work.QueryInterviews()
             .Where(interview => candidates.Any(row => row.Id == interview.CandidateId))
             .Select(interview => new { interview.CandidateId, IsCanceled = interview.CanceledAt != null })
-            .ToListAsync(cancel))
-            .ToLookup(interview => interview.CandidateId, interview => interview.IsCanceled);
+            .ToListAsync(cancel);
+        var interviews = interviewRows.ToLookup(interview => interview.CandidateId);
         var rows = await Query(work, candidates.Where(row => !row.IsColleague)).ToListAsync(cancel);
         return new ProfileReader(
             work,
             rows.ToDictionary(row => row.Record.Id, row => row with
             {
-                Record = row.Record with { InterviewCount = interviews[row.Record.Id].Count(canceled => !canceled) },
+                Record = row.Record with
+                {
+                    InterviewCount = interviews[row.Record.Id].Count(interview => !interview.IsCanceled),
+                },
                 HasInterviews = interviews.Contains(row.Record.Id),
             }),
             await written.ListBlindCandidates(work, candidates, cancel),
             await LiveInterviewPanels.ListUnscoredCandidates(work, cancel));
     }
 
-    /// <summary>Lists one person's profile, and each test that a grader must not connect with them.</summary>
+    /// <summary>Lists a person's profile, plus an anonymous one for each test that the member grades blind.</summary>
     public List<CandidateProfile> ListProfiles(List<Guid> person)
     {
         var visible = person.Select(id => rows.GetValueOrDefault(id)).OfType<Row>().Where(IsVisible)
@@ -69,7 +72,7 @@ internal sealed class ProfileReader(
                 .Max(decision => (DateTimeOffset?)decision.At),
         });
 
-    // Only those who invite know who is invited.
+    // Only members who can invite see candidates who have no result or interview yet.
     private bool IsVisible(Row row) =>
         CanCurate || row.HasInterviews || (row.Record.HasResult && work.CanSee(row.Record.Assessment));
 

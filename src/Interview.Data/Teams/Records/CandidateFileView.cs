@@ -39,38 +39,39 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
     /// </summary>
     public CandidateFileAnswer ToFiledAnswer(AttemptItem item, DateTimeOffset? savedAt)
     {
-        var isFree = !InUse.Contains(item.Question.Id) && (HasReserved || !QuestionIds.IsReserved(item.Question.Id));
-        var isShown = isFree && HasQuestions;
-        var isJudged = JudgedUntil is not null;
-        var showsScore = isShown || (isJudged && (isFree || item.TakesMarks));
+        var canDisclose = !InUse.Contains(item.Question.Id)
+            && (HasReserved || !QuestionIds.IsReserved(item.Question.Id));
+        var showsQuestion = canDisclose && HasQuestions;
+        var showsGrades = JudgedUntil is not null;
+        var showsScore = showsQuestion || (showsGrades && (canDisclose || item.TakesMarks));
         return new CandidateFileAnswer(item.Question.Title, DescribeResponse(item), savedAt, item.Took)
         {
             Uncounted = item.Uncounted?.Text ?? item.FailedCode,
-            Question = isShown ? (item.Question.Prompt.Plain, item.Question.RightAnswer.Plain) : null,
+            Question = showsQuestion ? (item.Question.Prompt.Plain, item.Question.RightAnswer.Plain) : null,
             Score = showsScore && item.Score is { } score ? (score * item.Points, item.Points) : null,
             IsLeftOut = item.IsLeftOut,
-            Marks = isJudged ? [.. item.Marks.Select(given => ToFiledGrade(given.Mark))] : [],
+            Marks = showsGrades ? [.. item.Marks.Select(grade => ToFiledGrade(grade.Mark))] : [],
         };
 
         CandidateFileGrade ToFiledGrade(RubricGrade mark) => new(
             mark.Found.Length,
             item.Rubric.Length,
-            isShown ? [.. mark.Found.Order().Select(point => item.Rubric[point].Plain)] : [],
+            showsQuestion ? [.. mark.Found.Order().Select(point => item.Rubric[point].Plain)] : [],
             mark.Comment);
     }
 
     private static string? DescribeResponse(AttemptItem item)
     {
-        if (item.Response is not { } given)
+        if (item.Response is not { } savedResponse)
         {
             return null;
         }
 
-        if (item.Question is not CodeQuestion && item.Question.Read(given).Response is { } response)
+        if (item.Question is not CodeQuestion && item.Question.Read(savedResponse).Response is { } response)
         {
             return item.Question.Describe(response).Plain;
         }
 
-        return given;
+        return savedResponse;
     }
 }

@@ -44,12 +44,12 @@ public sealed class CandidateFiles
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
         {
             var records = await CandidateIdentity.ListRecords(work, candidate);
-            var own = work.QueryTeamCandidates().Where(row => records.Contains(row.Id) && !row.IsColleague);
+            var personRows = work.QueryTeamCandidates().Where(row => records.Contains(row.Id) && !row.IsColleague);
 
             // The requested record sorts first, and becomes the main file.
-            var rows = await own.OrderBy(row => row.Id != candidate).ThenBy(row => row.Id).ToListAsync(cancel);
+            var rows = await personRows.OrderBy(row => row.Id != candidate).ThenBy(row => row.Id).ToListAsync(cancel);
             if (rows.Count == 0
-                || (await _written.ListBlindCandidates(work, own, cancel)).Count > 0
+                || (await _written.ListBlindCandidates(work, personRows, cancel)).Count > 0
                 || (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).Contains(candidate))
             {
                 return null;
@@ -113,6 +113,8 @@ public sealed class CandidateFiles
         var interviews = work.Db.LiveInterviews.Where(interview => interview.CandidateId == row.Id);
         var until = view.JudgedUntil;
         var reader = new LiveInterviewReader(work, ungraded: [], unscored: []);
+
+        // Until the decision is sent, the cutoff is null, so the comparison excludes every interview.
         var loaded = (await reader.Load(interviews, cancel)).FindAll(interview => interview.At <= until);
         if (view.NamesMembers)
         {
@@ -212,7 +214,7 @@ public sealed class CandidateFiles
         var attempt = session is null
             ? null
             : (await _attempts.Load(db, assessment, session.Id, work.Now, cancel)).SingleOrDefault();
-        var saved = (await db.Attempts
+        var saveTimes = (await db.Attempts
             .Where(attemptRow => attemptRow.SessionId != null && attemptRow.SessionId == row.SessionId)
             .Select(attemptRow => new { attemptRow.Place, attemptRow.At }).ToListAsync(cancel))
             .ToLookup(entry => entry.Place, entry => (DateTimeOffset?)entry.At);
@@ -221,20 +223,20 @@ public sealed class CandidateFiles
             .Select(evidenceRow => new Evidence(evidenceRow.At, evidenceRow.Kind, evidenceRow.Size))
             .ToListAsync(cancel);
         var view = viewOf(attempt?.IsFinal == true);
-        var ended = session?.EndedAt(work.Now);
+        var endedAt = session?.EndedAt(work.Now);
         var file = new CandidateFile(
             team.Name, assessment.Terms, row.Number, row.Name, row.Email, row.ExternalId, row.ExtraMinutes)
         {
-            Time = ended is null ? null : AttemptTime.From(session!),
+            Time = endedAt is null ? null : AttemptTime.From(session!),
             Score = attempt is not null && view.HasScore ? (attempt.Points, attempt.MaxPoints) : null,
             IsFinal = attempt?.IsFinal == true,
-            Answers = [.. (attempt?.Items ?? []).Select(item => view.ToFiledAnswer(item, saved[item.Place].Max()))],
+            Answers = [.. (attempt?.Items ?? []).Select(item => view.ToFiledAnswer(item, saveTimes[item.Place].Max()))],
             Evidence = [.. evidence],
             IsInterviewOnly = assessment.IsInterviewOnly,
             LiveInterviews = await LoadInterviews(work, row, view, cancel),
             Boards = await LoadBoards(db, row, cancel),
             DeletionAskedAt = row.DeletionAskedAt,
-            Recipients = await FileRecipients.Load(work, row, ended, view.NamesMembers, cancel),
+            Recipients = await FileRecipients.Load(work, row, endedAt, view.NamesMembers, cancel),
         };
         return await WithEvaluations(file, db, row, view, cancel);
     }

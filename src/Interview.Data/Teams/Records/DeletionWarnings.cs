@@ -61,19 +61,19 @@ public sealed class DeletionWarnings
                 .Select(account => new { account.Id, account.Email })
                 .ToListAsync(cancel);
             var emails = owners.ConvertAll(owner => (owner.Id, Locked: _emails.Protect(write(warning, owner.Email!))));
-            await _transactions.Run(async work =>
+            await _transactions.Run(async writer =>
             {
                 // If two servers race, only one updates the row.
-                var updated = await QueryUnwarned(work).Where(row => row.Id == warning.Assessment)
+                var updated = await QueryUnwarned(writer).Where(row => row.Id == warning.Assessment)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeletionWarnedOf, warning.At));
                 if (updated == 1)
                 {
-                    work.Emails.AddRange(
+                    writer.Emails.AddRange(
                         emails.Select(
                             email => EmailQueue.CreateRow(email.Locked, now, EmailQueue.MaxLifetime, email.Id)));
                 }
 
-                return await work.SaveChangesAsync();
+                return await writer.SaveChangesAsync();
             }, cancel);
         }
     }

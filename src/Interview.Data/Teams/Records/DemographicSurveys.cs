@@ -11,7 +11,7 @@ namespace Interview.Data.Teams.Records;
 /// <summary>Tallies the demographic survey that candidates answer after a decision. Only counts are stored.</summary>
 public sealed class DemographicSurveys
 {
-    /// <summary>Counts the candidates who received a decision and were later deleted.</summary>
+    /// <summary>The name of the counter for candidates who received a decision and were later deleted.</summary>
     private const string DeletedCounter = "";
 
     private readonly ITransactionRunner _transactions;

@@ -44,6 +44,7 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
 
         bool Includes(AuditEntry act)
         {
+            // A team-wide results download has the scorecards, so it includes a candidate once they have an interview.
             if (act.Subject == team && act.Detail == nameof(Download.Results))
             {
                 return act.At >= firstInterviewAt;
@@ -89,6 +90,7 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
             .ToListAsync(cancel);
     }
 
+    /// <summary>Returns a download's time, or a shared link's expiry. A link's entry has its days as detail.</summary>
     private static DateTimeOffset GetDisclosureEnd(AuditEntry act) => act.Act == TeamAction.SharedReport
         ? act.At.AddDays(int.Parse(act.Detail, CultureInfo.InvariantCulture))
         : act.At;
