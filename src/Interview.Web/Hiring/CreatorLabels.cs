@@ -26,13 +26,13 @@ internal static class CreatorLabels
     /// <summary>Formats a count of leftover items, such as <c>2 API keys</c>.</summary>
     public static string FormatCount(GrantKind kind, int count)
     {
-        var s = count == 1 ? "" : "s";
+        var pluralSuffix = count == 1 ? "" : "s";
         return kind switch
         {
-            GrantKind.Key => $"{count} API key{s}",
-            GrantKind.ReportLink => $"{count} link{s} to results",
-            GrantKind.Webhook => $"{count} webhook{s}",
-            _ => $"{count} rule{s} for company sign-in",
+            GrantKind.Key => $"{count} API key{pluralSuffix}",
+            GrantKind.ReportLink => $"{count} link{pluralSuffix} to results",
+            GrantKind.Webhook => $"{count} webhook{pluralSuffix}",
+            _ => $"{count} rule{pluralSuffix} for company sign-in",
         };
     }
 }

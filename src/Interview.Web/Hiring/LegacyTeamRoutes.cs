@@ -58,7 +58,9 @@ internal static class LegacyTeamRoutes
 
                 var form = request.HasFormContentType ? await request.ReadFormAsync(cancel) : FormCollection.Empty;
                 var path = request.Path.Value!.TrimEnd('/');
-                var target = path[..path.LastIndexOf('/')] + getTarget(form["_handler"], request.Query);
+                var parentPath = path[..path.LastIndexOf('/')];
+                var formName = form["_handler"]; // Blazor posts a form's name in this field
+                var target = parentPath + getTarget(formName, request.Query);
                 return Results.LocalRedirect(
                     QueryHelpers.AddQueryString(target, request.Query),
                     preserveMethod: HttpMethods.IsPost(request.Method));

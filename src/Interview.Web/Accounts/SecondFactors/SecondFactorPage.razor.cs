@@ -27,11 +27,12 @@ public sealed partial class SecondFactorPage
 
         if (Context.User.GetSignInId() is not null)
         {
-            RedirectTo(Next); // set up meanwhile
+            RedirectTo(Next); // the user is already signed in
         }
         else if (_key is null && HttpMethods.IsPost(Context.Request.Method))
         {
-            RedirectTo(SecondFactorSetup.Page + ReturnUrlQuery); // too late: the form is gone
+            // Without a key, the page no longer renders the form that was posted.
+            RedirectTo(SecondFactorSetup.Page + ReturnUrlQuery);
         }
     }
 

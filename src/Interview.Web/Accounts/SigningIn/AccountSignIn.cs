@@ -29,9 +29,9 @@ internal sealed class AccountSignIn : SignInManager<Account>
     private readonly KnownBrowser _browser;
     private readonly UsedCodes _codes;
     private readonly JoinRules _joinRules;
-    private readonly SecondFactorRule _rule;
+    private readonly SecondFactorRule _secondFactorRule;
     private readonly SecondFactorSetup _setup;
-    private readonly CompanySignInRule _company;
+    private readonly CompanySignInRule _companyRule;
     private readonly ProviderEmailSync _emailSync;
     private readonly TimeProvider _time;
 
@@ -62,10 +62,10 @@ internal sealed class AccountSignIn : SignInManager<Account>
         _browser = browser;
         _codes = codes;
         _joinRules = joinRules;
-        _rule = rule;
+        _secondFactorRule = rule;
         _setup = setup;
         _time = time;
-        _company = company;
+        _companyRule = company;
         _emailSync = emailSync;
         AuthenticationScheme = CookieAuthenticationDefaults.AuthenticationScheme;
     }
@@ -85,6 +85,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
         var account = await UserManager.FindByEmailAsync(email);
         if (account?.PasswordHash is null || await UserManager.IsLockedOutAsync(account))
         {
+            // The hash is discarded. Computing it takes as long as checking a password would.
             UserManager.PasswordHasher.HashPassword(new Account(), password);
             return LogResult(SignInResult.Failed, account, "password");
         }
@@ -102,8 +103,8 @@ internal sealed class AccountSignIn : SignInManager<Account>
             return LogResult(await TwoFactorRecoveryCodeSignInAsync(code), account, "code");
         }
 
-        var accepted = await ConsumeCode(account, code);
-        var result = await TwoFactorAuthenticatorSignInAsync(accepted, isPersistent: true, rememberClient: false);
+        var codeOrEmpty = await ConsumeCode(account, code);
+        var result = await TwoFactorAuthenticatorSignInAsync(codeOrEmpty, isPersistent: true, rememberClient: false);
         return LogResult(result, account, "code");
     }
 
@@ -120,7 +121,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
     {
         if (user.BlockedAt is not null)
         {
-            return; // blocked between two steps
+            return; // the account was blocked between two steps of the sign-in
         }
 
         var previousUserId = Context.User.GetVisitorId();
@@ -144,7 +145,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
         }
 
         var identity = CreateIdentity(user.Id, signIn, hasBothFactors);
-        if (_company.IsOn && (_company.IsCompanyLogin(login) || Context.User.HasCompanyClaim()))
+        if (_companyRule.IsOn && (_companyRule.IsCompanyLogin(login) || Context.User.HasCompanyClaim()))
         {
             identity.AddClaim(SignInClaims.CreateCompanyClaim());
         }
@@ -173,7 +174,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
             return SignInResult.NotAllowed;
         }
 
-        if (_company.IsOn && !await HasCompanyLogin())
+        if (_companyRule.IsOn && !await HasCompanyLogin())
         {
             Logger.SignInFailed(user.Id, "sign-in method");
             RefusalReason = "company";
@@ -186,9 +187,10 @@ internal sealed class AccountSignIn : SignInManager<Account>
             return SignInResult.Success;
         }
 
-        if (_rule.IsOn && loginProvider is null && !await IsTwoFactorEnabledAsync(user))
+        if (_secondFactorRule.IsOn && loginProvider is null && !await IsTwoFactorEnabledAsync(user))
         {
-            _cookieValidator.Invalidate(user.Id); // a visitor who registers has the same id, and is none from now on
+            // A visitor who registers keeps their ID, but their visitor cookie is no longer valid.
+            _cookieValidator.Invalidate(user.Id);
             await _setup.Begin(user);
             NextStep = SecondFactorSetup.Page;
             return SignInResult.TwoFactorRequired;
@@ -204,7 +206,7 @@ internal sealed class AccountSignIn : SignInManager<Account>
     /// so that users can connect or merge an older account.
     /// </summary>
     private async Task<bool> HasCompanyLogin() =>
-        _company.IsCompanyLogin(await GetExternalLoginInfoAsync())
+        _companyRule.IsCompanyLogin(await GetExternalLoginInfoAsync())
         || (Context.User.HasCompanyClaim() && (await Context.AuthenticateAsync(AccountMerge.Scheme)).Succeeded);
 
     private ClaimsIdentity CreateIdentity(Guid account, Guid signIn, bool hasBothFactors)
@@ -239,8 +241,8 @@ internal sealed class AccountSignIn : SignInManager<Account>
     }
 
     /// <summary>
-    /// Returns the code only if it's valid and unused. Only a valid code is consumed, so one sent a moment too early
-    /// can be resent.
+    /// Returns the code if it's valid and unused, and otherwise an empty string. Only a valid code is consumed, so one
+    /// sent a moment too early can be resent.
     /// </summary>
     private async Task<string> ConsumeCode(Account? account, string code)
     {

@@ -34,15 +34,16 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
         }
 
         var signIn = user.GetSignInId();
-        var results = _cache.GetOrCreate(id, entry =>
+        var signInKey = signIn ?? Guid.Empty; // a visitor has no sign-in
+        var validityBySignIn = _cache.GetOrCreate(id, entry =>
         {
             entry.AbsoluteExpirationRelativeToNow = CacheDuration;
             return new ConcurrentDictionary<Guid, bool>();
         })!;
-        if (!results.TryGetValue(signIn ?? Guid.Empty, out var isValid))
+        if (!validityBySignIn.TryGetValue(signInKey, out var isValid))
         {
             isValid = await signIns.IsValid(id, signIn);
-            results[signIn ?? Guid.Empty] = isValid;
+            validityBySignIn[signInKey] = isValid;
         }
 
         return isValid;
@@ -65,11 +66,11 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
     {
         var http = context.HttpContext;
         var user = context.Principal!;
-        var isAccepted = http.RequestServices.GetRequiredService<SecondFactorRule>().Accepts(user);
-        var hasAccountCookie = isAccepted && user.GetSignInId() is not null;
+        var meetsFactorRule = http.RequestServices.GetRequiredService<SecondFactorRule>().Accepts(user);
+        var hasAccountCookie = meetsFactorRule && user.GetSignInId() is not null;
         http.Features.Set(hasAccountCookie ? AccountCookieFeature.Present : null);
         var validator = http.RequestServices.GetRequiredService<CookieValidator>();
-        if (isAccepted && http.GetEndpoint()?.Metadata.GetMetadata<DefersCookieCheckAttribute>() is not null)
+        if (meetsFactorRule && http.GetEndpoint()?.Metadata.GetMetadata<DefersCookieCheckAttribute>() is not null)
         {
             http.Features.Set(new DeferredCookieCheck(() => validator.IsValid(user)));
             return;
@@ -82,7 +83,7 @@ internal sealed class CookieValidator(SignIns signIns, SecondFactorRule rule) : 
 
         http.Features.Set<AccountCookieFeature>(null);
         context.RejectPrincipal();
-        if (!isAccepted)
+        if (!meetsFactorRule)
         {
             ReauthenticationMiddleware.FlagRequest(http, user);
         }

@@ -12,13 +12,16 @@ internal sealed class KnownBrowser(IDataProtectionProvider protection)
 {
     private static readonly HostCookie Cookie = new("interview-known");
 
+    /// <summary>The longest cookie lifetime that browsers allow.</summary>
+    private static readonly TimeSpan Lifetime = TimeSpan.FromDays(400);
+
     private readonly IDataProtector _protector = protection.CreateProtector("Interview.KnownBrowser");
 
     /// <summary>Sets a cookie that identifies this browser for the account.</summary>
     public void Remember(HttpContext context, string email)
     {
         var options = Cookie.Build(context);
-        options.MaxAge = TimeSpan.FromDays(400);
+        options.MaxAge = Lifetime;
         context.Response.Cookies.Append(
             Cookie.Name!, _protector.Protect($"{Guid.NewGuid():n} {email.ToUpperInvariant()}"), options);
     }
@@ -42,7 +45,7 @@ internal sealed class KnownBrowser(IDataProtectionProvider protection)
         }
         catch (CryptographicException)
         {
-            return null; // made by somebody else, or with keys that are gone
+            return null; // the cookie is forged, or was protected with keys that no longer exist
         }
     }
 }

@@ -9,7 +9,7 @@ internal static class SignInClaims
     /// <summary>The policy for actions that shouldn't be possible from an unattended browser.</summary>
     public const string RecentSignInPolicy = "signed in recently";
 
-    // As RFC 8176 names it, and ASP.NET Core Identity.
+    // RFC 8176 and ASP.NET Core Identity use "amr" for authentication methods, and "mfa" for multiple factors.
     private const string Method = "amr";
     private const string MultiFactor = "mfa";
 

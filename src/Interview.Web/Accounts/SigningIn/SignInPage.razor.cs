@@ -11,19 +11,19 @@ public sealed partial class SignInPage
     [SupplyParameterFromForm(Name = "password")] public string? Password { get; set; }
     [SupplyParameterFromQuery] public string? Refused { get; set; }
 
-    private ExternalLoginInfo? _connecting;
+    private ExternalLoginInfo? _loginToConnect;
     private bool _isMerging;
 
     private bool IsSignedIn => Context.User.GetSignInId() is not null;
 
-    private bool IsCompanyFirst => SignUp.NeedsCompany && _connecting is null;
+    private bool IsCompanyFirst => SignUp.NeedsCompany && _loginToConnect is null;
 
-    private bool AcceptsPassword => !Company.IsOn || _connecting is not null || _isMerging;
+    private bool AcceptsPassword => !Company.IsOn || _loginToConnect is not null || _isMerging;
 
     /// <summary>A form that was posted must be rendered, even if the time to connect or merge has run out.</summary>
     private bool ShowsPasswordForm => AcceptsPassword || Password is not null;
 
-    private bool OffersSignUp => !IsSignedIn && _connecting is null && !SignUp.IsClosed;
+    private bool OffersSignUp => !IsSignedIn && _loginToConnect is null && !SignUp.IsClosed;
 
     private bool FocusesEmail => Problem is not null && string.IsNullOrEmpty(Email);
 
@@ -36,10 +36,10 @@ public sealed partial class SignInPage
         var nextPath = Next.Split('?')[0];
         if (nextPath == ProviderSignIn.Page)
         {
-            _connecting = await SignIn.GetExternalLoginInfoAsync();
+            _loginToConnect = await SignIn.GetExternalLoginInfoAsync();
         }
 
-        Email ??= _connecting?.Principal.FindVerifiedEmail();
+        Email ??= _loginToConnect?.Principal.FindVerifiedEmail();
     }
 
     private string GetLead()
@@ -54,9 +54,9 @@ public sealed partial class SignInPage
             return "You're signed in. To make this change, sign in again.";
         }
 
-        if (_connecting is not null)
+        if (_loginToConnect is not null)
         {
-            return $"Sign in as you usually do. Then connect {_connecting.ProviderDisplayName}.";
+            return $"Sign in as you usually do. Then connect {_loginToConnect.ProviderDisplayName}.";
         }
 
         return Rule.IsOn

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Interview.Web.Accounts.SigningIn;
 
 /// <summary>Endpoints that end sign-ins.</summary>
+/// <remarks>The unused form parameters make ASP.NET Core validate the antiforgery token.</remarks>
 internal static class SignOutEndpoints
 {
     public static void MapSignOut(this IEndpointRouteBuilder routes)
@@ -16,17 +17,17 @@ internal static class SignOutEndpoints
     }
 
     private static async Task<IResult> SignOutCurrent(
-        [FromForm] string? _, AccountSignIn signIn, SignIns signIns, CookieValidator check, HttpContext context)
+        [FromForm] string? _, AccountSignIn signIn, SignIns signIns, CookieValidator validator, HttpContext context)
     {
-        await EndSignIn(context.User.GetSignInId()!.Value, signIns, check, context);
+        await EndSignIn(context.User.GetSignInId()!.Value, signIns, validator, context);
         await signIn.SignOutAsync();
         return TypedResults.LocalRedirect("/");
     }
 
     private static async Task<IResult> SignOutById(
-        Guid signIn, [FromForm] string? _, SignIns signIns, CookieValidator check, HttpContext context)
+        Guid signIn, [FromForm] string? _, SignIns signIns, CookieValidator validator, HttpContext context)
     {
-        await EndSignIn(signIn, signIns, check, context);
+        await EndSignIn(signIn, signIns, validator, context);
         return TypedResults.LocalRedirect("/account");
     }
 
@@ -34,20 +35,20 @@ internal static class SignOutEndpoints
         [FromForm] string? _,
         UserManager<Account> accounts,
         AccountSignIn signIn,
-        CookieValidator check,
+        CookieValidator validator,
         HttpContext context)
     {
         var account = await accounts.GetUserAsync(context.User);
         await accounts.UpdateSecurityStampAsync(account!);
-        check.Invalidate(account!.Id);
+        validator.Invalidate(account!.Id);
         await signIn.SignOutAsync();
         return TypedResults.LocalRedirect("/");
     }
 
-    private static async Task EndSignIn(Guid signIn, SignIns signIns, CookieValidator check, HttpContext context)
+    private static async Task EndSignIn(Guid signIn, SignIns signIns, CookieValidator validator, HttpContext context)
     {
         var account = context.User.GetVisitorId()!.Value;
         await signIns.End(account, signIn);
-        check.Invalidate(account);
+        validator.Invalidate(account);
     }
 }

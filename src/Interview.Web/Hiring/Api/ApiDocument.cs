@@ -51,7 +51,7 @@ internal static class ApiDocument
     private static Task SimplifySchema(
         OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancel)
     {
-        // Numbers are also read from strings, and ids from numbers.
+        // The API also accepts numbers as strings and IDs as numbers, but the schema names only the main type.
         if (schema.Type is { } type && AllowsStringAndNumber(type))
         {
             schema.Type = type & ~JsonSchemaType.String;
@@ -68,6 +68,7 @@ internal static class ApiDocument
 
         if (context.JsonTypeInfo.Type == typeof(ApiAssessment))
         {
+            // In a generated Java client, this field would clash with the setter of "id".
             schema.Properties?.Remove("setId");
         }
 

@@ -18,8 +18,8 @@ internal sealed class ApiInvitationHandler(
     public async Task<Results<Created<InvitedCandidates>, ProblemHttpResult>> Invite(
         CallerIdentity caller, Guid assessment, CandidatesToInvite body, string? requestKey, HttpContext context)
     {
-        var found = await assessments.Find(caller.Key, caller.Team, assessment, context.RequestAborted);
-        if (Validate(body.Candidates ?? [], found?.Terms) is { } problem)
+        var foundAssessment = await assessments.Find(caller.Key, caller.Team, assessment, context.RequestAborted);
+        if (Validate(body.Candidates ?? [], foundAssessment?.Terms) is { } problem)
         {
             return problem;
         }
@@ -35,12 +35,12 @@ internal sealed class ApiInvitationHandler(
             // A stored response contains links, so replaying it requires the same API key.
             Name = string.IsNullOrEmpty(requestKey) ? null : $"{request.Headers.Authorization} {requestKey}",
         };
-        if (found is null || await teams.Find(caller.Key, caller.Team, cancel) is not { } team)
+        if (foundAssessment is null || await teams.Find(caller.Key, caller.Team, cancel) is not { } team)
         {
             return ApiProblems.NotFound("assessment");
         }
 
-        var result = await invitations.Invite(caller.Key, team, found, invitationRequest, request);
+        var result = await invitations.Invite(caller.Key, team, foundAssessment, invitationRequest, request);
         if (result.Value is not { } answer)
         {
             return ApiProblems.NotFound("assessment");

@@ -45,7 +45,10 @@ internal sealed record ApiAssessment(
     [property: Description("How many candidates are invited.")] int Invited,
     [property: Description("How many of them have started.")] int Started)
 {
-    /// <summary>The earlier name. The document leaves it out: in Java, it clashes with the setter of the id.</summary>
+    /// <summary>
+    /// The earlier name of <see cref="QuestionSetId"/>. The OpenAPI document omits it, because in a Java client it
+    /// clashes with the setter of <see cref="Id"/>.
+    /// </summary>
     public Guid SetId => QuestionSetId;
 
     public static ApiAssessment Of(Assessment assessment) => new(

@@ -59,8 +59,9 @@ internal static class AssessmentEndpoints
     private static async Task<IResult> Start(
         string key, [FromForm] string? extra, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {
-        var minutes = FormText.ParseInt(extra) ?? 0;
-        var started = await seats.Start(key, await context.EnsureVisitor(visitors), minutes, context.RequestAborted);
+        var extraMinutes = FormText.ParseInt(extra) ?? 0;
+        var browser = await context.EnsureVisitor(visitors);
+        var started = await seats.Start(key, browser, extraMinutes, context.RequestAborted);
         return Redirect(key, started.Outcome);
     }
 
@@ -68,7 +69,8 @@ internal static class AssessmentEndpoints
     private static async Task<IResult> Continue(
         string key, [FromForm] string? _, AssessmentSeats seats, VisitorAccounts visitors, HttpContext context)
     {
-        var continued = await seats.Continue(key, await context.EnsureVisitor(visitors), context.RequestAborted);
+        var browser = await context.EnsureVisitor(visitors);
+        var continued = await seats.Continue(key, browser, context.RequestAborted);
         return Redirect(key, continued.Outcome);
     }
 

@@ -113,6 +113,8 @@ internal static class AssessmentText
         var local = TimeZoneInfo.ConvertTime(moment, zone);
         var time = local.ToString("MMMM d, h:mm tt", CultureInfo.InvariantCulture);
         var offset = local.Offset == TimeSpan.Zero ? "UTC" : local.ToString("'UTC'zzz", CultureInfo.InvariantCulture);
+
+        // An IANA zone such as America/New_York ends with a city, but those in the Etc area don't.
         return terms.TimeZone?.Split('/') is [not "Etc", .., var city]
             ? $"{time} {city.Replace('_', ' ')} time ({offset})"
             : $"{time} {offset}";

@@ -7,6 +7,8 @@ namespace Interview.Web.Hiring.Assessing;
 
 public sealed partial class AttemptRunner : IDisposable
 {
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(3);
+
     [Parameter, EditorRequired] public required Guid LearnerId { get; set; }
     [Parameter, EditorRequired] public required Guid SessionId { get; set; }
 
@@ -24,7 +26,7 @@ public sealed partial class AttemptRunner : IDisposable
     /// <summary>Polls for a device switch and for added time, because either may happen on another node.</summary>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        _timer ??= new PeriodicTimer(TimeSpan.FromSeconds(3), Time);
+        _timer ??= new PeriodicTimer(PollInterval, Time);
         if (!firstRender)
         {
             return;
@@ -34,7 +36,8 @@ public sealed partial class AttemptRunner : IDisposable
         {
             var before = (_clock, _isUnavailable);
             await LoadClock();
-            if (_clock is null && !_isUnavailable)
+            var hasEndedOrMoved = _clock is null && !_isUnavailable;
+            if (hasEndedOrMoved)
             {
                 Navigation.NavigateTo(Address, forceLoad: true);
                 return;

@@ -18,9 +18,9 @@ internal static class GradingEndpoints
     }
 
     private static async Task<IResult> SaveGrade(
-        Guid organization, Guid assessment, [AsParameters] GradeInput sent, BlindGrading marking, HttpContext context)
+        Guid organization, Guid assessment, [AsParameters] GradeInput input, BlindGrading grading, HttpContext context)
     {
-        if (!Guid.TryParse(sent.Attempt, out var attempt) || sent.ToGrade() is not { } mark)
+        if (!Guid.TryParse(input.Attempt, out var attempt) || input.ToGrade() is not { } mark)
         {
             return TypedResults.NotFound();
         }
@@ -31,8 +31,8 @@ internal static class GradingEndpoints
         }
 
         var next =
-            $"{GetAssessmentUrl(organization, assessment)}/mark?question={Uri.EscapeDataString(sent.Question ?? "")}";
-        var outcome = await marking.SaveGrade(context.GetMemberId(), organization, assessment, attempt, mark);
+            $"{GetAssessmentUrl(organization, assessment)}/mark?question={Uri.EscapeDataString(input.Question ?? "")}";
+        var outcome = await grading.SaveGrade(context.GetMemberId(), organization, assessment, attempt, mark);
         if (outcome is TeamOutcome.GradeNotNeeded or TeamOutcome.InvalidGrades)
         {
             return TypedResults.LocalRedirect($"{next}&late=yes");
@@ -49,12 +49,12 @@ internal static class GradingEndpoints
         GradingTeams teams,
         HttpContext context)
     {
-        if (!Guid.TryParse(member, out var marker))
+        if (!Guid.TryParse(member, out var grader))
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await teams.SetGrader(context.GetMemberId(), organization, assessment, marker, marks == "on");
+        var outcome = await teams.SetGrader(context.GetMemberId(), organization, assessment, grader, marks == "on");
         return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/marking");
     }
 

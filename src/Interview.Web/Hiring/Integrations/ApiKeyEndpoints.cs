@@ -9,6 +9,8 @@ internal static class ApiKeyEndpoints
     public static void MapKeys(this IEndpointRouteBuilder team)
     {
         team.MapPost("/keys/withdraw", Withdraw);
+
+        // A tracking system is disconnected by revoking its key.
         team.MapPost("/trackers/disconnect", Withdraw);
     }
 

@@ -35,7 +35,9 @@ public sealed partial class IntegrationsPage
     /// <summary>A secret is sent as the user name in Basic authentication, so it can't contain a colon.</summary>
     private static bool IsValidSecret(string secret) =>
         secret.Length is > 0 and <= MaxSecretLength
-        && secret.All(character => char.IsBetween(character, '!', '~') && character != ':');
+        && secret.All(character => IsVisibleAscii(character) && character != ':');
+
+    private static bool IsVisibleAscii(char character) => char.IsBetween(character, '!', '~');
 
     private TrackerConnection? FindConnection(Tracker tracker) =>
         _connections?.FirstOrDefault(connection => connection.Tracker == tracker);

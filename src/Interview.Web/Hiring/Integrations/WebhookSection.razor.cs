@@ -26,7 +26,7 @@ public sealed partial class WebhookSection
     [SupplyParameterFromQuery]
     private string? Test { get; set; }
 
-    /// <summary>The test that was just sent, or null.</summary>
+    /// <summary>The test that was just sent, or null. It's also null after the form for a new URL is posted.</summary>
     private Delivery? TestDelivery =>
         Address is null ? _deliveries.FirstOrDefault(delivery => $"{delivery.Id}" == Test) : null;
 

@@ -59,7 +59,8 @@ internal static class LiveInterviewText
 
     public static string DescribeQuestion(LiveInterviewItem item, Question question)
     {
-        var section = item.Section == "Questions" ? "" : item.Section;
+        var hasGenericSectionTitle = item.Section == "Questions";
+        var section = hasGenericSectionTitle ? "" : item.Section;
         var unit = item.Points == 1 ? "point" : "points";
         var duration = question.SuggestedMinutes is { } minutes ? PluralText.FormatMinutes(minutes) : "";
         string[] parts = [question.TeamTopic ?? section, $"{Format(item.Points)} {unit}", duration];

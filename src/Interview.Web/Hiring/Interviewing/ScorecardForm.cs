@@ -11,7 +11,10 @@ internal sealed class ScorecardForm
     /// <summary>The choices for a question with a single criterion.</summary>
     public static readonly ImmutableArray<string> RatingLabels = ["Yes", "Partly", "No", "Not scored"];
 
-    /// <summary>Each is a question's position and a rubric point's. One past the last point means none.</summary>
+    /// <summary>
+    /// The checked boxes, each as a question's index and a rubric point's index, such as <c>2 0</c>. The index after
+    /// the last point means "None of these".
+    /// </summary>
     public string[]? Found { get; set; }
 
     public Dictionary<int, string>? Ratings { get; set; }
@@ -113,6 +116,7 @@ internal sealed class ScorecardForm
         return new ScorecardAnswer([.. found.Union(own.Found ?? []).Order()], notes);
     }
 
+    /// <summary>Returns the text that contains the other one, or else both, with the newer one first.</summary>
     private static string Merge(string own, string newer)
     {
         if (own.Contains(newer, StringComparison.Ordinal))
@@ -132,7 +136,7 @@ internal sealed class ScorecardForm
 
     private void SetAnswers(ImmutableArray<ScorecardAnswer> answers, ImmutableArray<LiveInterviewItem> items)
     {
-        var marked = new List<string>();
+        var checkedValues = new List<string>();
         Notes = [];
         Ratings = [];
         foreach (var (place, answer) in answers.Index())
@@ -150,16 +154,18 @@ internal sealed class ScorecardForm
             else
             {
                 var noneOfThese = items[place].Criteria;
-                marked.AddRange(found.DefaultIfEmpty(noneOfThese).Select(point => $"{place} {point}"));
+                checkedValues.AddRange(found.DefaultIfEmpty(noneOfThese).Select(point => $"{place} {point}"));
             }
         }
 
-        Found = [.. marked];
+        Found = [.. checkedValues];
     }
 
     private ScorecardAnswer ToAnswer(LiveInterviewItem item, int place)
     {
         var notes = FormText.NormalizeLines(Notes?.GetValueOrDefault(place));
+
+        // Only a question with a single criterion has a rating, and that criterion's index is 0.
         return GetRating(place) switch
         {
             "Yes" => new([0], notes),

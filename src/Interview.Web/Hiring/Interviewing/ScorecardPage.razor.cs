@@ -29,7 +29,8 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
     protected override async Task LoadData()
     {
         _kit = await kits.GetForInterview(User, Id, InterviewId);
-        _interview = (await scorecards.List(User, Id, new(InterviewId)))?.SingleOrDefault();
+        var matches = await scorecards.List(User, Id, new(Id: InterviewId));
+        _interview = matches?.SingleOrDefault();
         if (_interview is null)
         {
             return;
@@ -67,7 +68,7 @@ public sealed partial class ScorecardPage(Scorecards scorecards, LiveInterviewKi
         OpenCandidatePage();
     }
 
-    /// <summary>Adds what was submitted or saved since this tab last saw it. Returns whether that's anything.</summary>
+    /// <summary>Merges in what other tabs have submitted or saved. Returns whether the form changed.</summary>
     private async Task<bool> MergeOtherTabs(ScorecardForm form, LiveInterview interview)
     {
         var hasChanged = false;

@@ -41,8 +41,8 @@ internal static class ScreenEndpoints
             return TypedResults.NotFound();
         }
 
-        var hasDrawing = FormText.ParseInt(board) == screen.Board.Number;
-        return TypedResults.Ok(ScreenState.Create(screen) with { Drawing = hasDrawing ? null : screen.Board.Text });
+        var isUpToDate = FormText.ParseInt(board) == screen.Board.Number;
+        return TypedResults.Ok(ScreenState.Create(screen) with { Drawing = isUpToDate ? null : screen.Board.Text });
     }
 
     private static async Task<IResult> Change(
@@ -64,6 +64,7 @@ internal static class ScreenEndpoints
         return outcome == TeamOutcome.Succeeded ? TypedResults.NoContent() : TypedResults.NotFound();
     }
 
+    /// <summary>Parses a question's index, then <c>widget</c>, then <c>restart</c>. Each part is optional.</summary>
     private static ScreenChange ParseChange(string text)
     {
         var words = text.Split(' ');

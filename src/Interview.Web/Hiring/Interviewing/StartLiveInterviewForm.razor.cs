@@ -52,7 +52,7 @@ public sealed partial class StartLiveInterviewForm(
 
     private Guid User => Context.GetMemberId();
 
-    private bool IsPosted => (Name ?? ChosenSet) is not null;
+    private bool IsPosted => Name is not null || ChosenSet is not null;
 
     private bool HasSetToAsk => Set is not null || _sets.Count > 0;
 
@@ -60,7 +60,7 @@ public sealed partial class StartLiveInterviewForm(
 
     private IEnumerable<SelectOption> SetOptions => _sets.Select(set => new SelectOption($"{set.Id}", set.Title));
 
-    private IEnumerable<SelectOption> Tasks => bank.Mocks.OrderBy(mock => mock.Rank ?? int.MaxValue)
+    private IEnumerable<SelectOption> MockOptions => bank.Mocks.OrderBy(mock => mock.Rank ?? int.MaxValue)
         .Select(mock => new SelectOption(mock.Slug, mock.Title))
         .Prepend(new SelectOption("", "None"));
 
@@ -69,7 +69,8 @@ public sealed partial class StartLiveInterviewForm(
     {
         if (Set is null)
         {
-            _sets = [.. (await sets.ListForTeam(User, Team.Id) ?? []).ExceptBy(UsedSets, set => set.Id)];
+            var teamSets = await sets.ListForTeam(User, Team.Id) ?? [];
+            _sets = [.. teamSets.ExceptBy(UsedSets, set => set.Id)];
         }
     }
 

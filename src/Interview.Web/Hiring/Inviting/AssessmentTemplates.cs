@@ -41,7 +41,9 @@ internal sealed partial class AssessmentTemplates
     private static ImmutableArray<AssessmentTemplate> Load(
         ContentSource content, string path, ImmutableArray<Question> questions, ILogger log)
     {
-        var files = content.Folders.Reverse().Select(folder => Path.Combine(folder, path)).Where(Directory.Exists)
+        // A file in a later folder overrides one with the same name in an earlier folder.
+        var folders = content.Folders.Reverse().Select(folder => Path.Combine(folder, path)).Where(Directory.Exists);
+        var files = folders
             .SelectMany(folder => ContentFolders.ListVisibleFiles(folder, "*.md", SearchOption.TopDirectoryOnly))
             .DistinctBy(Path.GetFileName, StringComparer.Ordinal);
         var sets = new List<AssessmentTemplate>();

@@ -48,7 +48,10 @@ internal static partial class CandidateEmails
         }
 
         var subject = $"Your assessment with {team}: {terms.Title}";
-        var body = JoinParagraphs(PlaceholderRegex().Replace(text, FillPlaceholder).Split("\n\n"));
+        var filledText = PlaceholderRegex().Replace(text, FillPlaceholder);
+
+        // Splitting and joining drops the paragraphs that an empty placeholder left blank.
+        var body = JoinParagraphs(filledText.Split("\n\n"));
         return CreateEmail(team, person, terms, subject, body) with { Links = [new(OpenLabel, link)] };
 
         string FillPlaceholder(Match placeholder) => placeholder.Value switch
@@ -98,7 +101,7 @@ internal static partial class CandidateEmails
     {
         if (person.Name == person.Email)
         {
-            return "there";
+            return "there"; // the name is unknown, so the email begins with "Hi there"
         }
 
         var parts = person.Name.Split(',', StringSplitOptions.TrimEntries);

@@ -8,6 +8,8 @@ namespace Interview.Web.Hiring.Inviting;
 /// <summary>Idempotent endpoints that withdraw an invitation, reopen an attempt, or close a public link.</summary>
 internal static class CandidateEndpoints
 {
+    private const int InvalidMinutes = -1;
+
     public static void MapCandidates(this IEndpointRouteBuilder team)
     {
         team.MapPost("/assessments/{assessment:guid}/candidates/withdraw", Withdraw);
@@ -41,8 +43,8 @@ internal static class CandidateEndpoints
         Candidates candidates,
         HttpContext context)
     {
-        var outcome =
-            await candidates.Reopen(context.GetMemberId(), organization, candidate, FormText.ParseInt(minutes) ?? -1);
+        var reopenedMinutes = FormText.ParseInt(minutes) ?? InvalidMinutes;
+        var outcome = await candidates.Reopen(context.GetMemberId(), organization, candidate, reopenedMinutes);
         var list = $"/teams/{organization}/assessments/{assessment}";
         var report = $"{list}/candidates/{candidate}/report";
         return outcome switch

@@ -46,6 +46,7 @@ public sealed partial class CandidateTable
     private async Task LoadData() =>
         _list = await Candidates.List(User, Team.Id, Assessment.Id, Search?.Trim() ?? "", Pager.ParsePage(ListPage));
 
+    /// <summary>This page's URL with one query parameter set, or removed if the value is null.</summary>
     private string GetUrl(string name, string? value)
     {
         var changes = new Dictionary<string, object?>(StringComparer.Ordinal) { ["problem"] = null, [name] = value };

@@ -8,6 +8,9 @@ namespace Interview.Web.Hiring.Inviting;
 
 public sealed partial class EditInvitationForm
 {
+    private const int DefaultAddedMinutes = 10;
+    private const int InvalidMinutes = -1;
+
     private Candidate? _candidate;
     private string? _problem;
 
@@ -53,12 +56,12 @@ public sealed partial class EditInvitationForm
     {
         if (Added is not null)
         {
-            return await Candidates.Extend(User, TeamId, candidate.Id, FormText.ParseInt(Added) ?? -1);
+            return await Candidates.Extend(User, TeamId, candidate.Id, FormText.ParseInt(Added) ?? InvalidMinutes);
         }
 
-        var isMoved = Deadline is not null && Deadline != LocalTimeInput.ToInputValue(candidate.Deadline);
-        var deadline = isMoved ? LocalTimeInput.Parse(Deadline) : null;
-        if (isMoved && deadline is null)
+        var hasNewDeadline = Deadline is not null && Deadline != LocalTimeInput.ToInputValue(candidate.Deadline);
+        var deadline = hasNewDeadline ? LocalTimeInput.Parse(Deadline) : null;
+        if (hasNewDeadline && deadline is null)
         {
             return TeamOutcome.InvalidDeadline;
         }

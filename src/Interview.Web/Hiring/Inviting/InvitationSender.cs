@@ -45,7 +45,7 @@ internal sealed class InvitationSender(
         return new(person.Name, person.Email, link, CandidateEmails.BuildInvitation(offer, person, link).Text);
     }
 
-    /// <summary>Invites candidates. Returns null if the assessment doesn't exist or they can't be invited.</summary>
+    /// <summary>Invites candidates. Fails if the assessment doesn't exist or they can't be invited.</summary>
     /// <param name="user">The inviting member's ID.</param>
     /// <param name="team">Their team.</param>
     /// <param name="inviting">The candidates and the invitation options.</param>
@@ -86,7 +86,8 @@ internal sealed class InvitationSender(
         var offer = await LoadOffer(user, team, assessment);
         var person = candidate.ToRenewed(assessment.Terms, time.GetUtcNow());
         var result = await candidates.Renew(user, team.Id, candidate.Id);
-        return result.Map(key => new SentInvitations(assessment.Id, [Compose(offer, person, key, request)], null));
+        return result.Map(key =>
+            new SentInvitations(assessment.Id, [Compose(offer, person, key, request)], Emails: null));
     }
 
     /// <summary>Gives a candidate a new link, and emails it.</summary>

@@ -18,6 +18,8 @@ public sealed class InviteForm
     /// <summary>The step that sends the email to the member.</summary>
     public const string SampleStep = "sample";
 
+    private const int HashBytes = 8;
+
     public static InviteForm Empty => new() { Extra = "0", Send = "on" };
 
     public static string InvalidMinutesMessage { get; } =
@@ -110,7 +112,7 @@ public sealed class InviteForm
 
     /// <summary>Hashes the input that a choice applies to, so that edits invalidate the choice.</summary>
     public static string Hash(IEnumerable<string> texts) =>
-        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', texts))), 0, 8);
+        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', texts))), 0, HashBytes);
 
     /// <summary>Fills in what the separate forms of earlier releases implied. They had no extra time field.</summary>
     public void UpgradeLegacyPost(string formName)

@@ -110,7 +110,7 @@ public sealed partial class InvitePage
     private async Task<string?> CopyTemplate()
     {
         DraftCleanupMiddleware.Keep(Context);
-        var copy = new ImportedSet(null, _selection!.Draft.Title, _selection.Draft.Definition, []);
+        var copy = new ImportedSet(Set: null, _selection!.Draft.Title, _selection.Draft.Definition, Questions: []);
         var set = await Imports.Save(User, Id, copy);
         return RedirectOrDescribe(set.Outcome, $"{TeamUrl}/sets/{set.Value}");
     }
@@ -141,6 +141,7 @@ public sealed partial class InvitePage
 
         if (answer.Links is null)
         {
+            // The key was already used for other people. With a new one, the form can be sent again.
             _idempotencyKey = RandomNumberGenerator.GetHexString(IdempotencyKeyLength);
             var advice = IsNew ? "Sending it again creates a second assessment." : "Send it again to invite these.";
             return $"You already sent this form with other people, so nothing new went out. {advice}";

@@ -44,13 +44,15 @@ public sealed partial class InvitePage
     [Inject] private TimeProvider Time { get; set; } = null!;
 
     /// <summary>Each route keeps its form name from earlier releases, whose pages may still be open.</summary>
-    private string FormName => Context.Request.Path.Value!.TrimEnd('/').Split('/')[^1].ToLowerInvariant() switch
+    private string FormName => LastPathSegment.ToLowerInvariant() switch
     {
         "ready" => "copy",
         "new" => "create",
         "terms" => "change",
         var name => name,
     };
+
+    private string LastPathSegment => Context.Request.Path.Value!.TrimEnd('/').Split('/')[^1];
 
     private bool IsNew => AssessmentId is null;
 
@@ -90,15 +92,15 @@ public sealed partial class InvitePage
     private async Task LoadNewAssessment()
     {
         _sets = await Sets.ListForTeam(User, Id) ?? [];
-        var value = SentSet ?? SetQuery ?? GetDefaultSelection();
-        if (Templates.Find(Team!, value) is { } template)
+        var slugOrSetId = SentSet ?? SetQuery ?? GetDefaultSelection();
+        if (Templates.Find(Team!, slugOrSetId) is { } template)
         {
             var chosen = SentExercise == "on" ? template.WithExercise() : template;
             _selection = QuestionSelectionLoader.FromTemplate(chosen, Team!);
         }
-        else if (Guid.TryParse(value, out var set))
+        else if (Guid.TryParse(slugOrSetId, out var set))
         {
-            var version = value == SetQuery ? FormText.ParseInt(Version) : null;
+            var version = slugOrSetId == SetQuery ? FormText.ParseInt(Version) : null;
             _selection = await Selections.LoadSet(User, Team!, set, version);
         }
 

@@ -23,12 +23,10 @@ internal static partial class InviteeColumns
     private const string Filler =
         $"({CandidateWords}|what(i?s)?|your|please|enter|primary|preferred|legal|contact|person|value|required)*";
 
-    /// <summary>The index of the header row, or -1.</summary>
+    /// <summary>The index of the possible header row with the most filled cells, or -1 if there is none.</summary>
     public static int FindHeader(Table table) => table.Rows.Take(MaxTitleRows).Index()
-        .Where(row => row.Item.Cells.Count > 1)
-        .Where(row => row.Item.Cells.Any(IsHeading) || LabelsEmails(table, row.Index))
-        .Where(row => !row.Item.Cells.Any(InviteeLineParser.HasAddress))
-        .OrderByDescending(row => row.Item.Cells.Count(cell => cell.Length > 0))
+        .Where(row => CanBeHeader(table, row.Item, row.Index))
+        .OrderByDescending(row => CountFilledCells(row.Item))
         .Select(row => row.Index)
         .FirstOrDefault(-1);
 
@@ -47,16 +45,23 @@ internal static partial class InviteeColumns
         var columns = Enumerable.Range(0, table.ColumnCount)
             .Select(index => ReadColumn(table, index, headerIndex))
             .ToList();
-        var texts = columns.FindAll(column => column.Values.Count > 0 && !column.IsMostlyAddresses);
-        var suggestions = headerIndex < 0 ? SuggestNamesByPosition(texts) : SuggestNamesByHeader(texts);
+        var textColumns = columns.FindAll(column => column.Values.Count > 0 && !column.IsMostlyAddresses);
+        var suggestions = headerIndex < 0 ? SuggestNamesByPosition(textColumns) : SuggestNamesByHeader(textColumns);
         suggestions.Add((FindEmail(columns, headerIndex), Email));
-        suggestions.Add((FindBest(texts, ExtraTimeRegex()), ExtraTime));
+        suggestions.Add((FindBest(textColumns, ExtraTimeRegex()), ExtraTime));
         return [.. columns.Select(column => suggestions.FindLast(pair => pair.Column == column).Role ?? "")];
     }
 
     /// <summary>Whether a cell is filled in. Microsoft Forms writes "anonymous" for signed-out people.</summary>
     public static bool HasValue(string cell) =>
         cell.Length > 0 && !cell.Equals("anonymous", StringComparison.OrdinalIgnoreCase);
+
+    private static bool CanBeHeader(Table table, TableRow row, int rowIndex) =>
+        row.Cells.Count > 1
+        && (row.Cells.Any(IsHeading) || LabelsEmails(table, rowIndex))
+        && !row.Cells.Any(InviteeLineParser.HasAddress);
+
+    private static int CountFilledCells(TableRow row) => row.Cells.Count(cell => cell.Length > 0);
 
     private static Column ReadColumn(Table table, int index, int headerIndex)
     {
@@ -114,6 +119,8 @@ internal static partial class InviteeColumns
         var first = FindBest(columns, FirstNameRegex());
         var last = FindBest(columns, LastNameRegex());
         var name = FindBest(columns, NameRegex());
+
+        // Separate first and last names win, unless the full name is filled in more often than the last name.
         if (name is null || (first is not null && last?.Values.Count >= name.Values.Count))
         {
             return [(first, FirstName), (last, LastName)];
@@ -136,6 +143,8 @@ internal static partial class InviteeColumns
     private static List<(Column? Column, string Role)> SuggestNamesByPosition(List<Column> columns)
     {
         var names = columns.FindAll(column => column.IsMostly(LooksLikeName));
+
+        // Two adjacent columns are a first and a last name if the left one mostly has single words.
         if (names is [var first, var second, ..]
             && second.Index == first.Index + 1
             && first.IsMostly(value => !value.Contains(' ', StringComparison.Ordinal)))
@@ -190,6 +199,7 @@ internal static partial class InviteeColumns
     {
         public bool IsMostlyAddresses => IsMostly(InviteeLineParser.HasAddress);
 
+        /// <summary>Whether any value contains the other column's first value, as a full name would.</summary>
         public bool Repeats(Column other) =>
             Values.Exists(value => value.Contains(other.Values[0], StringComparison.OrdinalIgnoreCase));
 

@@ -47,17 +47,20 @@ internal static partial class InviteeLineParser
     private static bool IsReachable(NewCandidate person) => EmailAddress.Parse(person.Email) is not null
         && person.Email.LastIndexOf('.') > person.Email.IndexOf('@', StringComparison.Ordinal);
 
-    // In the row of one person, a second address may be their manager's. In a list, a name at the end lacks one.
     private static bool IsAmbiguous(string line, List<NewCandidate> people, string[] words)
     {
-        if (!line.Contains('<', StringComparison.Ordinal) && !words[^1].Any(char.IsLetter))
+        var endsWithName = words[^1].Any(char.IsLetter);
+        if (!line.Contains('<', StringComparison.Ordinal) && !endsWithName)
         {
+            // In a named person's row, a second address without a name may be their manager's.
+            var otherPeople = people.DistinctBy(person => person.Email, StringComparer.OrdinalIgnoreCase).Skip(1);
             return people.Exists(person => person.Name.Length > 0)
-                && people.DistinctBy(person => person.Email, StringComparer.OrdinalIgnoreCase)
-                    .Skip(1).Any(person => person.Name.Length == 0);
+                && otherPeople.Any(person => person.Name.Length == 0);
         }
 
-        return people.Count > 1 && words[0].Any(char.IsLetter) && words[^1].Any(char.IsLetter);
+        // If a list both starts and ends with a name, one of the names has no address.
+        var startsWithName = words[0].Any(char.IsLetter);
+        return people.Count > 1 && startsWithName && endsWithName;
     }
 
     /// <summary>Finds the name in a row's cells: the first words, which may span two cells.</summary>
@@ -77,11 +80,13 @@ internal static partial class InviteeLineParser
         return isOneWord || isSecondInAddress ? $"{names[0]} {names[1]}" : names[0];
     }
 
-    // Email programs write "Last, First <address>", with or without quotation marks.
+    /// <summary>Finds the name in the text next to an address, which may have several cells.</summary>
     private static string ExtractName(string words, string address)
     {
         var text = SeparatorRegex().Replace(words, "");
         var separator = "\t|;".FirstOrDefault(sign => text.Contains(sign, StringComparison.Ordinal), ',');
+
+        // Email programs write "Last, First <address>", with or without quotation marks, so the text is one cell.
         if (text.EndsWith('<') && separator != '\t')
         {
             return ExtractName([text], address);
@@ -116,6 +121,7 @@ internal static partial class InviteeLineParser
     [GeneratedRegex(@"(?i:mailto|\be-?mail):", RegexOptions.NonBacktracking)]
     private static partial Regex EmailPrefixRegex();
 
+    // What follows the previous address: closing brackets or quotes, a comma or semicolon, and "and".
     [GeneratedRegex(@"^[>)\]'"" ]*[,;]? *((and|&) )?", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex SeparatorRegex();
 }

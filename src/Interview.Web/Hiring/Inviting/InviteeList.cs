@@ -11,6 +11,7 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
 {
     private const int MaxNameLength = 200;
     private const int MaxRows = 5000;
+    private const char ByteOrderMark = '\uFEFF';
 
     /// <summary>The people to invite, without duplicates.</summary>
     public ImmutableArray<NewCandidate> People { get; } =
@@ -33,7 +34,7 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
     /// <param name="limitMinutes">The time limit, for rows that give extra time in percent.</param>
     public static InviteeList Parse(InviteForm form, int limitMinutes)
     {
-        var text = (form.People ?? "").TrimStart('\uFEFF').ReplaceLineEndings("\n");
+        var text = (form.People ?? "").TrimStart(ByteOrderMark).ReplaceLineEndings("\n");
         try
         {
             var cells = TableReader.Parse(text);
@@ -62,17 +63,17 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
 
     private static List<InviteeRow> ReadList(string[] lines, InviteForm form)
     {
-        var header = lines.TakeWhile(line => !line.Contains('@', StringComparison.Ordinal)).ToList()
-            .FindLastIndex(InviteeColumns.IsHeading);
+        var linesAboveAddresses = lines.TakeWhile(line => !line.Contains('@', StringComparison.Ordinal)).ToList();
+        var headerIndex = linesAboveAddresses.FindLastIndex(InviteeColumns.IsHeading);
         var rows = new List<InviteeRow>();
         foreach (var (index, line) in lines.Index())
         {
-            if (index == header || !HasText(line))
+            if (index == headerIndex || !HasText(line))
             {
                 continue;
             }
 
-            if (index < header)
+            if (index < headerIndex)
             {
                 rows.Add(InviteeRow.ForTitle(index + 1, line.Trim()));
             }
@@ -97,13 +98,13 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
             }
 
             var line = lines[row.Number - 1];
-            var wasTypedBelow =
+            var isPlainLine =
                 row.Cells.Count == 1 && !line.Contains(table.Table.Separator!.Value, StringComparison.Ordinal);
             if (index < table.HeaderIndex)
             {
                 rows.Add(InviteeRow.ForTitle(row.Number, line.Trim()));
             }
-            else if (wasTypedBelow)
+            else if (isPlainLine)
             {
                 rows.AddRange(ReadLine(row.Number, line.Trim(), form));
             }
@@ -154,8 +155,9 @@ public sealed record InviteeList(ImmutableArray<InviteeRow> Rows)
         return [.. result];
     }
 
-    private static NewCandidate MergeDuplicates(string address, List<NewCandidate> mentions) => new(
-        mentions.Select(person => person.Name).FirstOrDefault(name => name.Length is > 0 and <= MaxNameLength, address),
-        address,
-        mentions.Max(person => person.ExtraMinutes));
+    private static NewCandidate MergeDuplicates(string address, List<NewCandidate> mentions)
+    {
+        var usableNames = mentions.Select(person => person.Name).Where(name => name.Length is > 0 and <= MaxNameLength);
+        return new(usableNames.FirstOrDefault(address), address, mentions.Max(person => person.ExtraMinutes));
+    }
 }

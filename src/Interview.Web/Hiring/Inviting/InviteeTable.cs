@@ -8,6 +8,8 @@ namespace Interview.Web.Hiring.Inviting;
 /// <summary>A table of candidates with its header row and column roles, which apply to every row.</summary>
 internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray<string> Roles)
 {
+    private const int NoHeader = -1;
+
     /// <summary>Whether exactly one column is chosen for the email address.</summary>
     public bool HasEmailColumn => Roles.Count(role => role == InviteeColumns.Email) == 1;
 
@@ -23,10 +25,12 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
             return null;
         }
 
-        if (FormText.ParseInt(form.Layout?.Split(':')[0]) is { } shown && GetLayout(table, shown) == form.Layout)
+        // A layout starts with the header index that the user was shown. Their choices apply only to the same layout.
+        var layoutHeader = FormText.ParseInt(form.Layout?.Split(':')[0]);
+        if (layoutHeader is { } shownHeader && GetLayout(table, shownHeader) == form.Layout)
         {
-            header = Math.Clamp(FormText.ParseInt(form.Header) ?? shown, -1, table.Rows.Count - 1);
-            if (header == shown && form.Roles?.Count == table.ColumnCount)
+            header = Math.Clamp(FormText.ParseInt(form.Header) ?? shownHeader, NoHeader, table.Rows.Count - 1);
+            if (header == shownHeader && form.Roles?.Count == table.ColumnCount)
             {
                 return new InviteeTable(table, header, [.. form.Roles]);
             }
@@ -93,9 +97,12 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
         return hasTextWithSeveralAddresses || hasSeveralTextColumns;
     }
 
-    private static string GetLayout(Table table, int header) =>
-        $"{header}:{table.ColumnCount}:"
-        + InviteForm.Hash(table.Rows.Take(Math.Max(header + 1, 1)).SelectMany(row => row.Cells));
+    private static string GetLayout(Table table, int header)
+    {
+        // The hash covers the rows up to the header, or the first row if there is no header.
+        var topRows = table.Rows.Take(Math.Max(header + 1, 1));
+        return $"{header}:{table.ColumnCount}:" + InviteForm.Hash(topRows.SelectMany(row => row.Cells));
+    }
 
     private IEnumerable<int> ListColumns(string[] roles) =>
         roles.SelectMany(role => Enumerable.Range(0, Roles.Length).Where(column => Roles[column] == role));
@@ -106,10 +113,13 @@ internal sealed record InviteeTable(Table Table, int HeaderIndex, ImmutableArray
         return text.Length > 0 ? text : $"Column {column + 1}";
     }
 
-    private string GetText(TableRow row, params string[] roles) => string.Join(' ', ListColumns(roles)
-        .Select(column => row[column])
-        .Where(InviteeColumns.HasValue)
-        .SelectMany(cell => cell.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)));
+    /// <summary>Joins the cells that have one of the roles, and collapses their whitespace to single spaces.</summary>
+    private string GetText(TableRow row, params string[] roles)
+    {
+        var cells = ListColumns(roles).Select(column => row[column]).Where(InviteeColumns.HasValue);
+        var words = cells.SelectMany(cell => cell.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        return string.Join(' ', words);
+    }
 
     private string GetExtraTime(TableRow row)
     {

@@ -32,10 +32,10 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
 
         if (version is not { } number)
         {
-            var approval = team.ReviewsSets ? $"{ApprovalNeeded} This one isn't approved yet." : null;
+            var approvalError = team.ReviewsSets ? $"{ApprovalNeeded} This one isn't approved yet." : null;
             return draft with
             {
-                Error = check.Faults is [var fault, ..] ? $"This set isn't ready. {fault.Problem}" : approval,
+                Error = check.Faults is [var fault, ..] ? $"This set isn't ready. {fault.Problem}" : approvalError,
             };
         }
 
@@ -44,7 +44,8 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
             return null;
         }
 
-        var isOutdated = await sets.Compare(user, team.Id, id, number, to: null) is not [];
+        var draftChanges = await sets.Compare(user, team.Id, id, number, to: null);
+        var isOutdated = draftChanges is not { Count: 0 };
         return draft with
         {
             Draft = new SetDraft(set.Title, published.Definition),

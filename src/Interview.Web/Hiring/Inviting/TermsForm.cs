@@ -57,6 +57,8 @@ public sealed class TermsForm
 
     public string? Survey { get; init; }
 
+    private bool IsFromEarlierRelease => Days is null;
+
     /// <summary>Creates the default terms for a new assessment.</summary>
     /// <param name="title">The title of the question set.</param>
     /// <param name="minutes">The time that its sections take.</param>
@@ -75,7 +77,7 @@ public sealed class TermsForm
         TimeZone = GetVisitorTimeZone(),
     };
 
-    /// <summary>Fills in the fields that a new assessment leaves empty.</summary>
+    /// <summary>Creates an existing assessment's form, with the fields that a new one's form leaves empty.</summary>
     public static TermsForm FromTerms(AssessmentTerms terms) => new()
     {
         Title = terms.Title,
@@ -98,7 +100,7 @@ public sealed class TermsForm
             Minutes = string.IsNullOrEmpty(Minutes) ? defaults.Minutes : terms.Minutes,
             KeepUntil = LocalTimeInput.Parse(Keep) ?? terms.ClosesAt.AddDays(DefaultRetentionDays),
 
-            // An earlier release's short form had neither field, and always sent reminders.
+            // An earlier release's short form had neither Minutes nor Reminds, and always sent reminders.
             Reminds = terms.Reminds || Minutes is null,
         };
     }
@@ -120,8 +122,8 @@ public sealed class TermsForm
         Welcome = FormText.NormalizeLines(Welcome ?? before.Welcome),
         ExtraPercentMost = FormText.ParseInt(ExtraMost) ?? before.ExtraPercentMost,
         Reminds = Reminds == "on",
-        DaysToStart = Days is null ? before.DaysToStart : FormText.ParseInt(Days),
-        SkipsDemographicSurvey = Days is null ? before.SkipsDemographicSurvey : Survey != "on",
+        DaysToStart = IsFromEarlierRelease ? before.DaysToStart : FormText.ParseInt(Days),
+        SkipsDemographicSurvey = IsFromEarlierRelease ? before.SkipsDemographicSurvey : Survey != "on",
         TimeZone = ChooseTimeZone(before),
         EmailText = Edits == "on" ? FormText.NormalizeLines(Letter) : "",
     };

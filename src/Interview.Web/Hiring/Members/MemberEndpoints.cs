@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Interview.Web.Hiring.Members;
 
 /// <summary>The endpoints for managing members and the ways to join.</summary>
+/// <remarks>The unused form parameters make ASP.NET Core validate the antiforgery token.</remarks>
 internal static class MemberEndpoints
 {
     public static void MapMembers(this IEndpointRouteBuilder team)

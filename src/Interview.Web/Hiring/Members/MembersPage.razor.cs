@@ -22,7 +22,7 @@ public sealed partial class MembersPage
     private IReadOnlyList<CompanySignIn> _offers = [];
     private TeamRole _role = TeamRole.Curator;
     private string? _link;
-    private string? _emailed;
+    private string? _emailedAddress;
     private string? _inviteProblem;
 
     [SupplyParameterFromForm(Name = "_handler")]
@@ -38,7 +38,7 @@ public sealed partial class MembersPage
     private Assessments Assessments { get; set; } = null!;
 
     [Inject]
-    private JoinRules Joining { get; set; } = null!;
+    private JoinRules JoinRules { get; set; } = null!;
 
     [Inject]
     private OrphanedGrants OrphanedGrants { get; set; } = null!;
@@ -58,8 +58,8 @@ public sealed partial class MembersPage
         _invitations = await Teams.ListInvitations(User, Id) ?? [];
         _assessments = await Assessments.ListForTeam(User, Id) ?? [];
         _orphanedGrants = await OrphanedGrants.ListForTeam(User, Id) ?? [];
-        _rules = await Joining.ListForTeam(User, Id) ?? [];
-        _offers = await Joining.ListEligibleCompanies(User, Id) ?? [];
+        _rules = await JoinRules.ListForTeam(User, Id) ?? [];
+        _offers = await JoinRules.ListEligibleCompanies(User, Id) ?? [];
     }
 
     private async Task Invite()
@@ -93,7 +93,7 @@ public sealed partial class MembersPage
 
         _link = GetJoinUrl(invited.Key);
         _inviteProblem = EmailStatusLabels.DescribeFailure(invited.Email);
-        _emailed = invited.Email == EmailState.Waiting ? address : null;
+        _emailedAddress = invited.Email == EmailState.Waiting ? address : null;
         Outbox.Signal();
     }
 

@@ -76,11 +76,11 @@ internal sealed class ActionItems(
 
     private static ActionItem ToActionItem(OpenReview review, string teamUrl)
     {
-        var what = review.IsSet ? "question set" : "question";
+        var noun = review.IsSet ? "question set" : "question";
         return new ActionItem(
             review.Kind,
             review.Id,
-            review.Kind == NoticeKinds.ApprovalDue ? $"Review a {what}" : $"A reviewer wants changes to your {what}",
+            review.Kind == NoticeKinds.ApprovalDue ? $"Review a {noun}" : $"A reviewer wants changes to your {noun}",
             review.Title,
             review.IsSet ? $"{teamUrl}/sets/{review.Id}" : $"{teamUrl}/items/{review.Id:N}");
     }

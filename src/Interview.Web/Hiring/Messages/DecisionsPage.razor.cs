@@ -80,7 +80,8 @@ public sealed partial class DecisionsPage
     private async Task Send()
     {
         var mailings = _list!.Candidates.Where(IsChosen)
-            .GroupBy(candidate => candidate.Decision, candidate => candidate.Id, BuildMailing)
+            .GroupBy(candidate => candidate.Decision, candidate => candidate.Id)
+            .Select(group => BuildMailing(group.Key, group))
             .ToList();
         if (mailings.Count == 0)
         {

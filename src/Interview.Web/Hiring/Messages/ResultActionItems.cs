@@ -30,21 +30,23 @@ internal sealed class ResultActionItems(AssessmentReports reports)
     private static IEnumerable<ActionItem> ListForAssessment(
         Assessment assessment, AssessmentOverview overview, string address)
     {
-        var open = overview.Ranking.Count(candidate => CandidateNextStep.Choose(candidate).View == RankingView.Decide);
-        if (open == 0)
+        var undecidedCount = overview.Ranking
+            .Count(candidate => CandidateNextStep.Choose(candidate).View == RankingView.Decide);
+        if (undecidedCount == 0)
         {
             yield break;
         }
 
-        var items = overview.Statistics.Items;
-        foreach (var item in items.Where(report => report is { CommonMistake: not null, Correction: null }))
+        var itemsWithSuspectKey = overview.Statistics.Items
+            .Where(report => report is { CommonMistake: not null, Correction: null });
+        foreach (var item in itemsWithSuspectKey)
         {
             var text = $"Check the answer key for “{item.Question.Title}”";
             yield return CreateItem(text, "Check the key", $"/questions#{item.ContentHash}");
         }
 
         yield return CreateItem(
-            $"Decide on {PluralText.Format(open, "candidate")}", "See the ranking", "?show=decide");
+            $"Decide on {PluralText.Format(undecidedCount, "candidate")}", "See the ranking", "?show=decide");
 
         ActionItem CreateItem(string text, string button, string page) =>
             new(NoticeKinds.None, assessment.Id, text, assessment.Terms.Title, address + page) { Button = button };

@@ -53,11 +53,11 @@ internal sealed class TeamEmails(
             return null;
         }
 
-        var noticed = digest.Notices.Select(notice => (notice.Kind, notice.Subject)).ToHashSet();
+        var notifiedSubjects = digest.Notices.Select(notice => (notice.Kind, notice.Subject)).ToHashSet();
         var memberItems = await actionItems.ListForUser(digest.User, digest.Organization, cancel);
         var candidateItems = await ListCandidateItems(digest, cancel);
         var items = memberItems.Concat(candidateItems)
-            .Where(item => noticed.Contains((item.Kind, item.Subject)))
+            .Where(item => notifiedSubjects.Contains((item.Kind, item.Subject)))
             .OrderByDescending(item => item.Kind)
             .ToList();
         if (items.Count == 0 || await teams.Find(digest.User, digest.Organization, cancel) is not { } team)
@@ -102,7 +102,8 @@ internal sealed class TeamEmails(
     {
         var teamUrl = $"/teams/{digest.Organization}";
         var teamAssessments = await assessments.ListForTeam(digest.User, digest.Organization, cancel) ?? [];
-        var statuses = digest.Notices.Where(notice => DescribeStatus(notice) is not null).Join(
+        var statusNotices = digest.Notices.Where(notice => DescribeStatus(notice) is not null);
+        var statuses = statusNotices.Join(
             teamAssessments,
             notice => notice.Subject,
             assessment => assessment.Id,

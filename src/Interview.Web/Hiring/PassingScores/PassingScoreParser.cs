@@ -5,7 +5,7 @@ namespace Interview.Web.Hiring.PassingScores;
 /// <summary>Parses a typed passing score, such as <c>12.5</c>, <c>12,5</c>, or <c>60%</c>.</summary>
 internal static class PassingScoreParser
 {
-    /// <summary>With three digits after it, a separator could also group thousands.</summary>
+    /// <summary>Three decimals are refused, because the separator in <c>1,000</c> could also group thousands.</summary>
     private const int MaxDecimals = 2;
 
     /// <summary>Parses a passing score as points. Empty text is valid and yields null.</summary>

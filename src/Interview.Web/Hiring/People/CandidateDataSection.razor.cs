@@ -57,7 +57,8 @@ public sealed partial class CandidateDataSection(LiveInterviews interviews, Navi
 
     private async Task SaveDate(Assessment records)
     {
-        var date = LocalTimeInput.Parse(Keep) ?? default;
+        // Invalid input becomes a date in the past, which is refused.
+        var date = LocalTimeInput.Parse(Keep) ?? DateTimeOffset.MinValue;
         var outcome = await interviews.SetDeletionDate(Context.GetMemberId(), Team.Id, records.Id, date);
         if (outcome == TeamOutcome.Succeeded)
         {

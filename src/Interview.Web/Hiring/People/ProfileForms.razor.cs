@@ -40,7 +40,8 @@ public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationM
         }
     }
 
-    private async Task Rename() => Show(await profiles.Rename(Context.GetMemberId(), TeamId, CandidateId, Name ?? ""));
+    private async Task Rename() =>
+        RedirectOrShowError(await profiles.Rename(Context.GetMemberId(), TeamId, CandidateId, Name ?? ""));
 
     private async Task Merge()
     {
@@ -50,10 +51,10 @@ public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationM
             return;
         }
 
-        Show(await profiles.Merge(Context.GetMemberId(), TeamId, CandidateId, duplicate));
+        RedirectOrShowError(await profiles.Merge(Context.GetMemberId(), TeamId, CandidateId, duplicate));
     }
 
-    private void Show(TeamOutcome outcome)
+    private void RedirectOrShowError(TeamOutcome outcome)
     {
         if (outcome == TeamOutcome.Succeeded)
         {

@@ -40,10 +40,12 @@ internal static class CandidateFileHtml
 
     private static string RenderRecord(CandidateFile file)
     {
-        var parts = CandidateFileText.ListEntries(file).GroupBy(line => line.Part, StringComparer.Ordinal)
-            .Select(part => $"<h2>{Encode(part.Key)}</h2>\n<dl>\n{string.Concat(part.Select(RenderEntry))}</dl>\n");
-        return $"<h1>{GetTitle(file)}</h1>\n{string.Concat(parts)}";
+        var sections = CandidateFileText.ListEntries(file).GroupBy(entry => entry.Part, StringComparer.Ordinal);
+        return $"<h1>{GetTitle(file)}</h1>\n{string.Concat(sections.Select(RenderSection))}";
     }
+
+    private static string RenderSection(IGrouping<string, CandidateFileEntry> section) =>
+        $"<h2>{Encode(section.Key)}</h2>\n<dl>\n{string.Concat(section.Select(RenderEntry))}</dl>\n";
 
     private static string RenderEntry(CandidateFileEntry line) =>
         $"<dt>{Encode(line.Name)}</dt><dd>{Encode(line.Text)}</dd>\n";

@@ -7,6 +7,8 @@ namespace Interview.Web.Hiring.Records;
 /// <summary>Display text for records.</summary>
 internal static class RecordLabels
 {
+    private const double MinShownPValue = 0.001;
+
     /// <summary>The group's value in exports and integrations. Other programs match on it.</summary>
     public static string GetLabel(ScoreGroup group) => group switch
     {
@@ -24,5 +26,5 @@ internal static class RecordLabels
     };
 
     public static string FormatPValue(double p) =>
-        p < 0.001 ? $"under {Numbers.Format(0.001, "0.000")}" : Numbers.Format(p, "0.000");
+        p < MinShownPValue ? $"under {Numbers.Format(MinShownPValue, "0.000")}" : Numbers.Format(p, "0.000");
 }

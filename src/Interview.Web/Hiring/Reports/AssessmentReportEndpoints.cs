@@ -25,12 +25,12 @@ internal static class AssessmentReportEndpoints
         Guid organization,
         Guid assessment,
         Guid candidate,
-        [AsParameters] LegacyGradesInput sent,
+        [AsParameters] LegacyGradesInput input,
         [FromForm] string? comment,
         CandidateReviews reviews,
         HttpContext context)
     {
-        if (sent.ToGrades() is not { } marks)
+        if (input.ToGrades() is not { } marks)
         {
             return TypedResults.NotFound();
         }
@@ -77,13 +77,13 @@ internal static class AssessmentReportEndpoints
     private static async Task<IResult> ApplyCorrection(
         Guid organization,
         Guid assessment,
-        [AsParameters] CorrectionInput sent,
+        [AsParameters] CorrectionInput input,
         Corrections corrections,
         HttpContext context)
     {
         var outcome = await corrections.Apply(
-            context.GetMemberId(), organization, assessment, sent.ToRequest(), sent.Reason ?? "");
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{sent.Text}");
+            context.GetMemberId(), organization, assessment, input.ToRequest(), input.Reason ?? "");
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{input.Text}");
     }
 
     /// <summary>Puts a replacement question in the draft of the assessment's set and redirects there.</summary>
@@ -122,12 +122,13 @@ internal static class AssessmentReportEndpoints
         Corrections corrections,
         HttpContext context)
     {
-        if (FormText.ParseInt(number) is not { } undone)
+        if (FormText.ParseInt(number) is not { } correctionNumber)
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await corrections.Undo(context.GetMemberId(), organization, assessment, text ?? "", undone);
+        var outcome = await corrections.Undo(
+            context.GetMemberId(), organization, assessment, text ?? "", correctionNumber);
         return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{text}");
     }
 

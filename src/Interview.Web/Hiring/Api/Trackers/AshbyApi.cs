@@ -19,13 +19,16 @@ internal static class AshbyApi
     }
 
     private static async Task<IResult> List(
-        CallerIdentity caller, TrackerInvitationHandler handler, CancellationToken cancel) =>
-        CreateSuccess((await handler.ListOpen(caller, cancel)).Select(assessment => new
+        CallerIdentity caller, TrackerInvitationHandler handler, CancellationToken cancel)
+    {
+        var assessments = await handler.ListOpen(caller, cancel);
+        return CreateSuccess(assessments.Select(assessment => new
         {
             assessment_type_id = assessment.Id,
             name = assessment.Terms.Title,
             description = $"{assessment.Terms.Minutes} minutes",
         }));
+    }
 
     private static async Task<IResult> Start(
         StartRequest body,
@@ -50,14 +53,14 @@ internal static class AshbyApi
             return CreateError(problem, start.Status == StatusCodes.Status409Conflict ? start.Status : null);
         }
 
-        var home = new Uri(site.ToAbsolute("/", context.Request));
+        var siteUrl = new Uri(site.ToAbsolute("/", context.Request));
         var result = await results.Find(CallerIdentity.Of(context), start.Candidate, context.RequestAborted);
         if (result is null)
         {
             return CreateError("The team has deleted this candidate.");
         }
 
-        return CreateSuccess(start.Candidate, AshbyUpdate.Of(result, time.GetUtcNow(), home));
+        return CreateSuccess(start.Candidate, AshbyUpdate.Of(result, time.GetUtcNow(), siteUrl));
     }
 
     /// <summary>

@@ -22,9 +22,12 @@ internal static partial class GreenhouseApi
     }
 
     private static async Task<IResult> List(
-        CallerIdentity caller, TrackerInvitationHandler handler, CancellationToken cancel) =>
-        TypedResults.Ok((await handler.ListOpen(caller, cancel))
+        CallerIdentity caller, TrackerInvitationHandler handler, CancellationToken cancel)
+    {
+        var assessments = await handler.ListOpen(caller, cancel);
+        return TypedResults.Ok(assessments
             .Select(assessment => new { partner_test_id = assessment.Id, partner_test_name = assessment.Terms.Title }));
+    }
 
     private static async Task<IResult> SendTest(
         SentTest test, TrackerInvitationHandler handler, WebhookUrlPolicy addresses, HttpContext context)
@@ -86,7 +89,7 @@ internal static partial class GreenhouseApi
         return $"{name} {person?.LastName}".Trim();
     }
 
-    /// <summary>The application ID appears only in its URL.</summary>
+    /// <summary>Reads the application ID from the profile URL, the only place where Greenhouse sends it.</summary>
     private static string? ParseApplicationId(string? profile)
     {
         if (Uri.TryCreate(profile, UriKind.Absolute, out var link)

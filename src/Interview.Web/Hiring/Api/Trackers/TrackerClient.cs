@@ -39,7 +39,7 @@ internal sealed class TrackerClient(
         return await client.Send(request, refusal: null, cancel);
     }
 
-    private async Task<DeliveryOutcome> NotifyAshby(TrackerCall call, Uri home, CancellationToken cancel)
+    private async Task<DeliveryOutcome> NotifyAshby(TrackerCall call, Uri siteUrl, CancellationToken cancel)
     {
         var caller = new CallerIdentity(call.Caller.Key, call.Caller.Organization);
         var now = time.GetUtcNow();
@@ -50,7 +50,7 @@ internal sealed class TrackerClient(
 
         using var request = CreateRequest(HttpMethod.Post, ashby.Update, call);
         request.Content = new StringContent(
-            JsonSerializer.Serialize(AshbyUpdate.Of(result, now, home), JsonSerializerOptions.Web),
+            JsonSerializer.Serialize(AshbyUpdate.Of(result, now, siteUrl), JsonSerializerOptions.Web),
             new MediaTypeHeaderValue("application/json"));
         return await client.Send(request, ParseAshbyError, cancel);
     }

@@ -42,7 +42,7 @@ internal sealed class TrackerInvitationHandler(
             return TrackerStartResult.Reject(StatusCodes.Status404NotFound, "There is no such assessment.");
         }
 
-        if (CandidateValidator.Validate(person, 0).FirstOrDefault() is { } error)
+        if (CandidateValidator.Validate(person, index: 0).FirstOrDefault() is { } error)
         {
             return TrackerStartResult.Reject(StatusCodes.Status400BadRequest, error.Detail);
         }
@@ -58,17 +58,17 @@ internal sealed class TrackerInvitationHandler(
         Assessment assessment, NewCandidate person, Application application, HttpContext context)
     {
         var (key, team) = CallerIdentity.Of(context);
-        var before = await tracked.Link(key, team, assessment.Id, application);
-        var known = await candidates.Find(key, team, assessment.Id, before?.Candidate ?? Guid.Empty);
-        if (before is null || before.State == TrackingState.OtherApplication)
+        var existing = await tracked.Link(key, team, assessment.Id, application);
+        var existingCandidate = await candidates.Find(key, team, assessment.Id, existing?.Candidate ?? Guid.Empty);
+        if (existing is null || existing.State == TrackingState.OtherApplication)
         {
             return AlreadyInvited;
         }
 
-        var needsNewLink = known?.Status is InvitationStatus.Undelivered or InvitationStatus.Expired;
-        if (before.State == TrackingState.Followed && !needsNewLink)
+        var needsNewLink = existingCandidate?.Status is InvitationStatus.Undelivered or InvitationStatus.Expired;
+        if (existing.State == TrackingState.Followed && !needsNewLink)
         {
-            return new TrackerStartResult(before.Candidate);
+            return new TrackerStartResult(existing.Candidate);
         }
 
         if (!IsAccepting(assessment))
@@ -82,12 +82,12 @@ internal sealed class TrackerInvitationHandler(
             return TrackerStartResult.RejectUnprocessable("This site doesn't send emails.");
         }
 
-        if (before.State == TrackingState.Followed)
+        if (existing.State == TrackingState.Followed)
         {
-            return await Resend(assessment, known!, context);
+            return await Resend(assessment, existingCandidate!, context);
         }
 
-        return await Invite(assessment, person, application, before, context);
+        return await Invite(assessment, person, application, existing, context);
     }
 
     private async Task<TrackerStartResult> Resend(Assessment assessment, Candidate candidate, HttpContext context)
@@ -109,7 +109,7 @@ internal sealed class TrackerInvitationHandler(
 
     /// <summary>An invitation without an email is withdrawn, as no one would ever see its link.</summary>
     private async Task<TrackerStartResult> Invite(
-        Assessment assessment, NewCandidate person, Application application, Tracking before, HttpContext context)
+        Assessment assessment, NewCandidate person, Application application, Tracking existing, HttpContext context)
     {
         var (key, team) = CallerIdentity.Of(context);
         var request = new InvitationRequest([person]) { WantsEmails = true };
@@ -125,9 +125,9 @@ internal sealed class TrackerInvitationHandler(
             return TrackerStartResult.RejectUnprocessable(reason);
         }
 
-        if (before.State == TrackingState.OtherAddress && answer is { Links: not null })
+        if (existing.State == TrackingState.OtherAddress && answer is { Links: not null })
         {
-            await candidates.Withdraw(key, team, before.Candidate);
+            await candidates.Withdraw(key, team, existing.Candidate);
         }
 
         // If two requests race, only one creates the invitation, and both find it here.
