@@ -54,7 +54,7 @@ public sealed class AccountMerges
             await CopyMissingData(db, both[from], both[to]);
             await UserActs.SignOut(db, to);
             var now = _time.GetNow();
-            await UserActs.WriteAuditEntry(db, UserAct.Merge, to, to, now);
+            await UserActs.WriteAuditEntry(db, UserAct.Merge, account: to, by: to, now);
             await MergeLog.AddFormerId(db, to, from, now);
             return AccountOutcome.Succeeded;
         }, cancel);
@@ -64,8 +64,8 @@ public sealed class AccountMerges
     {
         var from = other.Id;
         var to = kept.Id;
-        var losesTokens = InheritsAuthenticator(other, kept) ? to : from;
-        await db.Set<IdentityUserToken<Guid>>().Where(row => row.UserId == losesTokens).ExecuteDeleteAsync();
+        var accountLosingTokens = InheritsAuthenticator(other, kept) ? to : from;
+        await db.Set<IdentityUserToken<Guid>>().Where(row => row.UserId == accountLosingTokens).ExecuteDeleteAsync();
         await db.SignIns.Where(row => row.AccountId == from || row.AccountId == to).ExecuteDeleteAsync();
         await db.Emails.Where(row => row.AccountId == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AccountId, to));

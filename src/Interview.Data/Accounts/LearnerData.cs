@@ -42,7 +42,7 @@ public sealed class LearnerData
     {
         var now = _time.GetNow();
         await UserActs.Apply(db, UserAct.Delete, learner, now);
-        await UserActs.WriteAuditEntry(db, UserAct.Delete, learner, learner, now);
+        await UserActs.WriteAuditEntry(db, UserAct.Delete, account: learner, by: learner, now);
         return true;
     }, cancel);
 

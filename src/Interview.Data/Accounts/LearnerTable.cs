@@ -71,9 +71,9 @@ internal sealed class LearnerTable<T>(
     /// <inheritdoc/>
     public override async Task<bool> HasRowsSince(InterviewDb db, Guid learner, DateTimeOffset time)
     {
-        var times = db.Model.FindEntityType(typeof(T))!.GetProperties().Where(
+        var timeProperties = db.Model.FindEntityType(typeof(T))!.GetProperties().Where(
             property => (Nullable.GetUnderlyingType(property.ClrType) ?? property.ClrType) == typeof(DateTimeOffset));
-        foreach (var name in times.Select(property => property.Name))
+        foreach (var name in timeProperties.Select(property => property.Name))
         {
             if (await queryRows(db, learner).AnyAsync(row => EF.Property<DateTimeOffset?>(row, name) >= time))
             {

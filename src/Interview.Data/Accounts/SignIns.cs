@@ -108,16 +108,16 @@ public sealed class SignIns
     /// <returns>The number of sign-ins deleted.</returns>
     public Task<int> DeleteExpired(CancellationToken cancel = default)
     {
-        var ended = _time.GetNow() - Lifetime;
-        return _transactions.Run(db => db.SignIns.Where(row => row.At <= ended).ExecuteDeleteAsync(), cancel);
+        var cutoff = _time.GetNow() - Lifetime;
+        return _transactions.Run(db => db.SignIns.Where(row => row.At <= cutoff).ExecuteDeleteAsync(), cancel);
     }
 
     /// <summary>Queries an account's valid sign-ins. A blocked account has none.</summary>
     internal IQueryable<SignInRow> QueryActive(InterviewDb db, Guid account)
     {
-        var ended = _time.GetNow() - Lifetime;
+        var cutoff = _time.GetNow() - Lifetime;
         return db.SignIns
-            .Where(row => row.AccountId == account && row.At > ended)
+            .Where(row => row.AccountId == account && row.At > cutoff)
             .Where(row => db.Accounts.Any(
                 owner => owner.Id == account && owner.SecurityStamp == row.Stamp && owner.BlockedAt == null));
     }

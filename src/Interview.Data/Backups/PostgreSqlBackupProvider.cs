@@ -23,6 +23,9 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
         END $$
         """;
 
+    /// <summary>The line that ends the rows of a <c>COPY</c> statement.</summary>
+    private const string EndOfCopyData = @"\.";
+
     /// <summary>Discards everything written to it.</summary>
     private static readonly string NullDevice = OperatingSystem.IsWindows() ? "NUL" : "/dev/null";
 
@@ -36,6 +39,8 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
     {
         await _programs.Run(
             "pg_dump", ["--format=custom", "--no-owner", "--no-privileges", $"--file={copy}"], cancel);
+
+        // Converting the backup to a script, which is discarded, verifies the whole file.
         await _programs.Run("pg_restore", [$"--file={NullDevice}", copy], cancel);
     }
 
@@ -96,7 +101,7 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
         var rows = File.ReadLines(script)
             .SkipWhile(line => !StartsMigrationRows(line))
             .Skip(1)
-            .TakeWhile(line => line != @"\.")
+            .TakeWhile(line => line != EndOfCopyData)
             .Select(line => line.Split('\t')[0])
             .ToList();
         if (rows.Count == 0)

@@ -40,18 +40,18 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
             Directory.CreateDirectory(folder);
         }
 
-        var next = file.Path + ".part";
+        var newFile = file.Path + ".part";
         try
         {
-            PrivateFile.Create(next);
-            Copy(BuildUnpooledConnectionString(copy), next);
-            var data = await Check(next, copy, cancel);
-            Replace(next);
+            PrivateFile.Create(newFile);
+            Copy(BuildUnpooledConnectionString(copy), newFile);
+            var data = await Check(newFile, copy, cancel);
+            Replace(newFile);
             return data;
         }
         finally
         {
-            File.Delete(next);
+            File.Delete(newFile);
         }
     }
 
@@ -93,7 +93,7 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
         return await command.ExecuteScalarAsync(cancel) is "ok";
     }
 
-    private void Replace(string next)
+    private void Replace(string newFile)
     {
         // These belong to the old database, and exist only if it wasn't closed cleanly.
         File.Delete(file.Path + "-wal");
@@ -101,11 +101,11 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
         if (File.Exists(file.Path))
         {
             var time = DateTimeOffset.UtcNow.ToString("yyyyMMdd-HHmmss", CultureInfo.InvariantCulture);
-            File.Replace(next, file.Path, $"{file.Path}.{time}");
+            File.Replace(newFile, file.Path, $"{file.Path}.{time}");
         }
         else
         {
-            File.Move(next, file.Path);
+            File.Move(newFile, file.Path);
         }
     }
 

@@ -3,7 +3,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Bookmarks;
 
-/// <summary>Read marks among a plan's completed tasks. Through data format 3, plans stored them only there.</summary>
+/// <summary>
+/// Finds and removes the read marks among a plan's completed tasks. Through data format 3, plans stored them only
+/// there.
+/// </summary>
 internal static class PlanReadMarks
 {
     /// <summary>Returns the guide or scenario that a completed plan task refers to, or null.</summary>

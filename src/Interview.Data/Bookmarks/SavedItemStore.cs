@@ -27,13 +27,13 @@ public sealed class SavedItemStore : IDisposable
     private readonly LearnerStates _states;
     private readonly TimeProvider _time;
 
-    private readonly Func<InterviewDb, Guid, string, Task<SavedItem?>> _find = EF.CompileAsyncQuery(
+    private readonly Func<InterviewDb, Guid, string, Task<SavedItem?>> _findQuery = EF.CompileAsyncQuery(
         (InterviewDb db, Guid user, string item) => db.KeptItems
             .Where(row => row.UserId == user && row.Item == item)
             .Select(row => new SavedItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null))
             .FirstOrDefault());
 
-    private readonly Func<InterviewDb, Guid, IAsyncEnumerable<SavedItem>> _all = EF.CompileAsyncQuery(
+    private readonly Func<InterviewDb, Guid, IAsyncEnumerable<SavedItem>> _listQuery = EF.CompileAsyncQuery(
         (InterviewDb db, Guid user) => db.KeptItems
             .Where(row => row.UserId == user)
             .OrderByDescending(row => row.ChangedAt)
@@ -101,7 +101,7 @@ public sealed class SavedItemStore : IDisposable
     /// <summary>
     /// Returns a learner's bookmark, read mark, and note status for an item, or null if there's none.
     /// </summary>
-    public Task<SavedItem?> Find(Guid user, string item) => _queries.Run(db => _find(db, user, item));
+    public Task<SavedItem?> Find(Guid user, string item) => _queries.Run(db => _findQuery(db, user, item));
 
     /// <summary>Returns a learner's notes on the given items, keyed by item.</summary>
     public async Task<IReadOnlyDictionary<string, string>> GetNotes(
@@ -225,7 +225,7 @@ public sealed class SavedItemStore : IDisposable
     }
 
     private async Task<ImmutableArray<SavedItem>> ListStored(Guid user, CancellationToken cancel) =>
-        [.. await _queries.Run(async db => await _all(db, user).ToListAsync(cancel))];
+        [.. await _queries.Run(async db => await _listQuery(db, user).ToListAsync(cancel))];
 
     private async Task<int> Change(
         InterviewDb db, Guid user, IReadOnlyCollection<string> items, Action<UpdateSettersBuilder<KeptItemRow>> change)

@@ -85,25 +85,25 @@ public sealed partial class SessionCode
     private static async Task SaveVerdict(InterviewDb db, AttemptRow judged, Verdict verdict)
     {
         await db.LockSession(judged.SessionId!.Value);
-        var same = QueryPending(db, judged.SessionId.Value)
+        var unchangedAnswers = QueryPending(db, judged.SessionId.Value)
             .Where(row => row.Place == judged.Place && row.Response == judged.Response);
-        var rows = await same.ToListAsync();
-        await same.ExecuteDeleteAsync();
+        var rows = await unchangedAnswers.ToListAsync();
+        await unchangedAnswers.ExecuteDeleteAsync();
         var item = db.SessionItems.Where(row => row.SessionId == judged.SessionId && row.Place == judged.Place);
-        string? fallback = null;
+        string? passingCode = null;
         if (verdict != Verdict.Holds)
         {
-            fallback = await item.Select(row => row.PassingCode).SingleOrDefaultAsync();
+            passingCode = await item.Select(row => row.PassingCode).SingleOrDefaultAsync();
         }
 
-        var countedVerdict = fallback is null ? verdict : Verdict.Holds;
-        var failedCode = fallback is null ? null : judged.Response;
+        var countedVerdict = passingCode is null ? verdict : Verdict.Holds;
+        var failedCode = passingCode is null ? null : judged.Response;
         foreach (var row in rows)
         {
             await item.ExecuteUpdateAsync(items => items.SetProperty(itemRow => itemRow.FailedCode, failedCode));
             await AttemptLog.Add(db, row with
             {
-                Response = fallback ?? row.Response,
+                Response = passingCode ?? row.Response,
                 Score = CodeQuestion.ScoreOf(countedVerdict) ?? 0,
                 Verdict = countedVerdict.Word(),
             });

@@ -24,9 +24,12 @@ internal static class RoundHistory
         IEnumerable<OtherRound> rounds,
         IEnumerable<SeenCurveball> seen)
     {
-        var inRounds = rounds.Count(other => bank.Scripts.FindMock(slug, other.Snapshot) is { } mock
-            && other.Answered.Select(mock.FindPrompt).Any(asked => Matches(asked?.Question, asked?.Run)));
-        return inRounds + seen.Count(asked => asked.Mock == slug && Matches(asked.Question, asked.Run));
+        var inRounds = rounds.Count(WasShownIn);
+        var inShortInterviews = seen.Count(asked => asked.Mock == slug && Matches(asked.Question, asked.Run));
+        return inRounds + inShortInterviews;
+
+        bool WasShownIn(OtherRound other) => bank.Scripts.FindMock(slug, other.Snapshot) is { } mock
+            && other.Answered.Select(mock.FindPrompt).Any(asked => Matches(asked?.Question, asked?.Run));
 
         bool Matches(string? question, string? run) =>
             question == prompt.Question || (run is not null && run == prompt.Run);
@@ -55,6 +58,7 @@ internal static class RoundHistory
     public static bool IsRepeated(Round round) => round.HasCue(new Cue(CueKind.Repeated));
 
     /// <summary>In how many rounds the candidate had seen a curveball when this round threw it.</summary>
+    /// <remarks><see cref="Announce"/> stores the count as the cue's second number, its option.</remarks>
     public static int GetTimesSeen(Round round, int curveball) =>
         round.GetLines(CueKind.Repeated).FirstOrDefault(line => line.Cue!.Number == curveball)?.Cue!.Option ?? 0;
 

@@ -22,9 +22,9 @@ internal sealed record RuleFindings(
         ImmutableArray<CurveballAnswer> curveballs =
             [.. round.ListAsked(CueKind.Curveball).Select(number => GetCurveballAnswer(round, number))];
         var points = from point in round.Script.Points
-                     let heard = FindEvidence(round, point) ?? FindInCurveballs(point, curveballs)
-                     where heard is not null
-                     select KeyValuePair.Create(GetPosition(point), heard);
+                     let evidence = FindEvidence(round, point) ?? FindInCurveballs(point, curveballs)
+                     where evidence is not null
+                     select KeyValuePair.Create(GetPosition(point), evidence);
         return new RuleFindings(points.ToDictionary(), [.. ListOpenFlags(round)], curveballs);
     }
 
@@ -33,7 +33,7 @@ internal sealed record RuleFindings(
     /// <summary>The evidence for a point: the first unprompted statement, or else the first prompted one.</summary>
     public static MatchedQuote? FindEvidence(Round round, RubricPoint point)
     {
-        var asked = FindQuestionAbout(round, point);
+        var question = FindQuestionAbout(round, point);
         var lines = round.Lines.Where(line => line.IsCandidates);
         var documents = round.Written;
 
@@ -47,14 +47,14 @@ internal sealed record RuleFindings(
         var spoken = from line in lines
                      where line.Stated.Length >= MinWords || line.RepliesTo is not null
                      where IsHeard(line.Stated)
-                     select new MatchedQuote(line, ExtractQuote(point.Heard, line.Stated), IsHelped(line, asked));
+                     select new MatchedQuote(line, ExtractQuote(point.Heard, line.Stated), IsHelped(line, question));
         var written = from document in documents
                       from sentence in document.Sentences
                       where sentence.Length >= MinWords && IsHeard(sentence)
-                      select new MatchedQuote(Line: null, sentence.Text, IsHelped: asked is not null);
+                      select new MatchedQuote(Line: null, sentence.Text, IsHelped: question is not null);
         return spoken
             .Concat(written)
-            .Concat(FindInEstimates(round, point, asked))
+            .Concat(FindInEstimates(round, point, question))
             .Concat(FindInQuestions(round, point))
             .MinBy(quote => quote.IsHelped);
 
@@ -106,11 +106,11 @@ internal sealed record RuleFindings(
     private static TranscriptLine? FindQuestionAbout(Round round, RubricPoint point) => round
         .GetLines(CueKind.Point, CueKind.LastPoint).FirstOrDefault(line => line.Cue!.About == $"{GetPosition(point)}");
 
-    private static bool IsHelped(TranscriptLine line, TranscriptLine? asked) => line.Number > asked?.Number
+    private static bool IsHelped(TranscriptLine line, TranscriptLine? question) => line.Number > question?.Number
         || line.RepliesTo?.Cue!.Move is CueKind.Flag or CueKind.Easier or CueKind.Then or CueKind.Number;
 
     /// <summary>Matches once all of a point's numbers have been stated. The last one completes it.</summary>
-    private static IEnumerable<MatchedQuote> FindInEstimates(Round round, RubricPoint point, TranscriptLine? asked)
+    private static IEnumerable<MatchedQuote> FindInEstimates(Round round, RubricPoint point, TranscriptLine? question)
     {
         var sentences = ListSentences(round);
         var found = point.Numbers
@@ -122,7 +122,7 @@ internal sealed record RuleFindings(
         {
             var line = found.Select(entry => entry.Line).MaxBy(transcriptLine => transcriptLine?.Number);
             var quote = string.Join(' ', found.Select(entry => entry.Sentence.Text).Distinct(StringComparer.Ordinal));
-            var isHelped = line is null ? asked is not null : IsHelped(line, asked);
+            var isHelped = line is null ? question is not null : IsHelped(line, question);
             yield return new MatchedQuote(line, quote, isHelped);
         }
     }
@@ -156,23 +156,23 @@ internal sealed record RuleFindings(
     /// <summary>A point such as "Says what it costs" must be met in at least half of the curveballs.</summary>
     private static MatchedQuote? FindInCurveballs(RubricPoint point, ImmutableArray<CurveballAnswer> curveballs)
     {
-        var heard = curveballs.Select(answer => point.Curveballs switch
+        var evidence = curveballs.Select(answer => point.Curveballs switch
         {
             CurveballPart.Cause => answer.Cause,
             CurveballPart.Fix => answer.Fix,
             CurveballPart.Price => answer.Price,
             _ => null,
         }).OfType<MatchedQuote>().ToList();
-        return heard.Count * 2 >= curveballs.Length ? heard.FirstOrDefault() : null;
+        return evidence.Count * 2 >= curveballs.Length ? evidence.FirstOrDefault() : null;
     }
 
     private static IEnumerable<OpenFlag> ListOpenFlags(Round round) =>
-        from asked in round.GetLines(CueKind.Flag).DistinctBy(line => line.Cue!.Number)
-        let flag = round.Script.Flags.ElementAtOrDefault(asked.Cue!.Number)
-        let statement = round.Lines.LastOrDefault(line => line.IsCandidates && line.Number < asked.Number)
-        where flag is not null && statement is not null && !WasRetracted(round, flag, asked.Cue!)
+        from challenge in round.GetLines(CueKind.Flag).DistinctBy(line => line.Cue!.Number)
+        let flag = round.Script.Flags.ElementAtOrDefault(challenge.Cue!.Number)
+        let statement = round.Lines.LastOrDefault(line => line.IsCandidates && line.Number < challenge.Number)
+        where flag is not null && statement is not null && !WasRetracted(round, flag, challenge.Cue!)
         select new OpenFlag(
-            asked.Cue!.Number,
+            challenge.Cue!.Number,
             flag,
             new MatchedQuote(statement, ExtractQuote(flag.Heard, statement.Stated), IsHelped: false));
 

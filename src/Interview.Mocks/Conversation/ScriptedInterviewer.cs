@@ -14,7 +14,7 @@ internal static class ScriptedInterviewer
     /// <summary>
     /// What the interviewer says now: a reply if the candidate is waiting for one, otherwise whatever is due.
     /// </summary>
-    /// <param name="idle">For how long the candidate hasn't typed, drawn, or spoken.</param>
+    /// <param name="idle">The time since the candidate last typed, drew, or spoke.</param>
     public static NewMockEvent[] TakeTurn(Round round, DateTimeOffset now, TimeSpan idle)
     {
         if (round.Session is not { IsAlone: true, IsStarted: true, IsEnded: false })

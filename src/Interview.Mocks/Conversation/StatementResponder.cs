@@ -142,7 +142,7 @@ internal static class StatementResponder
             "Then I missed it. Point to it in the review.");
     }
 
-    /// <summary>Answers a list of keywords. It asks once for each question, and then moves on.</summary>
+    /// <summary>Asks for a sentence instead of a list of keywords, once per question, and then moves on.</summary>
     private static NewMockEvent[]? AskForSentence(Round round, Utterance message)
     {
         var isCalculation = message.Length <= message.Numbers.Length * MaxWordsPerNumber
@@ -192,7 +192,7 @@ internal static class StatementResponder
         var open = round.Open?.Cue;
         if (open is not null && Insists(round, open, message))
         {
-            return LetGo(round, message);
+            return DropObjection(round, message);
         }
 
         return open?.Move switch
@@ -206,7 +206,7 @@ internal static class StatementResponder
         };
     }
 
-    private static NewMockEvent[] LetGo(Round round, Utterance message)
+    private static NewMockEvent[] DropObjection(Round round, Utterance message)
     {
         var words =
             round.PickLeastUsed("Let's keep that in mind.", "We may come back to that.", "I'll make a note of it.");
@@ -243,6 +243,7 @@ internal static class StatementResponder
         return [new Cue(CueKind.Wait).Say()];
     }
 
+    /// <summary>Whether the candidate stands by a red flag or an estimate that the interviewer challenged.</summary>
     private static bool Insists(Round round, Cue open, Utterance message) => open.Move switch
     {
         CueKind.Flag => round.Script.Flags.ElementAtOrDefault(open.Number)?.Unless.AreIn(message) == false,

@@ -7,12 +7,12 @@ namespace Interview.Mocks.Conversation;
 /// <summary>Announces the time. Each reminder is given once, and the candidate moves on when ready.</summary>
 internal static class TimeReminders
 {
-    private const string Late = "late";
+    private const string BehindScheduleSubject = "late";
 
     /// <summary>Before this share of the round has passed, the interviewer still calls it halfway.</summary>
     private const double MaxHalfwayShare = 0.6;
 
-    private static readonly string[] Numbers =
+    private static readonly string[] NumberWords =
         ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
 
     /// <summary>Nothing new starts in these final minutes.</summary>
@@ -77,7 +77,7 @@ internal static class TimeReminders
             var missing = round.Mock.IsDesign ? "design" : "answer";
             return SayOnce(
                 round,
-                new Cue(CueKind.Time, Late),
+                new Cue(CueKind.Time, BehindScheduleSubject),
                 $"We have {FormatMinutes(left)} left, and no {missing} yet. Let's move on.");
         }
 
@@ -108,7 +108,7 @@ internal static class TimeReminders
             return "one minute";
         }
 
-        var number = Numbers.ElementAtOrDefault(minutes) ?? minutes.ToString(CultureInfo.InvariantCulture);
+        var number = NumberWords.ElementAtOrDefault(minutes) ?? minutes.ToString(CultureInfo.InvariantCulture);
         return $"{number} minutes";
     }
 }

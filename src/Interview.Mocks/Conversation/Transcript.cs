@@ -72,10 +72,12 @@ internal sealed class Transcript
                 or CueKind.Change => null,
             _ => Dive,
         };
-        var previous = _lines.FindLastIndex(earlier => earlier.Cue?.Move != CueKind.DesignRun);
-        if (_lines.ElementAtOrDefault(previous) is { IsCandidates: true } message)
+
+        // The interviewer's reply shows whether the candidate's last message was taken as a question or a remark.
+        var previousIndex = _lines.FindLastIndex(earlier => earlier.Cue?.Move != CueKind.DesignRun);
+        if (_lines.ElementAtOrDefault(previousIndex) is { IsCandidates: true } message)
         {
-            _lines[previous] = message with
+            _lines[previousIndex] = message with
             {
                 IsQuestion = line.Cue?.Move is CueKind.Answer or CueKind.Offer or CueKind.Pass,
                 IsRemark = line.Cue?.Move == CueKind.Remark,
@@ -131,8 +133,8 @@ internal sealed class Transcript
                 : (new Cue(CueKind.Dive, place.Number), _script.Dives[place.Number].Ask);
         }
 
-        var thrown = _lines.Count(line => line.Cue?.Move == CueKind.Curveball);
-        return (new Cue(CueKind.Curveball, place.Number), MockStageText.FormatCurveball(thrown, prompt.Question));
+        var earlierCount = _lines.Count(line => line.Cue?.Move == CueKind.Curveball);
+        return (new Cue(CueKind.Curveball, place.Number), MockStageText.FormatCurveball(earlierCount, prompt.Question));
     }
 
     private (Cue, string) DescribeAnswer(MockPlace place, MockPrompt prompt)

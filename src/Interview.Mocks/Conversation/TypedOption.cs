@@ -53,6 +53,7 @@ internal static class TypedOption
     }
 
     /// <summary>Reads "3", "option 3", or "the third one" as an index. Returns -1 for anything else.</summary>
+    /// <remarks>Number words are already digits here, so "the third one" arrives as "third" and "1".</remarks>
     private static int FindPosition(List<string> words) => words switch
     {
         [var ordinal, "1" or "option"] when Ordinals.Contains(ordinal) => Ordinals.IndexOf(ordinal),
@@ -62,7 +63,8 @@ internal static class TypedOption
         _ => -1,
     };
 
-    private static int ParseDigitAsIndex(string word) => word is [>= '1' and <= '9'] ? word[0] - '1' : -1;
+    private static int ParseDigitAsIndex(string word) =>
+        word.Length == 1 && char.IsBetween(word[0], '1', '9') ? word[0] - '1' : -1;
 
     private static string? FindOnly(CurveballChoice choice, Func<string, bool> matches) =>
         choice.Options.Where(matches).ToList() is [var only] ? only : null;

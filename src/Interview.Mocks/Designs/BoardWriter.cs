@@ -10,7 +10,7 @@ internal static class BoardWriter
 {
     private const int BoxWidth = 132;
     private const int BoxHeight = 66;
-    private const int Pitch = 220;
+    private const int BoxSpacing = 220;
 
     public static string Write(MockWorkload workload, Design design)
     {
@@ -32,8 +32,10 @@ internal static class BoardWriter
         }
 
         var boxes = design.Boxes.Select((box, index) =>
-            new { id = ids[box.Id], x = index * Pitch, y = 0, w = BoxWidth, h = BoxHeight, text = box.Name });
+            new { id = ids[box.Id], x = index * BoxSpacing, y = 0, w = BoxWidth, h = BoxHeight, text = box.Name });
         var arrows = design.Arrows.Select(arrow => new { from = ids[arrow.From], to = ids[arrow.To] });
+
+        // Confirm one step's proposals at a time, until the setup is complete.
         while (true)
         {
             var json = JsonSerializer.Serialize(new { boxes, arrows, run });

@@ -20,7 +20,7 @@ internal static class ConfirmedDesign
             .Select(pair => pair.Box);
     }
 
-    /// <summary>The scenarios that the confirmed paths invite. A new box off those paths doesn't matter.</summary>
+    /// <summary>The scenarios to ask about on the confirmed paths. A new box off those paths doesn't matter.</summary>
     public static IEnumerable<(string Scenario, DesignBox Box)> ListQuestions(Round round)
     {
         if (round.Design is null || ListAnswered(round, SetupStep.Paths).Contains(false))
@@ -47,7 +47,7 @@ internal static class ConfirmedDesign
 
         return round.Mock.Workload!.Worked.Boxes
             .Where(box => box.Kind is BoxKind.Cdn or BoxKind.Cache or BoxKind.Queue or BoxKind.Objects)
-            .Where(box => drawn.All(own => own.Kind != box.Kind && own.Kind != BoxKind.Other));
+            .Where(box => drawn.All(drawnBox => drawnBox.Kind != box.Kind && drawnBox.Kind != BoxKind.Other));
     }
 
     /// <summary>Names the missing kinds and flows, but not parts: a box of another kind may do a part's job.</summary>

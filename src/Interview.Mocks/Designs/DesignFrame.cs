@@ -71,7 +71,7 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
         _ => "managed",
     };
 
-    /// <summary>Gives the end of the range that settles the matter, or both ends if neither does.</summary>
+    /// <summary>Shows the best case if even that overloads, the worst case if even that fits, or else both.</summary>
     private static string FormatLoad(BoxResult result)
     {
         var best = result.Best.Utilization;
@@ -121,17 +121,18 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
             return "Fails";
         }
 
-        var isOpen = findings.Exists(finding =>
+        var isUndecided = findings.Exists(finding =>
             finding.Check is DesignCheck.Paths || finding.Check == check || finding.Rule == DesignRule.NotSized);
         var utilization = model.AtPeak.Boxes.Max(result => (double?)result.Worst.Utilization);
-        return isOpen || utilization is null or > 1 ? "Can't tell" : "No fault";
+        return isUndecided || utilization is null or > 1 ? "Can't tell" : "No fault";
     }
 
     /// <summary>The steps that lead to the headline's fault, as pairs of indexes into the boxes.</summary>
     private IEnumerable<int[]> ListFailingArrows(List<DesignBox> boxes) =>
         from fault in _findings.Where(finding => finding.IsFault).Take(1)
         from path in model.Paths
-        from step in path.Stops.Zip(path.Stops.Skip(1)).Take(path.Stops.FindIndex(box => box == fault.Box))
+        let stepsToFault = path.Stops.FindIndex(box => box == fault.Box)
+        from step in path.Stops.Zip(path.Stops.Skip(1)).Take(stepsToFault)
         select new[] { boxes.IndexOf(step.First), boxes.IndexOf(step.Second) };
 
     private string DescribeCapacity()
@@ -157,8 +158,8 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
     {
         if (_run.Boxes.FirstOrDefault(result => result.Box == box) is not { } result)
         {
-            var scales = box.Kind != BoxKind.Other && model.Paths.Any(path => path.Stops.Contains(box));
-            var note = scales && !box.HasMachines ? "assumed to scale" : "not judged";
+            var isKnownKindOnPath = box.Kind != BoxKind.Other && model.Paths.Any(path => path.Stops.Contains(box));
+            var note = isKnownKindOnPath && !box.HasMachines ? "assumed to scale" : "not judged";
             return new(box.Name, box.Kind == BoxKind.Client ? null : note);
         }
 

@@ -12,7 +12,7 @@ internal static class DesignLayout
     private const int MaxBoxes = 15;
 
     private const int MaxArrowsToUntangle = 30;
-    private const int Attempts = 3;
+    private const int PlacementAttempts = 3;
 
     public static List<DesignBox> ListBoxes(DesignModel model)
     {
@@ -28,9 +28,7 @@ internal static class DesignLayout
             .Distinct()
             .ToList();
         var diagram = new MockDiagram(
-            [.. boxes.Select(box => new DiagramPart("", box.Kind == BoxKind.Client ? PartShape.Client : default, []))],
-            [.. arrows.Select(arrow => new DiagramArrow(arrow.From, arrow.To, false, false, [new(0, "", false)]))],
-            Steps: []);
+            [.. boxes.Select(ToPart)], [.. arrows.Select(arrow => ToArrow(arrow.From, arrow.To))], Steps: []);
         return JsonSerializer.Serialize(new
         {
             arrows = arrows.Select(arrow => new[] { arrow.From, arrow.To }),
@@ -41,6 +39,12 @@ internal static class DesignLayout
         int IndexOf(string id) => boxes.IndexOf(model.Design.Resolve(id));
     }
 
+    private static DiagramPart ToPart(DesignBox box) =>
+        new(Name: "", box.Kind == BoxKind.Client ? PartShape.Client : default, Mentions: []);
+
+    private static DiagramArrow ToArrow(int from, int to) =>
+        new(from, to, IsDashed: false, IsTwoWay: false, [new(Step: 0, Words: "", IsBroken: false)]);
+
     private static IEnumerable<int[]> Place(MockDiagram diagram, DiagramViewport screen)
     {
         var isTooLarge = diagram.Parts.Length > MaxArrowsToUntangle || diagram.Arrows.Length > MaxArrowsToUntangle;
@@ -49,7 +53,7 @@ internal static class DesignLayout
             return diagram.Parts.Select((_, index) => new[] { index % screen.Columns, index / screen.Columns });
         }
 
-        var best = Enumerable.Range(0, Attempts)
+        var best = Enumerable.Range(0, PlacementAttempts)
             .Select(seed => GridPlacer.Place(diagram, screen, seed))
             .MinBy(placement => placement.Cost);
         return best.Cells.Select(cell => new[] { cell.X, cell.Y });

@@ -91,9 +91,9 @@ internal static class DesignText
             return DescribeFault(model, fault);
         }
 
-        if (model.Findings.FirstOrDefault() is { } open)
+        if (model.Findings.FirstOrDefault() is { } finding)
         {
-            return Describe(open);
+            return Describe(finding);
         }
 
         return model.AtPeak.Boxes.MaxBy(result => result.Worst.Utilization) is { } busiest
@@ -116,7 +116,7 @@ internal static class DesignText
         return [$"{Prose.FormatList(names, "is", "are")} on no path, and not judged."];
     }
 
-    /// <summary>Words one of <see cref="DesignModel.Questions"/>.</summary>
+    /// <summary>Returns the wording for one of <see cref="DesignModel.Questions"/>.</summary>
     public static string Ask(string scenario, string box) => scenario switch
     {
         "failover-loss" => $"Suppose the leader of {box} dies. Is a saved write lost?",
@@ -164,22 +164,22 @@ internal static class DesignText
             return Describe(fault);
         }
 
-        var result = model.Run(fault.Conditions).Boxes.First(each => each.Box == fault.Box);
+        var result = model.Run(fault.Conditions).Boxes.First(boxResult => boxResult.Box == fault.Box);
         return NeedText.DescribeOverload(result);
     }
 
     /// <summary>A box without a size isn't judged, but the user can still learn what it needs.</summary>
-    private static string DescribeOpenPoint(DesignModel model, DesignFinding open, Conditions conditions)
+    private static string DescribeOpenPoint(DesignModel model, DesignFinding finding, Conditions conditions)
     {
-        if (open.Rule != DesignRule.NotSized)
+        if (finding.Rule != DesignRule.NotSized)
         {
-            return Describe(open);
+            return Describe(finding);
         }
 
         var largest = model.Run(conditions).Boxes.Where(NeedText.IsUnsized).MaxBy(result => result.Worst.Need)!;
         if (largest.Worst.Need == 1)
         {
-            return Describe(open);
+            return Describe(finding);
         }
 
         return largest.Worst.Utilization > 1

@@ -17,17 +17,17 @@ internal sealed class DesignWidget(
     private const decimal MinTraffic = 0.05m;
     private const decimal MaxTraffic = 100;
 
-    private static readonly double[] Multiples = [0.05, 0.1, 0.2, 0.5, 1, 1.5, 2, 3, 5, 10, 20, 50, 100];
-    private static readonly double[] Counts =
+    private static readonly double[] TrafficStops = [0.05, 0.1, 0.2, 0.5, 1, 1.5, 2, 3, 5, 10, 20, 50, 100];
+    private static readonly double[] CountStops =
         [0, 1, 2, 3, 4, 5, 6, 8, 12, 16, 24, 32, 48, 64, 100, 200, 500, 1000, 2000, 5000];
 
     private static readonly WidgetControl[] Controls =
     [
-        CreateSlider("traffic", "Traffic", "1× is the peak", Multiples, hue: 0),
+        CreateSlider("traffic", "Traffic", "1× is the peak", TrafficStops, hue: 0),
         CreateChoice("down", "Take down", ["nothing", "machine", "zone"]),
-        CreateSlider("shards", "Shards", "split the data", Counts, hue: 1) with { ZeroLabel = "Managed" },
+        CreateSlider("shards", "Shards", "split the data", CountStops, hue: 1) with { ZeroLabel = "Managed" },
         CreateSlider("copies", "Copies", "of each shard", [0, 1, 2, 3, 4, 5, 6], hue: 2) with { ZeroLabel = "Any" },
-        CreateSlider("machines", "Machines", "share the load", Counts, hue: 2) with { ZeroLabel = "Auto" },
+        CreateSlider("machines", "Machines", "share the load", CountStops, hue: 2) with { ZeroLabel = "Auto" },
     ];
 
     /// <summary>Lays out the widget.</summary>
@@ -73,19 +73,19 @@ internal sealed class DesignWidget(
             new($"shards.{box.Id}", box.Kind == BoxKind.Service ? null : $"{box.Shards ?? 0}"),
             new($"copies.{box.Id}", $"{box.Copies ?? 0}"),
         });
-        var canonical = UrlQuery.Append(
+        var canonicalQuery = UrlQuery.Append(
             FormattableString.Invariant($"?traffic={traffic}&down={down}&{DesignFrame.Select(selected)}"),
             sizes.Append(new("choice", design.Choice)));
-        return new DesignFrame(model, conditions, selected).Create(canonical[1..]);
+        return new DesignFrame(model, conditions, selected).Create(canonicalQuery[1..]);
     }
 
     private static DesignBox Resize(DesignBox box, ILookup<string, string> values)
     {
-        var shards = Read("shards", "shards", box.Shards);
+        var shards = Read(name: "shards", slider: "shards", box.Shards);
         return box with
         {
             Shards = shards,
-            Copies = Read("copies", box.Kind == BoxKind.Service ? "machines" : "copies", box.Copies),
+            Copies = Read(name: "copies", slider: box.Kind == BoxKind.Service ? "machines" : "copies", box.Copies),
             IsSizedByDrawing = box.IsSizedByDrawing && shards == box.Shards,
         };
 
@@ -104,8 +104,8 @@ internal sealed class DesignWidget(
     private static WidgetControl CreateSlider(string name, string label, string note, double[] stops, int hue)
     {
         Parameter range = name == "traffic"
-            ? new DecimalNumber(name, label, note, "×", MinTraffic, MaxTraffic, 1)
-            : new WholeNumber(name, label, note, "", 0, DrawnDesign.MaxCount, 0);
+            ? new DecimalNumber(name, label, note, Unit: "×", MinTraffic, MaxTraffic, Default: 1)
+            : new WholeNumber(name, label, note, Unit: "", Min: 0, Max: DrawnDesign.MaxCount, Default: 0);
         var values = stops.Select(stop => stop.ToString(CultureInfo.InvariantCulture));
         return new(range, label, [.. values]) { Note = note, Hue = hue };
     }

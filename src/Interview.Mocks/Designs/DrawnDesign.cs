@@ -40,8 +40,11 @@ internal sealed class DrawnDesign
         }
 
         Model = new DesignModel(workload.Workload, capacities, design);
-        _proposals.AddRange(SizedBoxes.Select(box => new Proposal(
-            SetupStep.Counts, $"sized.{box.Id}", $"{box.Kind} {boxes.Count(other => other.SameAs == box.Id)}")));
+        foreach (var sizedBox in SizedBoxes)
+        {
+            var groupedCount = boxes.Count(other => other.SameAs == sizedBox.Id);
+            _proposals.Add(new Proposal(SetupStep.Counts, $"sized.{sizedBox.Id}", $"{sizedBox.Kind} {groupedCount}"));
+        }
     }
 
     /// <summary>The design under its workload. Show its findings only if <see cref="HasResult"/>.</summary>
@@ -183,7 +186,7 @@ internal sealed class DrawnDesign
         return chosen.SameAs ?? chosen.Id;
     }
 
-    /// <summary>Takes today's proposal, and repeats the changes that the candidate made to the one they saw.</summary>
+    /// <summary>Takes the current proposal, and repeats the candidate's changes to the one that they saw.</summary>
     private List<string> ReadPath(Design design, Flow flow, PathProposer proposer)
     {
         var home = ReadHome(design, flow, proposer.ProposeHome());
@@ -191,16 +194,18 @@ internal sealed class DrawnDesign
         var proposal = new Proposal(SetupStep.Paths, $"proposed-path.{flow.Id}", string.Join(' ', path));
         _proposals.Add(proposal);
 
-        var seen = GetIds(proposal.Field).SkipLast(1).ToHashSet(StringComparer.Ordinal);
+        // The stored proposal ends with its home, which is chosen separately.
+        var shownIds = GetIds(proposal.Field).SkipLast(1).ToHashSet(StringComparer.Ordinal);
         var chosenIds = GetIds($"path.{flow.Id}").ToHashSet(StringComparer.Ordinal);
-        path.RemoveAll(id => id != home && seen.Contains(id) && !chosenIds.Contains(id));
-        foreach (var box in design.Boxes.Where(box => chosenIds.Contains(box.Id) && !seen.Contains(box.Id)))
+        path.RemoveAll(id => id != home && shownIds.Contains(id) && !chosenIds.Contains(id));
+        foreach (var box in design.Boxes.Where(box => chosenIds.Contains(box.Id) && !shownIds.Contains(box.Id)))
         {
             if (path.Count is > 0 and <= MaxStops && !path.Contains(box.Id))
             {
-                var callee = path.FindIndex(id => id == home || design.Arrows.Contains((box.Id, id)));
-                var caller = path[..callee].FindLastIndex(id => design.Arrows.Contains((id, box.Id)));
-                path.Insert(caller < 0 ? callee : caller + 1, box.Id);
+                // An added box goes right after its caller, or else right before its callee or the home.
+                var calleeIndex = path.FindIndex(id => id == home || design.Arrows.Contains((box.Id, id)));
+                var callerIndex = path[..calleeIndex].FindLastIndex(id => design.Arrows.Contains((id, box.Id)));
+                path.Insert(callerIndex < 0 ? calleeIndex : callerIndex + 1, box.Id);
             }
         }
 

@@ -10,6 +10,9 @@ internal static partial class KindProposer
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
     private const int MaxNameLength = 40;
 
+    /// <summary>A drawing is small if at most this many of its boxes have machines.</summary>
+    private const int MaxBoxesInSmallDrawing = 2;
+
     public static List<DesignBox> Propose(Whiteboard board)
     {
         var callers = board.Arrows.Select(arrow => arrow.From.Id).ToHashSet(StringComparer.Ordinal);
@@ -66,9 +69,10 @@ internal static partial class KindProposer
             return true;
         }
 
-        return PlainDatabase.IsMatch(box.Name) && boxes.Count(other => other.HasMachines) <= 2;
+        return PlainDatabase.IsMatch(box.Name) && boxes.Count(other => other.HasMachines) <= MaxBoxesInSmallDrawing;
     }
 
+    /// <summary>A key that's the same for numbered boxes of one kind, such as "API 1" and "API 2".</summary>
     private static (BoxKind, string) GetFleet(DesignBox box) => (box.Kind, Numbering.Replace(box.Name, "#"));
 
     /// <summary>"Senders" sounds like a client, but a box between a queue and a store is a service.</summary>

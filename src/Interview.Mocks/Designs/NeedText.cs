@@ -6,7 +6,9 @@ namespace Interview.Mocks.Designs;
 /// <summary>Says how many shards or machines a box needs.</summary>
 internal static class NeedText
 {
-    /// <summary>Says what the drawing's neediest box needs, or returns null if one of each could do.</summary>
+    /// <summary>
+    /// Says what an overloaded box needs, or else the largest unsized one. Null if one shard or machine could do.
+    /// </summary>
     public static string? FindLargestNeed(DesignModel model)
     {
         if (model.AtPeak.Findings.FirstOrDefault(finding => finding.IsOverload) is { } overload)

@@ -23,12 +23,15 @@ internal sealed class PathProposer(MockWorkload workload, Design design, Flow fl
 
     private FlowHints Hints => workload.Hints[flow];
 
-    /// <summary>A read goes where its data was written. A side flow needs a fitting label, or an only store.</summary>
+    /// <summary>
+    /// Proposes the box where the flow ends. A read goes where its data was written. Any other flow after the first
+    /// needs a matching label, unless only one box qualifies.
+    /// </summary>
     public string? ProposeHome()
     {
-        if (design.Paths.GetValueOrDefault(flow.Reads ?? "") is [.., var written])
+        if (design.Paths.GetValueOrDefault(flow.Reads ?? "") is [.., var writeHome])
         {
-            return written;
+            return writeHome;
         }
 
         var candidates = design.Boxes
@@ -52,14 +55,14 @@ internal sealed class PathProposer(MockWorkload workload, Design design, Flow fl
     {
         var hasClient = design.Boxes.Any(box => box.Kind == BoxKind.Client);
         var previous = new Dictionary<string, string?>(StringComparer.Ordinal);
-        var open = new PriorityQueue<(string Id, string? From), double>(design.Boxes
-            .Where(box => box.SameAs is null && box.Id != home && CanStart(box, hasClient))
-            .Select(box => ((box.Id, (string?)null), GetCost(box.Id))));
-        while (!previous.ContainsKey(home) && open.TryDequeue(out var step, out var cost))
+        var starts = design.Boxes.Where(box => box.SameAs is null && box.Id != home && CanStart(box, hasClient));
+        var queue = new PriorityQueue<(string Id, string? From), double>(
+            starts.Select(box => ((box.Id, (string?)null), GetCost(box.Id))));
+        while (!previous.ContainsKey(home) && queue.TryDequeue(out var step, out var cost))
         {
             if (previous.TryAdd(step.Id, step.From))
             {
-                open.EnqueueRange(ListSteps(step.Id).Select(next => ((next.Id, (string?)step.Id), cost + next.Cost)));
+                queue.EnqueueRange(ListSteps(step.Id).Select(next => ((next.Id, (string?)step.Id), cost + next.Cost)));
             }
         }
 

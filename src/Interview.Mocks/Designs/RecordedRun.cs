@@ -34,6 +34,7 @@ internal sealed record RecordedRun(string Result, string Unjudged)
     public static bool HasFailed(Round round) =>
         round.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue is { } cue && IsFailure(cue);
 
+    /// <summary>A run's cue holds the drawing's hash, followed by a tag if the run failed.</summary>
     public static bool IsFailure(Cue cue) => cue.Subjects is [_, FailureTag];
 
     /// <summary>Runs the stored drawing. If the result is the same, only the drawing's hash is recorded.</summary>

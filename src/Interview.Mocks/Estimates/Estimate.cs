@@ -50,9 +50,11 @@ internal sealed record Estimate(
     /// <returns>Null if no nearby words name a quantity.</returns>
     public bool? IsAbout(ExpectedNumber expected, MockScript script)
     {
-        var rivals = script.Numbers.Where(number => number.Unit == expected.Unit).ToList();
-        var closest = Array.Find([Suffix, Label, Clause], words => rivals.Exists(number => Names(words, number)));
+        var sameUnitNumbers = script.Numbers.Where(number => number.Unit == expected.Unit).ToList();
+        var closest = Array.Find([Suffix, Label, Clause], NamesAnyNumber);
         return closest is null ? null : Names(closest, expected);
+
+        bool NamesAnyNumber(Utterance text) => sameUnitNumbers.Exists(number => Names(text, number));
     }
 
     /// <summary>Its value in the expected number's unit, or null if it measures something else.</summary>
@@ -68,7 +70,7 @@ internal sealed record Estimate(
 
         if (Unit.Dimension == Dimension.Count)
         {
-            return Counts(expected, target.Period, isAnswer) ? Number.Value : null;
+            return IsCountOf(expected, target.Period, isAnswer) ? Number.Value : null;
         }
 
         // The sizing sheet shows every rate per second, even the data for a day.
@@ -87,7 +89,7 @@ internal sealed record Estimate(
         };
     }
 
-    private bool Counts(ExpectedNumber expected, string? period, bool isAnswer)
+    private bool IsCountOf(ExpectedNumber expected, string? period, bool isAnswer)
     {
         if (Unit.Period is not null)
         {

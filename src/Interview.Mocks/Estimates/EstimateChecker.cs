@@ -15,10 +15,10 @@ internal static class EstimateChecker
     /// <summary>The first sentence with the correct number, or null.</summary>
     public static EstimateAttempt? FindCorrect(Round round, ExpectedNumber expected)
     {
-        var wrong = new List<EstimateAttempt>();
+        var wrongAttempts = new List<EstimateAttempt>();
         foreach (var message in ListAttempts(round, expected).GroupBy(attempt => attempt.Source.Line?.Number))
         {
-            wrong.AddRange(message.Where(IsWrong));
+            wrongAttempts.AddRange(message.Where(IsWrong));
             if (message.FirstOrDefault(attempt => Matches(attempt.Value, expected) && !IsGuess(attempt)) is { } correct)
             {
                 return correct;
@@ -27,7 +27,8 @@ internal static class EstimateChecker
 
         return null;
 
-        bool IsGuess(EstimateAttempt attempt) => wrong
+        // An unnamed wrong value counts against a named attempt only if both are in the same sentence.
+        bool IsGuess(EstimateAttempt attempt) => wrongAttempts
             .Where(other => other.IsNamed || !attempt.IsNamed || other.Source.Sentence == attempt.Source.Sentence)
             .DistinctBy(other => other.Value)
             .Count() > MaxWrongValues;
@@ -57,7 +58,9 @@ internal static class EstimateChecker
         ? value >= expected.From && value <= expected.To
         : IsRoughlyBetween(value, expected.From, expected.To);
 
-    /// <summary>Whether it may be an input, a share, another of the script's numbers, or a fact of the mock.</summary>
+    /// <summary>
+    /// Whether an estimate may be an input, a share, another of the script's numbers, or a fact of the mock.
+    /// </summary>
     public static bool HasOtherMeaning(Estimate estimate, ExpectedNumber expected, MockScript script) =>
         estimate.IsOperand
         || estimate.IsAlternative
@@ -68,6 +71,7 @@ internal static class EstimateChecker
     private static bool MatchesAny(Estimate estimate, MockScript script) =>
         script.Numbers.Any(number => estimate.ConvertTo(number) is { } value && Matches(value, number));
 
+    /// <summary>Whether the expected number is for one machine or item, rather than a total.</summary>
     private static bool IsShare(ExpectedNumber expected) =>
         expected.Of.Split(' ').Any(word => word is "per" or "one" or "machine");
 

@@ -14,6 +14,12 @@ internal static partial class EstimateOutliers
     /// </summary>
     private const int MinQpsPerServer = 100;
 
+    /// <summary>How many of a script's first rates are taken as the incoming traffic.</summary>
+    private const int TrafficRateCount = 2;
+
+    /// <summary>How many times smaller than the expected unit an estimate's unit may be, such as GB for TB.</summary>
+    private const int MaxUnitRatio = 1000;
+
     /// <summary>Lists each outlier's subject and its text, such as "5,000 servers".</summary>
     public static IEnumerable<(string Subject, string Text)> Find(Utterance text, MockScript script) =>
         text.Sentences.SelectMany(sentence => FindFarOff(sentence, script).Concat(FindExcessServers(sentence, script)));
@@ -43,7 +49,7 @@ internal static partial class EstimateOutliers
         var name = Stems.Extract(expected.Of).Except(Stems.StopWords, StringComparer.Ordinal).Take(1);
         return name.All(estimate.Label.Stems.Concat(estimate.Suffix.Stems).Contains)
             && estimate.Unit.Period == EstimateUnit.FindPeriod(expected.Of)
-            && estimate.Unit.Factor * 1000 >= EstimateUnit.Parse(expected.Unit).Factor;
+            && estimate.Unit.Factor * MaxUnitRatio >= EstimateUnit.Parse(expected.Unit).Factor;
     }
 
     /// <summary>
@@ -72,7 +78,7 @@ internal static partial class EstimateOutliers
     {
         // A script begins with the traffic. Later rates count rows or messages within the system.
         var requests = script.Numbers.Where(number => number.Unit == "a second")
-            .Take(2)
+            .Take(TrafficRateCount)
             .Max(number => (double?)number.To) ?? double.PositiveInfinity;
         return script.StatedNumbers.Where(number => Machines.IsMatch(number.After))
             .Select(number => number.Value * FarOffFactor)

@@ -14,7 +14,10 @@ internal static partial class EstimateReader
     public static IEnumerable<Estimate> Read(Utterance sentence)
     {
         var text = sentence.Text[..Math.Min(sentence.Text.Length, MaxLength)];
-        text = ShortScale.Replace(WordJoint.Replace(text, " "), " ${initial}illion");
+
+        // Spell "writes_per_day" as "writes per day", and "5bn" as "5 billion".
+        text = WordJoint.Replace(text, " ");
+        text = ShortScale.Replace(text, " ${initial}illion");
         var isNearRate = PerSecond.IsMatch(text);
         return ClauseEnd.Split(text)
             .SelectMany(clause => ReadClause(new Utterance(clause)))

@@ -8,7 +8,7 @@ using OpenQuestion = Interview.Questions.Kinds.Open.OpenQuestion;
 
 namespace Interview.Mocks.Listening;
 
-/// <summary>Finds an answer's closest passage for each rubric point. It can't tell whether that's right.</summary>
+/// <summary>Finds an answer's closest passage for each rubric point, without judging whether it's correct.</summary>
 internal sealed class AnswerListener(QuestionBank bank, string answer)
 {
     /// <summary>More than anyone writes in an interview.</summary>
@@ -22,7 +22,9 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
 
     private HashSet<string> Words => field ??= Stems.SplitWords(answer).ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>Like <see cref="Suggest(OpenQuestion)"/>, with missing model sentences from the model answer.</summary>
+    /// <summary>
+    /// Like <see cref="Suggest(OpenQuestion)"/>, but a point without a model sentence gets one from the model answer.
+    /// </summary>
     public ImmutableArray<PointSuggestion> Compare(OpenQuestion question)
     {
         var models = new AnswerListener(bank, question.ModelAnswer.Plain).Suggest(question);
@@ -42,10 +44,10 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
                      where StageIds.GetQuestionId(mock, stage.Item) == question.Id
                          && stage.Item.Rubric.Select(point => point.Plain).SequenceEqual(rubric, StringComparer.Ordinal)
                      select (mock, stage.Index);
-        var (source, index) = stages.FirstOrDefault();
-        if (source is not null)
+        var (sourceMock, stageIndex) = stages.FirstOrDefault();
+        if (sourceMock is not null)
         {
-            return Suggest(source, index);
+            return Suggest(sourceMock, stageIndex);
         }
 
         var points = question.Rubric

@@ -15,6 +15,9 @@ internal sealed class Listener
     /// <summary>How many consecutive sentences can make a point together.</summary>
     private const int WindowSentences = 3;
 
+    /// <summary>A sentence reports a question if "ask" is among this many of its first words.</summary>
+    private const int ReportedQuestionWords = 4;
+
     private static readonly ConditionalWeakTable<MockScript, Listener> ByScript = [];
 
     private readonly ConditionalWeakTable<RubricPoint, PointMatcher> _matchers = [];
@@ -75,7 +78,7 @@ internal sealed class Listener
 
     /// <summary>Whether a sentence is a question, or reports one: "I'd ask how many replicas there are".</summary>
     public static bool IsAsking(Utterance sentence) =>
-        sentence.IsQuestion || sentence.Stems.Take(4).Contains("ask", StringComparer.Ordinal);
+        sentence.IsQuestion || sentence.Stems.Take(ReportedQuestionWords).Contains("ask", StringComparer.Ordinal);
 
     private static bool IsAffirmed(PhraseMatch match) => match.IsNegative
         ? match.Tokens[0].Stance == Stance.Affirmed
@@ -83,7 +86,7 @@ internal sealed class Listener
 
     private double Score(RubricPoint point, Utterance text)
     {
-        var sentences = GetSentences(text).FindAll(sentence => CanMake(point, sentence.Text));
+        var sentences = GetSentences(text).FindAll(sentence => CanMakePoint(point, sentence.Text));
         var tokens = sentences.ConvertAll(sentence => sentence.Tokens);
         return tokens.Select((_, first) => GetMatcher(point).Score([.. tokens.Skip(first).Take(WindowSentences)]))
             .DefaultIfEmpty()
@@ -91,7 +94,7 @@ internal sealed class Listener
     }
 
     /// <summary>A point such as "Asks about bursts" takes a question, and a question makes no other point.</summary>
-    private static bool CanMake(RubricPoint point, Utterance sentence)
+    private static bool CanMakePoint(RubricPoint point, Utterance sentence)
     {
         if (point.Intents.IsEmpty && !point.Text.StartsWith("Asks ", StringComparison.Ordinal))
         {

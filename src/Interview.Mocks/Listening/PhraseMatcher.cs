@@ -52,24 +52,24 @@ internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
     private static List<Token> MatchAt(Phrase phrase, List<Token> tokens, int position)
     {
         var match = new List<Token>();
-        var gap = 0;
+        var allowedGap = 0;
         foreach (var part in phrase.Parts)
         {
             if (part == Stems.Gap)
             {
-                gap = MaxGapWords;
+                allowedGap = MaxGapWords;
                 continue;
             }
 
             var next = tokens.FindIndex(position, token => token.Stem == part);
-            if (next < 0 || tokens[position..next].Count(token => token.IsContent) > gap)
+            if (next < 0 || tokens[position..next].Count(token => token.IsContent) > allowedGap)
             {
                 return [];
             }
 
             match.Add(tokens[next]);
             position = next + 1;
-            gap = 0;
+            allowedGap = 0;
         }
 
         return match;

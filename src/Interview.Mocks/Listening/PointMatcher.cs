@@ -74,7 +74,8 @@ internal sealed partial class PointMatcher
         var affirmed = matches.FindAll(IsAffirmed);
         if (matches.Count > 0)
         {
-            var isAffirmed = affirmed.Count * 2 > matches.Count || affirmed.Exists(match => match.IsNegative);
+            var isMostlyAffirmed = affirmed.Count * 2 > matches.Count;
+            var isAffirmed = isMostlyAffirmed || affirmed.Exists(match => match.IsNegative);
             var words = tokens.Where(HasExpectedStance).Concat(affirmed.SelectMany(match => match.Tokens));
             return isAffirmed ? ScoreWords(words) + affirmed.Max(ScorePhrase) : 0;
         }
@@ -143,7 +144,7 @@ internal sealed partial class PointMatcher
         1000)]
     private static partial Regex AnalysisVerb { get; }
 
-    /// <summary>Describes the candidate, and isn't part of the idea.</summary>
+    /// <summary>Matches a point's leading verb, which describes the candidate and isn't part of the idea.</summary>
     [GeneratedRegex(
         "^(Compares|Weighs|Names|Explains|Sees|Knows|Finds|Shows|Concludes|Makes|Gives|Puts|Treats) ",
         RegexOptions.ExplicitCapture,

@@ -44,17 +44,17 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
     {
         var isDismissed = Dismissal.IsMatch(clause) || Omission.IsMatch(clause);
         var canNegate = !AffirmingNegative.IsMatch(clause);
-        var reach = 0;
+        var negatedWordsLeft = 0;
         foreach (var stem in normalizer.Normalize(clause))
         {
-            yield return new Token(stem, isDismissed || reach > 0 ? Stance.Negated : Stance.Affirmed);
+            yield return new Token(stem, isDismissed || negatedWordsLeft > 0 ? Stance.Negated : Stance.Affirmed);
             if (canNegate && IsNegation(stem))
             {
-                reach = NegationReach;
+                negatedWordsLeft = NegationReach;
             }
             else if (Token.IsContentWord(stem))
             {
-                reach--;
+                negatedWordsLeft--;
             }
         }
     }
@@ -90,7 +90,7 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
         1000)]
     private static partial Regex AffirmingNegative { get; }
 
-    /// <summary>Turns down the subject of its own clause.</summary>
+    /// <summary>Matches a clause that rejects its own subject, as in "a lock is overkill".</summary>
     [GeneratedRegex(
         @"(\b(is|are|be|seems|feels)|['’]s) (\w+ly |just )?(out\W*$|ruled out|out of (scope|the question)|overkill"
         + @"|unnecessary|pointless|useless|no good|off the table|a (mistake|waste|non-?starter)"
@@ -112,7 +112,7 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
         @"^\W*((and|but|so) )?(that|this|it|which)(['’]s| is| w\w+| does\w*| seems)\b", Options, 1000)]
     private static partial Regex PronounSubject { get; }
 
-    /// <summary>Turns down what came before its clause.</summary>
+    /// <summary>Matches a clause that rejects what came before it, as in "I wouldn't do that".</summary>
     [GeneratedRegex(
         $@"^\W*(i|we|let)\b.{{0,12}}({Not}( (do|use|need|want|go with|bother)( (that|this|it|one))?)?"
         + @"| (avoid|skip) (that|this)| rule (that|this|it) out)( here| though)?\W*$"

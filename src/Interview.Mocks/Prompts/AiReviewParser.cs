@@ -58,7 +58,8 @@ internal sealed class AiReviewParser(Round round)
     {
         JsonValueKind.String => [value.GetString()!],
         JsonValueKind.Array => value.EnumerateArray().SelectMany(ListComments),
-        JsonValueKind.Object => [string.Join('\n', value.EnumerateObject().SelectMany(key => ListComments(key.Value)))],
+        JsonValueKind.Object =>
+            [string.Join('\n', value.EnumerateObject().SelectMany(property => ListComments(property.Value)))],
         _ => [],
     };
 
@@ -79,8 +80,8 @@ internal sealed class AiReviewParser(Round round)
     }
 
     private static string ReadText(JsonElement entry, string name) => entry.EnumerateObject()
-        .Where(key => key.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
-        .SelectMany(key => ListComments(key.Value))
+        .Where(property => property.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+        .SelectMany(property => ListComments(property.Value))
         .FirstOrDefault("");
 
     private ModelReview Validate(Reply reply)
@@ -94,6 +95,8 @@ internal sealed class AiReviewParser(Round round)
         var flagMarks = flags.Where(mark => mark.Proof is not null)
             .Select(mark => KeyValuePair.Create(RoundGrader.FormatFlagId(mark.Index), mark.Proof!));
         var marks = pointMarks.Concat(flagMarks);
+
+        // The level "NONE" isn't in Levels, so its index is -1, which is GradedDive.None.
         var picks = from mark in dives
                     where mark.Level == "NONE" || (mark.Proof is not null && Levels.Contains(mark.Level))
                     select new DivePick(mark.Index, Levels.IndexOf(mark.Level)) { Proof = mark.Proof };

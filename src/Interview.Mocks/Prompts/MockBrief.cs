@@ -30,23 +30,23 @@ internal static class MockBrief
             Facts = round.Script.Intents.Where(intent => intent.Id is not ("several" or "repeat"))
                 .Select(intent => new { intent.Id, About = intent.Means, intent.Says }),
             Numbers = round.Script.Numbers.Select(number => new { number.Of, number.From, number.To, number.Unit }),
-            Points = round.Script.Points.Select((point, place) => new
+            Points = round.Script.Points.Select((point, index) => new
             {
-                Id = FormatId('p', place),
+                Id = FormatId('p', index),
                 Stage = round.Mock.Stages[point.Stage].Name,
                 Dive = point.Dive is { } dive ? FormatId('d', dive) : null,
                 Point = point.Text,
                 point.Ask,
             }),
             Flags = round.Script.Flags.Select(
-                (flag, place) => new { Id = FormatId('f', place), Flag = flag.Text, flag.Ask }),
-            Dives = round.Script.Dives.Select((dive, place) => new
+                (flag, index) => new { Id = FormatId('f', index), Flag = flag.Text, flag.Ask }),
+            Dives = round.Script.Dives.Select((dive, index) => new
             {
-                Id = FormatId('d', place),
+                Id = FormatId('d', index),
                 dive.Ask,
                 dive.Easier,
                 dive.Harder,
-                Answers = round.Mock.Stages[round.DiveStage].Prompts[place].Levels
+                Answers = round.Mock.Stages[round.DiveStage].Prompts[index].Levels
                     .ToDictionary(level => level.Level, level => level.Answer.Plain, StringComparer.Ordinal),
             }),
         },

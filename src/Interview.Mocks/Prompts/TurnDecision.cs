@@ -18,23 +18,23 @@ internal sealed record TurnDecision(string Do, string Text, string[] Used)
     /// </summary>
     public static TurnDecision? Parse(string answer)
     {
-        var written = ReadJson(answer);
-        if (written is null)
+        var json = ReadJson(answer);
+        if (json is null)
         {
             return null;
         }
 
-        var move = written.Do?.Trim().ToLowerInvariant();
+        var move = json.Do?.Trim().ToLowerInvariant();
         if (move is not (Say or Ask or Acknowledge or Wait))
         {
             return null;
         }
 
-        var used = written.Used ?? [];
-        return new TurnDecision(move, Normalize(written.Text ?? ""), [.. used.Select(id => id ?? "")]);
+        var used = json.Used ?? [];
+        return new TurnDecision(move, Normalize(json.Text ?? ""), [.. used.Select(id => id ?? "")]);
     }
 
-    private static Written? ReadJson(string answer)
+    private static DecisionJson? ReadJson(string answer)
     {
         var start = answer.IndexOf('{', StringComparison.Ordinal);
         var end = answer.LastIndexOf('}') + 1;
@@ -45,7 +45,7 @@ internal sealed record TurnDecision(string Do, string Text, string[] Used)
 
         try
         {
-            return JsonSerializer.Deserialize<Written>(answer[start..end], JsonSerializerOptions.Web);
+            return JsonSerializer.Deserialize<DecisionJson>(answer[start..end], JsonSerializerOptions.Web);
         }
         catch (JsonException)
         {
@@ -56,5 +56,5 @@ internal sealed record TurnDecision(string Do, string Text, string[] Used)
     private static string Normalize(string text) =>
         string.Join(' ', text.Replace('’', '\'').Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    private sealed record Written(string? Do, string? Text, string?[]? Used);
+    private sealed record DecisionJson(string? Do, string? Text, string?[]? Used);
 }

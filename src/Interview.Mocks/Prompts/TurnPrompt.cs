@@ -116,13 +116,12 @@ internal static class TurnPrompt
     }
 
     /// <summary>The arrows, such as "API → Redis: GET code", and any unconnected items.</summary>
-    private static IEnumerable<string> DescribeBoard(Round round) =>
-    [
-        .. round.Board.Arrows.Select(arrow => arrow.Description),
-        .. round.Board.Boxes.Except(round.Board.Arrows.SelectMany(arrow => new[] { arrow.From, arrow.To }))
-            .Concat(round.Board.Texts)
-            .Select(label => label.Name),
-    ];
+    private static IEnumerable<string> DescribeBoard(Round round)
+    {
+        var connectedBoxes = round.Board.Arrows.SelectMany(arrow => new[] { arrow.From, arrow.To });
+        var unconnected = round.Board.Boxes.Except(connectedBoxes).Concat(round.Board.Texts);
+        return [.. round.Board.Arrows.Select(arrow => arrow.Description), .. unconnected.Select(label => label.Name)];
+    }
 
     /// <summary>The latest lines that fit into a prompt, with their numbers.</summary>
     public static IEnumerable<object> ListRecentLines(Round round)

@@ -127,7 +127,7 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
     /// <summary>A longer message may hold part of an answer, so it isn't marked as a remark.</summary>
     private NewMockEvent GiveMoment()
     {
-        var isRemark = round.Unanswered is [.., { Stated.Length: <= MessagePatterns.MaxRemarkWords }];
+        var isRemark = round.Unanswered is [.., var last] && last.Stated.Length <= MessagePatterns.MaxRemarkWords;
         var cue = new Cue(isRemark ? CueKind.Remark : CueKind.Talk, nameof(RemarkKind.Moment));
         return cue.Say(TurnValidator.WaitReply);
     }
@@ -159,9 +159,9 @@ internal sealed class TurnProposal(Round round, NewMockEvent[] events)
             return new Cue(CueKind.Easier, round.Dive!.Value);
         }
 
-        if (FirstCue is { Move: CueKind.Board or CueKind.Quiet or CueKind.Number or CueKind.Remedy } own)
+        if (FirstCue is { Move: CueKind.Board or CueKind.Quiet or CueKind.Number or CueKind.Remedy } proposedCue)
         {
-            return own;
+            return proposedCue;
         }
 
         return decision.Used.Select(id => MockBrief.FindCue(round.Script, id)).FirstOrDefault(cue => cue is not null)

@@ -18,7 +18,7 @@ internal static partial class TurnValidator
     private const int MaxSentences = 3;
     private const int MaxLength = 300;
     private const int MaxOpeningWords = 3;
-    private const int ShortSentence = 12;
+    private const int MaxShortSentenceWords = 12;
 
     /// <summary>The validation error, for the log, or null if there is none.</summary>
     public static string? FindError(TurnDecision decision, Round round, TurnProposal proposal)
@@ -117,7 +117,7 @@ internal static partial class TurnValidator
             return true;
         }
 
-        var isOneShortSentence = text is { Sentences.Length: 1, Length: <= ShortSentence };
+        var isOneShortSentence = text is { Sentences.Length: 1, Length: <= MaxShortSentenceWords };
         return !IsQuestion(text) && !isOneShortSentence;
     }
 
@@ -156,10 +156,10 @@ internal static partial class TurnValidator
 
     private static bool InventsNumber(Utterance text, Round round)
     {
-        var known = round.Lines.Select(line => line.Words).Concat(round.Written.Select(document => document.Text))
-            .SelectMany(words => StatedNumber.FindAll(words))
+        var roundTexts = round.Lines.Select(line => line.Words).Concat(round.Written.Select(document => document.Text));
+        var knownNumbers = roundTexts.SelectMany(words => StatedNumber.FindAll(words))
             .Concat(round.Script.StatedNumbers);
-        return StatedNumber.FindAll(text.Text).Any(number => !known.Any(number.IsSame));
+        return StatedNumber.FindAll(text.Text).Any(number => !knownNumbers.Any(number.IsSame));
     }
 
     /// <summary>Whether the text has a phrase that earns a point and that the candidate hasn't used.</summary>

@@ -23,13 +23,13 @@ public sealed record ReportVerdict(string Headline, string Basis)
 
         var unit = ungraded == 0 ? "points" : "graded points";
         var headline = $"{FormatScore(marked)} {unit}";
-        var unmarked = ungraded switch
+        var ungradedNote = ungraded switch
         {
             0 => "",
             1 => "1 point isn't graded yet.",
             _ => $"{ungraded} points aren't graded yet.",
         };
-        return new ReportVerdict(headline, $"{DescribeBestAndWorst(report)} {unmarked}".Trim());
+        return new ReportVerdict(headline, $"{DescribeBestAndWorst(report)} {ungradedNote}".Trim());
     }
 
     /// <summary>A score in words, such as <c>2 of 3</c>.</summary>

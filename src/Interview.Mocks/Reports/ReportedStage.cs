@@ -9,7 +9,7 @@ namespace Interview.Mocks.Reports;
 
 /// <summary>The results of one stage of a mock interview.</summary>
 /// <param name="Stage">The stage, with its model answer.</param>
-/// <param name="BeganAt">When it began; null where it was not reached.</param>
+/// <param name="BeganAt">When the stage began, or null if it wasn't reached.</param>
 /// <param name="Taken">How long it took.</param>
 /// <param name="Planned">How long it was meant to take.</param>
 /// <param name="Points">The stage's rubric points and their grades.</param>

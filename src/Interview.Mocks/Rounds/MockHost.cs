@@ -6,6 +6,6 @@ namespace Interview.Mocks.Rounds;
 /// <param name="KeepUntil">When the interview is deleted.</param>
 public sealed record MockHost(string Team, string Title, DateTimeOffset KeepUntil)
 {
-    /// <summary>The name of the candidate; null where it was deleted.</summary>
+    /// <summary>The candidate's name, or null if it was deleted.</summary>
     public string? Candidate { get; init; }
 }

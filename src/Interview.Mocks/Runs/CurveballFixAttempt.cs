@@ -16,13 +16,7 @@ public sealed record CurveballFixAttempt(MockPlace Place, IScenario Scenario, Se
     /// The parameters that the candidate can change: those that the scenario's fixes change. The others describe
     /// faults, such as a crash, and removing a fault isn't a fix.
     /// </summary>
-    public ImmutableArray<Parameter> Choices =>
-    [
-        .. from parameter in Scenario.Parameters
-           where Scenario.Fixes.SelectMany(fix => SplitQuery(fix.Change))
-               .Any(pair => pair.Split('=')[0] == parameter.Name)
-           select parameter,
-    ];
+    public ImmutableArray<Parameter> Choices => [.. Scenario.Parameters.Where(IsChangedByAnyFix)];
 
     /// <summary>What the candidate changed.</summary>
     public ImmutableArray<Parameter> Changed =>
@@ -77,6 +71,10 @@ public sealed record CurveballFixAttempt(MockPlace Place, IScenario Scenario, Se
 
     /// <inheritdoc/>
     public override string ToString() => $"{Place} {Run}";
+
+    private bool IsChangedByAnyFix(Parameter parameter) => Scenario.Fixes
+        .SelectMany(fix => SplitQuery(fix.Change))
+        .Any(pair => pair.Split('=')[0] == parameter.Name);
 
     private static HashSet<string> SplitQuery(string query) =>
         query.Split('&').ToHashSet(StringComparer.Ordinal);

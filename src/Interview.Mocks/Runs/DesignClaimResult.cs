@@ -9,7 +9,7 @@ namespace Interview.Mocks.Runs;
 /// <param name="Design">What the candidate stated, as settings of the claim's scenario.</param>
 /// <param name="Tried">The number of runs examined.</param>
 /// <param name="IsExhaustive">Whether the search was exhaustive.</param>
-/// <param name="Run">The scenario and settings of a run that breaks it; null where none was found.</param>
+/// <param name="Run">The scenario and settings of a run that breaks the claim, or null if none was found.</param>
 public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, bool IsExhaustive, string? Run)
 {
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(2);

@@ -8,7 +8,10 @@ internal static class AssistantMarks
 {
     public static RoundReview ToReview(Round round, ReviewLog log)
     {
-        var review = new RoundReview([], [], [], []) { Tests = [.. TestedAnswer.ListForCurveballs(round)] };
+        var review = new RoundReview(Points: [], Flags: [], Dives: [], Curveballs: [])
+        {
+            Tests = [.. TestedAnswer.ListForCurveballs(round)],
+        };
         if (log.Model is not { IsTextOnly: false } model)
         {
             return review;

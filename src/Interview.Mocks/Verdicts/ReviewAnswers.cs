@@ -10,7 +10,8 @@ internal static class ReviewAnswers
     /// <summary>Returns the events to store, or null if an answer doesn't fit the round.</summary>
     /// <param name="round">The finished round.</param>
     /// <param name="answers">
-    /// By ID: the passages that make a point, any value to confirm a red flag, or a dive's levels. No value rejects.
+    /// By ID: the passages that make a point, any value to confirm a red flag, or a dive's levels. An empty array
+    /// rejects the point or flag.
     /// </param>
     public static NewMockEvent[]? ToEvents(Round round, IReadOnlyDictionary<string, string[]> answers)
     {
@@ -32,7 +33,7 @@ internal static class ReviewAnswers
                     select new GradeCorrection(flag.Id, answers[flag.Id] is [] ? null : flag.Proof);
         var picks = from dive in review.Dives
                     where dive.CanPick && answers.ContainsKey(dive.Id)
-                    where answers[dive.Id].All(level => level is "-1" or "0" or "1" or "2")
+                    where answers[dive.Id].All(IsDiveLevel)
                     select CreatePick(dive.Number, answers[dive.Id]);
         NewMockEvent[] events =
             [.. points.Concat(flags).Select(ReviewLog.CreateEvent), .. picks.Select(ReviewLog.CreateEvent)];
@@ -43,7 +44,7 @@ internal static class ReviewAnswers
     public static NewMockEvent[] WithVerdict(Round round, NewMockEvent[] changes)
     {
         var log = new ReviewLog(round.Session.Events.Concat(
-            changes.Select(change => new MockEvent(0, default, change.By, change.Kind, change.Text))));
+            changes.Select(change => new MockEvent(Number: 0, At: default, change.By, change.Kind, change.Text))));
         var verdict = RoundVerdict.Compute(round, log);
         if (!verdict.IsReviewed)
         {
@@ -53,6 +54,9 @@ internal static class ReviewAnswers
         var result = verdict.ToResult(round, log.Result?.IsPlanned ?? true);
         return [.. changes, ReviewLog.CreateEvent(verdict), ReviewLog.CreateEvent(result)];
     }
+
+    /// <summary>Whether an answer is <see cref="GradedDive.None"/> or an <see cref="InterviewLevel"/> value.</summary>
+    private static bool IsDiveLevel(string answer) => answer is "-1" or "0" or "1" or "2";
 
     private static DivePick CreatePick(int dive, string[] answers)
     {

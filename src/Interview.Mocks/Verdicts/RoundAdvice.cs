@@ -16,9 +16,9 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
     private InterviewLevel NextLevel =>
         round.Session.Level == InterviewLevel.Mid ? InterviewLevel.Senior : InterviewLevel.Staff;
 
-    private bool HasReachedLevel => !Answered.Any(dive => dive.Depth < (int)round.Session.Level);
+    private bool HasReachedLevel => AssessedDives.All(dive => dive.Depth >= (int)round.Session.Level);
 
-    private IEnumerable<GradedDive> Answered => review.Dives.Where(dive => dive.Pick is not null);
+    private IEnumerable<GradedDive> AssessedDives => review.Dives.Where(dive => dive.Pick is not null);
 
     /// <summary>Lists one step of each kind before a second of any, so that no weakness fills the list.</summary>
     public IEnumerable<RoundNextStep> ListSteps()
@@ -65,13 +65,13 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
 
     private IEnumerable<RoundNextStep> ListShallowDives()
     {
-        var shallow = Answered.Count(dive => dive.Depth < (int)Aim);
-        if (shallow == 0)
+        var shallowCount = AssessedDives.Count(dive => dive.Depth < (int)Aim);
+        if (shallowCount == 0)
         {
             yield break;
         }
 
-        var count = ReportVerdict.FormatScore(new(Answered.Count(), shallow));
+        var count = ReportVerdict.FormatScore(new(Count: AssessedDives.Count(), Sum: shallowCount));
         var source = round.IsAssistantLed ? "your assistant says that" : "by your own review,";
         var why = $"{source} {count} deep dives lacked the {LevelLabels.GetInlineLabel(Aim)} answer";
         yield return Practice(round.DiveStage, why) with { Kind = RoundNextStepKind.Deepen };

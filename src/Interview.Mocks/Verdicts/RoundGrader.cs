@@ -65,7 +65,8 @@ internal sealed class RoundGrader
     }
 
     /// <summary>
-    /// Only what was asked counts. Clarify doesn't, and of a curveball, only the cost is left to assess.
+    /// Whether a point is graded. Only what was asked counts, and Clarify points don't. Of the curveball points, the
+    /// fix is tested, and only the cost is left for the candidate to assess.
     /// </summary>
     private bool Counts(RubricPoint point, List<int> dives)
     {
@@ -92,7 +93,7 @@ internal sealed class RoundGrader
         var correction = _log.FindCorrection($"{place}");
         var unheard = point.Unheard ?? $"the point “{point.Text.TrimEnd('.')}”";
         var lack = $"by your own review, you left out {unheard}";
-        var graded = new GradedPoint(place, correction?.Claim, correction is not null, lack, point.Read)
+        var graded = new GradedPoint(place, correction?.Claim, IsCorrected: correction is not null, lack, point.Read)
         {
             Suggestion = _log.Model?.Marks.GetValueOrDefault($"{place}")
                 ?? GradeEvidence.From(_findings.Points.GetValueOrDefault(place)),
@@ -145,7 +146,7 @@ internal sealed class RoundGrader
         select new TestedAnswer(
             TestKind.Estimate,
             point.Text,
-            graded.IsTested,
+            IsPassed: graded.IsTested,
             graded.IsTested ? "The numbers are in the right range." : "I didn't find numbers in the right range.",
             RoundHistory.IsRepeated(_round),
             point.Read);
@@ -161,7 +162,7 @@ internal sealed class RoundGrader
             return null;
         }
 
-        return new GradedFlag(id, proof, correction is { Claim: null }, flag.Open, flag.Read)
+        return new GradedFlag(id, proof, IsRemoved: correction is { Claim: null }, flag.Open, flag.Read)
         {
             Text = flag.Text,
             IsPending = correction is null && !_round.IsLegacy,

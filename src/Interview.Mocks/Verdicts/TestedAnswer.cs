@@ -24,7 +24,7 @@ public sealed record TestedAnswer(
         var counted = thrown.Union(Enumerable.Range(0, round.Script.Curveballs.Length))
             .Take(Math.Max(thrown.Count, minimum));
 
-        // Under those rules, so did both parts of a skipped one.
+        // Under the earlier rules, a skipped curveball's prediction and fix count even if they weren't asked.
         var required = round.HasEarlierRules ? Math.Max(minimum, thrown.Count - 1) : 0;
         return counted.SelectMany((number, index) => ListForCurveball(round, number, isRequired: index < required));
     }
@@ -41,6 +41,8 @@ public sealed record TestedAnswer(
         {
             var (ask, options, _) = prediction;
             var cue = round.GetLines(CueKind.Predicted).FirstOrDefault(line => line.Cue!.Number == number)?.Cue;
+
+            // The right answer is always the first option.
             var detail = cue?.Option switch
             {
                 0 => $"{ask} “{options[0]}”, as in the run.",

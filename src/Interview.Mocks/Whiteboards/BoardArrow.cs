@@ -26,9 +26,9 @@ internal sealed record BoardArrow(BoardLabel From, BoardLabel To, string Text, b
         var dx = to.MiddleX - from.MiddleX;
         var dy = to.MiddleY - from.MiddleY;
         var length = Math.Max(1, Math.Sqrt((dx * dx) + (dy * dy)));
-        var aside = HasReturn ? ParallelOffset / length : 0;
-        var x = from.MiddleX - (dy * aside);
-        var y = from.MiddleY + (dx * aside);
+        var sidewaysShift = HasReturn ? ParallelOffset / length : 0;
+        var x = from.MiddleX - (dy * sidewaysShift);
+        var y = from.MiddleY + (dx * sidewaysShift);
         var (leaves, arrives) = GetVisibleRange(x, y, dx, dy);
         var endX = x + (dx * arrives);
         var endY = y + (dy * arrives);

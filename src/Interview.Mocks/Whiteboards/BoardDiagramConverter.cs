@@ -23,7 +23,7 @@ internal static class BoardDiagramConverter
         var parts = boxes.Select(label => new DiagramPart(
             ShortenName(label.Name),
             GetShape(BoardGraph.Classify(label)),
-            [new(0, "", IsBroken: false)]));
+            [new(Step: 0, Words: "", IsBroken: false)]));
         var arrows =
             from arrow in board.Arrows
             let ends = (From: boxes.IndexOf(arrow.From), To: boxes.IndexOf(arrow.To))
@@ -33,8 +33,8 @@ internal static class BoardDiagramConverter
                 ends.To,
                 IsDashed: false,
                 IsTwoWay: false,
-                [new(0, Truncate(arrow.Text, MaxWordLength), false)]);
-        return new MockDiagram([.. parts], [.. arrows], [new DiagramStep(0, 0, "", [])]);
+                [new(Step: 0, Truncate(arrow.Text, MaxWordLength), IsBroken: false)]);
+        return new MockDiagram([.. parts], [.. arrows], [new DiagramStep(Stage: 0, Item: 0, Title: "", Sentences: [])]);
     }
 
     private static string ShortenName(string name)

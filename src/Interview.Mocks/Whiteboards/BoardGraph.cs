@@ -14,8 +14,8 @@ internal sealed class BoardGraph
     private static readonly Phrases ConsumePhrases = new("read", "consume", "poll", "pull", "subscribe", "take");
     private static readonly Phrases WritePhrases = new("write", "insert", "update", "put", "save", "set");
 
-    private readonly ILookup<BoardNode, (BoardNode To, Utterance Label)> _from;
-    private readonly ILookup<BoardNode, (BoardNode From, Utterance Label)> _to;
+    private readonly ILookup<BoardNode, (BoardNode To, Utterance Label)> _outgoing;
+    private readonly ILookup<BoardNode, (BoardNode From, Utterance Label)> _incoming;
 
     private BoardGraph(Whiteboard board, List<DesignBox> confirmed)
     {
@@ -23,9 +23,10 @@ internal sealed class BoardGraph
             label => label,
             label => new BoardNode(label.Text, GetKind(Classify(label), confirmed.Find(box => box.Id == label.Id))));
         Boxes = [.. boxes.Values];
-        _from =
+        _outgoing =
             board.Arrows.ToLookup(arrow => boxes[arrow.From], arrow => (boxes[arrow.To], new Utterance(arrow.Text)));
-        _to = board.Arrows.ToLookup(arrow => boxes[arrow.To], arrow => (boxes[arrow.From], new Utterance(arrow.Text)));
+        _incoming =
+            board.Arrows.ToLookup(arrow => boxes[arrow.To], arrow => (boxes[arrow.From], new Utterance(arrow.Text)));
     }
 
     public ImmutableArray<BoardNode> Boxes { get; }
@@ -43,26 +44,26 @@ internal sealed class BoardGraph
 
     /// <summary>The nodes that a node calls, optionally filtered by kind.</summary>
     public IEnumerable<BoardNode> GetCallees(BoardNode box, params BoardNodeKind[] parts) =>
-        FilterByKind(_from[box].Select(arrow => arrow.To), parts);
+        FilterByKind(_outgoing[box].Select(arrow => arrow.To), parts);
 
     /// <summary>The nodes that call a node, optionally filtered by kind.</summary>
     public IEnumerable<BoardNode> GetCallers(BoardNode box, params BoardNodeKind[] parts) =>
-        FilterByKind(_to[box].Select(arrow => arrow.From), parts);
+        FilterByKind(_incoming[box].Select(arrow => arrow.From), parts);
 
     /// <summary>The nodes that a node calls for more than reads.</summary>
     public IEnumerable<BoardNode> GetWriteTargets(BoardNode box, params BoardNodeKind[] parts) => FilterByKind(
-        _from[box].Where(arrow => WritePhrases.AreIn(arrow.Label) || !ReadPhrases.AreIn(arrow.Label))
+        _outgoing[box].Where(arrow => WritePhrases.AreIn(arrow.Label) || !ReadPhrases.AreIn(arrow.Label))
             .Select(arrow => arrow.To),
         parts);
 
     /// <summary>A queue's consumers: nodes that it points to, or whose arrow says that they consume from it.</summary>
     public IEnumerable<BoardNode> GetConsumers(BoardNode queue) =>
         GetCallees(queue)
-            .Concat(_to[queue].Where(arrow => ConsumePhrases.AreIn(arrow.Label)).Select(arrow => arrow.From));
+            .Concat(_incoming[queue].Where(arrow => ConsumePhrases.AreIn(arrow.Label)).Select(arrow => arrow.From));
 
     /// <summary>Whether a node, or an arrow to it, contains any of the phrases.</summary>
     public bool Mentions(BoardNode box, Phrases words) =>
-        box.Mentions(words) || _to[box].Any(arrow => words.AreIn(arrow.Label));
+        box.Mentions(words) || _incoming[box].Any(arrow => words.AreIn(arrow.Label));
 
     /// <summary>The nodes that a client's request reaches without passing through a queue.</summary>
     public IEnumerable<BoardNode> GetSynchronousNodes()

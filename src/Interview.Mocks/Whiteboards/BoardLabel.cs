@@ -10,7 +10,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
 {
     private const int MaxLength = 200;
     private const double LineHeight = 18;
-    private const double BaseHeight = 13;
+    private const double BaselineOffset = 13;
 
     /// <summary>An average character width, because the server can't measure text.</summary>
     private const double CharWidth = 7.6;
@@ -53,7 +53,7 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     }
 
     private static ImmutableArray<(string Text, double Y)> PositionLines(List<string> lines, double top) =>
-        [.. lines.Select((line, number) => (line, top + (number * LineHeight) + BaseHeight))];
+        [.. lines.Select((line, number) => (line, top + (number * LineHeight) + BaselineOffset))];
 
     public static string NormalizeName(string text) =>
         string.Join(' ', Truncate(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));

@@ -14,8 +14,9 @@ internal static class BoardShapes
     /// <summary>A box with a lightning bolt.</summary>
     public const string Cache = "cache";
 
-    private const double Lid = 9;
-    private const double Slot = 9;
+    private const double LidRadius = 9;
+    private const double SlotWidth = 9;
+    private const double BoltSpace = 16;
 
     /// <summary>The shape of that name; null for any other name, which is a plain box.</summary>
     public static string? Parse(string? name) => name is Database or Queue or Cache ? name : null;
@@ -23,9 +24,9 @@ internal static class BoardShapes
     /// <summary>The part of a box that is left for its label.</summary>
     public static BoardArea GetLabelArea(BoardArea area, string? shape) => shape switch
     {
-        Database => area with { Y = area.Y + (1.5 * Lid), Height = area.Height - (1.5 * Lid) },
-        Queue => area with { Width = area.Width - (2 * Slot) },
-        Cache => area with { X = area.X + 16, Width = area.Width - 16 },
+        Database => area with { Y = area.Y + (1.5 * LidRadius), Height = area.Height - (1.5 * LidRadius) },
+        Queue => area with { Width = area.Width - (2 * SlotWidth) },
+        Cache => area with { X = area.X + BoltSpace, Width = area.Width - BoltSpace },
         _ => area,
     };
 
@@ -43,17 +44,17 @@ internal static class BoardShapes
     /// <summary>The lines inside a box, or null if it has none.</summary>
     public static string? GetDetailPath(BoardArea area, string? shape) => shape switch
     {
-        Database => $"M{FormatPoint(area.X, area.Y + Lid)}A{FormatPoint(area.Width / 2, Lid)} 0 0 0 "
-            + FormatPoint(area.Right, area.Y + Lid),
-        Queue => $"M{FormatPoint(area.Right - Slot, area.Y)}V{Svg.FormatLength(area.Bottom)}"
-            + $"M{FormatPoint(area.Right - (2 * Slot), area.Y)}V{Svg.FormatLength(area.Bottom)}",
+        Database => $"M{FormatPoint(area.X, area.Y + LidRadius)}A{FormatPoint(area.Width / 2, LidRadius)} 0 0 0 "
+            + FormatPoint(area.Right, area.Y + LidRadius),
+        Queue => $"M{FormatPoint(area.Right - SlotWidth, area.Y)}V{Svg.FormatLength(area.Bottom)}"
+            + $"M{FormatPoint(area.Right - (2 * SlotWidth), area.Y)}V{Svg.FormatLength(area.Bottom)}",
         Cache => $"M{FormatPoint(area.X + 17, area.MiddleY - 10)}l-9 12h6l-2 8 9-12h-6z",
         _ => null,
     };
 
     private static (double X, double Y) GetCornerRadii(BoardArea area, string? shape) => shape switch
     {
-        Database => (area.Width / 2, Lid),
+        Database => (area.Width / 2, LidRadius),
         Queue => (4, 4),
         _ => (Math.Min(12, area.Width / 2), Math.Min(12, area.Height / 2)),
     };

@@ -8,9 +8,9 @@ internal static class MermaidWriter
         "flowchart LR",
         .. board.Boxes.Concat(board.Texts).Select((box, index) => box.Shape switch
         {
-            "database" => $"  n{index}[({Quote(box.Name)})]",
-            "queue" => $"  n{index}[[{Quote(box.Name)}]]",
-            "cache" => $"  n{index}{{{{{Quote(box.Name)}}}}}",
+            BoardShapes.Database => $"  n{index}[({Quote(box.Name)})]",
+            BoardShapes.Queue => $"  n{index}[[{Quote(box.Name)}]]",
+            BoardShapes.Cache => $"  n{index}{{{{{Quote(box.Name)}}}}}",
             _ => $"  n{index}[{Quote(box.Name)}]",
         }),
         .. from arrow in board.Arrows

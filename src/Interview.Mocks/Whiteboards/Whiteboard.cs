@@ -4,13 +4,17 @@ using System.Text.Json;
 namespace Interview.Mocks.Whiteboards;
 
 /// <summary>A candidate's whiteboard, parsed from the browser's JSON.</summary>
-/// <param name="Texts">The texts beside them.</param>
+/// <param name="Texts">The standalone texts beside the boxes.</param>
 /// <param name="Arrows">The arrows between the boxes.</param>
 internal sealed record Whiteboard(
     ImmutableArray<BoardLabel> Boxes, ImmutableArray<BoardLabel> Texts, ImmutableArray<BoardArrow> Arrows)
 {
     private const int MaxShapes = 300;
     private const double Margin = 12;
+
+    // The browser applies the same limits, in board/drawing.js.
+    private const double MaxCoordinate = 20_000;
+    private const double MinBoxSize = 22;
 
     private static readonly Whiteboard Blank = new([], [], []);
 
@@ -101,9 +105,9 @@ internal sealed record Whiteboard(
     private static List<ShapeJson> SanitizeShapes(ShapeJson?[]? shapes) =>
         [.. (shapes ?? []).OfType<ShapeJson>().Take(MaxShapes)];
 
-    private static double ClampCoordinate(double place) => Math.Clamp(place, -20_000, 20_000);
+    private static double ClampCoordinate(double coordinate) => Math.Clamp(coordinate, -MaxCoordinate, MaxCoordinate);
 
-    private static double ClampSize(double length) => Math.Clamp(length, 22, 20_000);
+    private static double ClampSize(double length) => Math.Clamp(length, MinBoxSize, MaxCoordinate);
 
     private sealed record DrawingJson(
         ShapeJson?[]? Boxes, ShapeJson?[]? Texts, ShapeJson?[]? Arrows, Dictionary<string, string?>? Run);

@@ -9,6 +9,9 @@ namespace Interview.Data.Backups.Losses;
 /// <param name="time">The clock for the entries' timestamps.</param>
 internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, TimeProvider time)
 {
+    /// <summary>The first data format whose releases can read the audit actions that log losses.</summary>
+    private const int LossActionsDataFormat = 5;
+
     /// <summary>One line for each loss, even if it couldn't be logged.</summary>
     public List<string> Losses { get; } = [];
 
@@ -22,15 +25,15 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
         var (entries, withdrawals) = Compare(teams, now);
 
         // The restore may be a rollback, and releases before data format 5 fail on the actions that log losses.
-        var isEarlierRelease = !await db.HasDataFormat(5);
+        var isEarlierRelease = !await db.HasDataFormat(LossActionsDataFormat);
         foreach (var loss in withdrawals)
         {
-            var work = new TeamContext(db, Guid.Empty, loss.OrganizationId, TeamRole.Owner, now);
-            await InvitationStore.Apply(work, loss.Subject, invitation => invitation.Replay(loss, linkHash: null));
+            var context = new TeamContext(db, Guid.Empty, loss.OrganizationId, TeamRole.Owner, now);
+            await InvitationStore.Apply(context, loss.Subject, invitation => invitation.Replay(loss, linkHash: null));
             if (isEarlierRelease)
             {
                 var details = new AuditDetails { Reason = "Their attempt was lost when a backup was restored." };
-                await work.WriteAuditEntry(TeamAction.WithdrewCandidate, loss.Subject, details);
+                await context.WriteAuditEntry(TeamAction.WithdrewCandidate, loss.Subject, details);
             }
         }
 
@@ -60,9 +63,9 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
 
         var allEntries = new List<AuditEntryRow>();
         var withdrawals = new List<AuditEntryRow>();
-        foreach (var (id, old) in oldTeams)
+        foreach (var (id, oldTeam) in oldTeams)
         {
-            var losses = new TeamLosses(old, teams.GetValueOrDefault(id, TeamSnapshot.Empty), now);
+            var losses = new TeamLosses(oldTeam, teams.GetValueOrDefault(id, TeamSnapshot.Empty), now);
             var entries = losses.ListEntries();
             Losses.AddRange(entries.Where(entry => entry.Act != TeamAction.RestoredBackup).Select(TeamLosses.Describe));
             if (teams.ContainsKey(id))

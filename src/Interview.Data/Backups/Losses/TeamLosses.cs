@@ -6,7 +6,7 @@ namespace Interview.Data.Backups.Losses;
 /// <summary>Compares a team before and after a restore, and describes each loss as an audit entry.</summary>
 internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTimeOffset now)
 {
-    private const string Started = "started";
+    private const string StartedDetail = "started";
 
     /// <summary>A restore can't undo these, or their effects are handled for each candidate.</summary>
     private static readonly HashSet<TeamAction> IgnoredActions =
@@ -24,7 +24,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
         var subject = loss.CandidateNumber is { } number ? $"candidate {number} ({loss.Subject})" : $"{loss.Subject}";
         var what = loss.Act switch
         {
-            TeamAction.LostInvitation when loss.Detail == Started => "the invitation and attempt of",
+            TeamAction.LostInvitation when loss.Detail == StartedDetail => "the invitation and attempt of",
             TeamAction.LostInvitation => "the invitation of",
             TeamAction.LostAttempt => "the attempt of",
             TeamAction.LostAnswers => "the latest answers of",
@@ -86,7 +86,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
                 By = Guid.Empty,
                 Act = loss.Value,
                 Subject = candidate.Id,
-                Detail = loss == TeamAction.LostInvitation && candidate.HasStarted ? Started : "",
+                Detail = loss == TeamAction.LostInvitation && candidate.HasStarted ? StartedDetail : "",
                 AssessmentId = candidate.AssessmentId,
                 CandidateNumber = candidate.Number,
             };
@@ -99,7 +99,7 @@ internal sealed class TeamLosses(TeamSnapshot old, TeamSnapshot restored, DateTi
             return entry;
         }
 
-        if (entry.Act == TeamAction.LostInvitation && entry.Detail == Started && HasNoAttempt(entry.Subject))
+        if (entry.Act == TeamAction.LostInvitation && entry.Detail == StartedDetail && HasNoAttempt(entry.Subject))
         {
             return Copy(entry, TeamAction.LostAttempt, detail: "");
         }

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Revocations;
 
-/// <summary>Replays the entries of the operators' log that a backup lacks, and keeps them as receipts.</summary>
+/// <summary>Replays the entries of the operators' log that a backup lacks, and adds them to the restored log.</summary>
 internal static class AccountRevocations
 {
     public static async Task<List<Revocation>> Read(InterviewDb old)

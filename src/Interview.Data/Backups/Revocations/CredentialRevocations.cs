@@ -56,12 +56,16 @@ internal sealed class CredentialRevocations(
     private async Task RemoveLoginsAndPasskeys(InterviewDb db, Guid userId)
     {
         var restoredLogins = await db.Set<IdentityUserLogin<Guid>>().Where(row => row.UserId == userId).ToListAsync();
-        db.RemoveRange(restoredLogins.Where(login => !logins[userId].Any(
-            kept => kept.LoginProvider == login.LoginProvider && kept.ProviderKey == login.ProviderKey)));
+        db.RemoveRange(restoredLogins.Where(login => !WasLoginKept(userId, login)));
 
         var restoredPasskeys =
             await db.Set<IdentityUserPasskey<Guid>>().Where(row => row.UserId == userId).ToListAsync();
-        db.RemoveRange(restoredPasskeys.Where(
-            passkey => !passkeys[userId].Any(kept => kept.CredentialId.SequenceEqual(passkey.CredentialId))));
+        db.RemoveRange(restoredPasskeys.Where(passkey => !WasPasskeyKept(userId, passkey)));
     }
+
+    private bool WasLoginKept(Guid userId, IdentityUserLogin<Guid> login) =>
+        logins[userId].Any(kept => kept.LoginProvider == login.LoginProvider && kept.ProviderKey == login.ProviderKey);
+
+    private bool WasPasskeyKept(Guid userId, IdentityUserPasskey<Guid> passkey) =>
+        passkeys[userId].Any(kept => kept.CredentialId.SequenceEqual(passkey.CredentialId));
 }

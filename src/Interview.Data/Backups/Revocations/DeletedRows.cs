@@ -15,7 +15,7 @@ namespace Interview.Data.Backups.Revocations;
 internal static class DeletedRows
 {
     /// <summary>Repeats a deletion. Returns false if the database has nothing to delete.</summary>
-    /// <param name="survivingTeams">The teams that deleting a user must not take along.</param>
+    /// <param name="survivingTeams">The teams that must not be deleted along with a user.</param>
     public static Task<bool> Delete(InterviewDb db, DeletionRow deletion, HashSet<Guid> survivingTeams)
     {
         var id = deletion.Subject;
@@ -125,7 +125,9 @@ internal static class DeletedRows
         return true;
     }
 
-    /// <summary>Deleting their user isn't enough: a backup from before they started doesn't link the two.</summary>
+    /// <summary>
+    /// Deleting a candidate's user isn't enough: a backup from before they started doesn't link the two rows.
+    /// </summary>
     private static async Task<bool> AnonymizeCandidate(InterviewDb db, DeletionRow deletion)
     {
         var candidate = db.Candidates.Where(row => row.Id == deletion.Subject);

@@ -48,11 +48,13 @@ internal static class MergeRevocations
         }
 
         // Earlier releases logged a merge without the former ID.
-        revocations.AddRange(log.Where(entry => entry.Act == UserAct.Merge)
-            .Where(merge => !logs[merge.Subject].Any(entry => MergeLog.IsFormerId(entry) && entry.At == merge.At))
-            .Select(WarnIfUndone));
+        var merges = log.Where(entry => entry.Act == UserAct.Merge);
+        revocations.AddRange(merges.Where(merge => !HasFormerIdEntry(merge, logs[merge.Subject])).Select(WarnIfUndone));
         return revocations;
     }
+
+    private static bool HasFormerIdEntry(UserActRow merge, IEnumerable<UserActRow> accountLog) =>
+        accountLog.Any(entry => MergeLog.IsFormerId(entry) && entry.At == merge.At);
 
     private static bool IsInEffect(UserAct act, Account? kept) => act switch
     {
@@ -69,7 +71,7 @@ internal static class MergeRevocations
                 return false;
             }
 
-            var receipt = new UserActRow
+            var entryForFormerId = new UserActRow
             {
                 Id = Guid.CreateVersion7(entry.At),
                 At = entry.At,
@@ -77,7 +79,7 @@ internal static class MergeRevocations
                 Subject = formerId,
                 Act = entry.Act,
             };
-            return await AccountRevocations.Apply(db, receipt);
+            return await AccountRevocations.Apply(db, entryForFormerId);
         });
 
     /// <summary>Limits a user's team access to the merged account's most recent access.</summary>

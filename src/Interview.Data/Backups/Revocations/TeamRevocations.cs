@@ -27,11 +27,11 @@ internal sealed class TeamRevocations(
 
     public static async Task<List<Revocation>> Read(InterviewDb old)
     {
-        var teams = new TeamRevocations(
-            await old.Members.ToDictionaryAsync(member => (member.OrganizationId, member.UserId)),
-            await old.Candidates.Select(row => new { row.Id, Hash = row.KeyHash })
-                .Concat(old.Assessments.Select(row => new { row.Id, Hash = row.OpenKeyHash }))
-                .ToDictionaryAsync(link => link.Id, link => link.Hash));
+        var oldMembers = await old.Members.ToDictionaryAsync(member => (member.OrganizationId, member.UserId));
+        var oldLinkHashes = await old.Candidates.Select(row => new { row.Id, Hash = row.KeyHash })
+            .Concat(old.Assessments.Select(row => new { row.Id, Hash = row.OpenKeyHash }))
+            .ToDictionaryAsync(link => link.Id, link => link.Hash);
+        var teams = new TeamRevocations(oldMembers, oldLinkHashes);
         var entries = await old.AuditEntries.Where(entry => ReplayedActions.Contains(entry.Act)).ToListAsync();
 
         // New owners come first, so that the former ones can leave.
