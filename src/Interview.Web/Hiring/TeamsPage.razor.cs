@@ -13,7 +13,7 @@ public sealed partial class TeamsPage
     [SupplyParameterFromForm(Name = "name")]
     private string? Name { get; set; }
 
-    /// <summary>Given to list the teams, even if there's only one.</summary>
+    /// <summary>Any value shows the list of teams, even if there's only one.</summary>
     [SupplyParameterFromQuery]
     private string? All { get; set; }
 

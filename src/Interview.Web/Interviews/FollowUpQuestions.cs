@@ -16,11 +16,16 @@ internal static class FollowUpQuestions
     }
 
     /// <summary>Questions on the given topics, grouped by topic, easiest first.</summary>
-    public static IEnumerable<OpenQuestion> ListForTopics(QuestionBank bank, IEnumerable<string> topics) =>
-        topics.Distinct(StringComparer.Ordinal).Join(
-            bank.Questions.OfType<OpenQuestion>().Where(open => !open.IsBackground).OrderBy(open => open.Level),
+    public static IEnumerable<OpenQuestion> ListForTopics(QuestionBank bank, IEnumerable<string> topics)
+    {
+        var easiestFirst = bank.Questions.OfType<OpenQuestion>()
+            .Where(question => !question.IsBackground)
+            .OrderBy(question => question.Level);
+        return topics.Distinct(StringComparer.Ordinal).Join(
+            easiestFirst,
             topic => topic,
-            open => open.Topic,
-            (_, open) => open,
+            question => question.Topic,
+            (_, question) => question,
             StringComparer.Ordinal);
+    }
 }

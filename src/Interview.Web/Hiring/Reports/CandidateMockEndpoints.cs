@@ -41,7 +41,7 @@ internal static class CandidateMockEndpoints
         HttpContext context)
     {
         if (!bank.Mocks.Any(interview => interview.Slug == mock)
-            || FormText.ParseEnum<InterviewLevel>(level) is not { } chosen)
+            || FormText.ParseEnum<InterviewLevel>(level) is not { } interviewLevel)
         {
             return TypedResults.NotFound();
         }
@@ -56,7 +56,7 @@ internal static class CandidateMockEndpoints
             organization,
             candidate,
             mock!,
-            chosen,
+            interviewLevel,
             length,
             AppointmentParser.Parse(when, time.GetUtcNow()));
         return session is { } id ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id)) : TypedResults.NotFound();

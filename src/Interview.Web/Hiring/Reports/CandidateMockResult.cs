@@ -47,10 +47,11 @@ public sealed record CandidateMockResult(
     {
         var grades = MockGrades.Of(session.Events);
         var scores = new List<(string Name, Tally Marked)>();
-        foreach (var (place, stage) in mock.Stages.Index())
+        foreach (var (stageIndex, stage) in mock.Stages.Index())
         {
             var stageGrades = stage.Rubric
-                .Select((_, point) => grades.GetGrade(MockRole.Interviewer, new MockPlace(place, point)));
+                .Select((_, pointIndex) => new MockPlace(stageIndex, pointIndex))
+                .Select(position => grades.GetGrade(MockRole.Interviewer, position));
             scores.Add((stage.Name, MockGrades.Sum(stageGrades)));
         }
 

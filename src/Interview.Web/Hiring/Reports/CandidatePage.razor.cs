@@ -21,7 +21,7 @@ public sealed partial class CandidatePage
 {
     private const int MinQuestionsPerRow = 2;
 
-    private readonly List<ReportedMock> _rooms = [];
+    private readonly List<ReportedMock> _mockInterviews = [];
     private readonly List<DecisionEntry> _otherDecisions = [];
     private IReadOnlyList<DecisionEntry> _decisions = [];
     private CandidateProfile? _profile;
@@ -80,10 +80,12 @@ public sealed partial class CandidatePage
 
     private bool CanReopen => CanCurate && _report?.Candidate is { HasWithdrawn: false, NeedsScorecard: false };
 
+    private bool CanEditCandidate => CanCurate && _record!.Name is not null;
+
     private bool CanInterview => Role.Allows(TeamRight.Review) && _record!.Name is not null;
 
     private List<CandidateRecord> OtherTests =>
-        [.. _profile!.Records.Where(other => other.TestTitle is not null && (other != _record || _report is null))];
+        [.. _profile!.Records.Where(record => record.TestTitle is not null && !IsShownInDetail(record))];
 
     private List<Guid> UsedSets =>
     [
@@ -101,7 +103,10 @@ public sealed partial class CandidatePage
 
     private bool IsLastClockChangeOutage => ClockChanges is [.., { Kind: EvidenceKind.Outage }];
 
-    /// <summary>Each scorecard counts as a point, so that the decision form notices one that arrives later.</summary>
+    /// <summary>
+    /// The results that a decision is based on. The points include each scorecard's version, so that the decision form
+    /// notices a scorecard that arrives later.
+    /// </summary>
     private RankedCandidate DecisionBasis => new(
         CandidateId,
         _record!.Number,
@@ -139,7 +144,7 @@ public sealed partial class CandidatePage
         }
 
         await LoadEvaluations([.. _profile.Records.Select(other => other.Id)]);
-        if (CanCurate && _record.Name is not null)
+        if (CanEditCandidate)
         {
             var similar = await Profiles.ListSimilar(User, Id, _profile.Name) ?? [];
             _similar = [.. similar.Where(MayBeSamePerson)];
@@ -187,7 +192,9 @@ public sealed partial class CandidatePage
         return needsDecision && !_report.Items.Any(item => item.IsBeingJudged);
     }
 
-    // Two addresses usually mean two people, and the hint can't be dismissed.
+    private bool IsShownInDetail(CandidateRecord record) => record == _record && _report is not null;
+
+    // Profiles that both have an email address are usually two people, and the hint to merge them can't be dismissed.
     private bool MayBeSamePerson(CandidateProfile other) =>
         other.Main.Id != _profile!.Main.Id && (!other.Emails.Any() || !_profile.Emails.Any());
 
@@ -203,7 +210,7 @@ public sealed partial class CandidatePage
         _report = await Reports.GetReport(User, Id, CandidateId);
         foreach (var room in await Rooms.ListForCandidate(User, Id, CandidateId) ?? [])
         {
-            _rooms.Add(new ReportedMock(room, await MockReports.Build(room.Session, Context.RequestAborted)));
+            _mockInterviews.Add(new ReportedMock(room, await MockReports.Build(room.Session, Context.RequestAborted)));
         }
     }
 

@@ -7,6 +7,9 @@ namespace Interview.Web.Hiring.Reports;
 /// <summary>A correction as posted by <c>RescorePage</c>, whose URL has the same fields.</summary>
 internal sealed class CorrectionInput
 {
+    /// <summary>Stands for an index that isn't a number. No option has it, so the correction is refused.</summary>
+    private const int InvalidIndex = -1;
+
     [FromForm]
     public string? Text { get; init; }
 
@@ -37,7 +40,7 @@ internal sealed class CorrectionInput
         new(text ?? "", by ?? "")
         {
             Same = PartMapping.Parse(same),
-            Key = key.Length == 0 ? null : key.Select(place => FormText.ParseInt(place) ?? -1).ToHashSet(),
+            Key = key.Length == 0 ? null : key.Select(index => FormText.ParseInt(index) ?? InvalidIndex).ToHashSet(),
             LeavesOut = leave == "out",
         };
 }

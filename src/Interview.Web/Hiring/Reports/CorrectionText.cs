@@ -9,17 +9,17 @@ internal static class CorrectionText
     /// <summary>Describes a correction's effect, such as <c>11 scores rise by 1 point.</c></summary>
     public static string DescribeScoreChanges(CorrectionPreview preview)
     {
-        var steps = preview.Changes.Where(change => change.ChangesScore)
+        var differences = preview.Changes.Where(change => change.ChangesScore)
             .Select(change => change.Totals.After - change.Totals.Before)
             .ToList();
-        if (steps.Count == 0)
+        if (differences.Count == 0)
         {
             return "No score changes.";
         }
 
         return JoinSentences(
-            DescribeSteps(steps.FindAll(step => step > 0), "rise"),
-            DescribeSteps(steps.FindAll(step => step <= 0), "fall"));
+            DescribeDifferences(differences.FindAll(difference => difference > 0), "rise"),
+            DescribeDifferences(differences.FindAll(difference => difference <= 0), "fall"));
     }
 
     /// <summary>Describes the effect on the passing score, groups, and decisions.</summary>
@@ -33,17 +33,17 @@ internal static class CorrectionText
             DescribeReopenedDecisions(preview));
     }
 
-    private static string? DescribeSteps(List<double> steps, string verb)
+    private static string? DescribeDifferences(List<double> differences, string verb)
     {
-        if (steps.Count == 0)
+        if (differences.Count == 0)
         {
             return null;
         }
 
-        var min = PluralText.FormatPoints(steps.Min(Math.Abs), "0.##");
-        var max = PluralText.FormatPoints(steps.Max(Math.Abs), "0.##");
+        var min = PluralText.FormatPoints(differences.Min(Math.Abs), "0.##");
+        var max = PluralText.FormatPoints(differences.Max(Math.Abs), "0.##");
         var amount = min == max ? max : $"up to {max}";
-        return $"{PluralText.Format(steps.Count, $"score {verb}s", $"scores {verb}")} by {amount}.";
+        return $"{PluralText.Format(differences.Count, $"score {verb}s", $"scores {verb}")} by {amount}.";
     }
 
     private static string? DescribeHighestScore(double before, double after) =>

@@ -37,14 +37,14 @@ public sealed partial class DecisionCard
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
-    [Inject] private CandidateDecisions Deciding { get; set; } = null!;
+    [Inject] private CandidateDecisions DecisionService { get; set; } = null!;
 
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     private static IEnumerable<SelectOption> Choices =>
         Enum.GetValues<Decision>().Select(item => new SelectOption($"{item}", DecisionLabels.GetLabel(item)));
 
-    private Decision Chosen => FormText.ParseEnum<Decision>(Sent) ?? Candidate.Decision;
+    private Decision SelectedDecision => FormText.ParseEnum<Decision>(Sent) ?? Candidate.Decision;
 
     private bool AwaitsOwnDecision => CanDecide && Candidate.Decision == Decision.Open;
 
@@ -52,14 +52,15 @@ public sealed partial class DecisionCard
 
     private async Task Decide()
     {
-        _problem = ShownResults.FindChange(Shown, [Candidate], Chosen);
+        _problem = ShownResults.FindChange(Shown, [Candidate], SelectedDecision);
         if (_problem is not null)
         {
             return;
         }
 
         var reason = FormText.NormalizeLines(Reason);
-        var outcome = await Deciding.Decide(Context.GetMemberId(), TeamId, Candidate.Id, Chosen, reason);
+        var user = Context.GetMemberId();
+        var outcome = await DecisionService.Decide(user, TeamId, Candidate.Id, SelectedDecision, reason);
         if (outcome != TeamOutcome.Succeeded)
         {
             _problem = TeamRefusals.DescribeForTeam(outcome);

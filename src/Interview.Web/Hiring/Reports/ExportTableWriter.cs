@@ -32,7 +32,8 @@ internal static class ExportTableWriter
         using var stream = new MemoryStream();
         using (var csv = CsvWriter.Create(stream, Csv, leaveOpen: true))
         {
-            foreach (var row in table.Rows.Prepend([.. table.Columns.Select(column => column.Title)]))
+            ImmutableArray<object?> header = [.. table.Columns.Select(column => column.Title)];
+            foreach (var row in table.Rows.Prepend(header))
             {
                 foreach (var cell in row)
                 {
@@ -80,19 +81,22 @@ internal static class ExportTableWriter
     /// <summary>Text that's too long for a cell continues in columns after the table's own.</summary>
     private static void WriteCells(IXLWorksheet sheet, ExportTable table)
     {
+        // A sheet numbers its rows and columns from 1.
+        const int HeaderRow = 1;
+        const int FirstDataRow = 2;
         var lastColumn = table.Columns.Length;
         foreach (var (column, header) in table.Columns.Index())
         {
-            sheet.Cell(1, column + 1).Value = header.Title;
+            sheet.Cell(HeaderRow, column + 1).Value = header.Title;
             var addedColumns = 0;
             foreach (var (row, cells) in table.Rows.Index())
             {
                 var parts = SplitCell(cells[column]).ToList();
-                sheet.Cell(row + 2, column + 1).Value = ToCellValue(parts[0]);
+                sheet.Cell(FirstDataRow + row, column + 1).Value = ToCellValue(parts[0]);
                 for (var part = 1; part < parts.Count; part++)
                 {
-                    sheet.Cell(1, lastColumn + part).Value = $"{header.Title} (continued)";
-                    sheet.Cell(row + 2, lastColumn + part).Value = ToCellValue(parts[part]);
+                    sheet.Cell(HeaderRow, lastColumn + part).Value = $"{header.Title} (continued)";
+                    sheet.Cell(FirstDataRow + row, lastColumn + part).Value = ToCellValue(parts[part]);
                 }
 
                 addedColumns = Math.Max(addedColumns, parts.Count - 1);

@@ -36,12 +36,13 @@ internal sealed class ExportTables(
         }
 
         var teamProfiles = await profiles.ListForTeam(user, organization, cancel) ?? [];
-        var interviewed = teamProfiles
-            .Where(profile => profile.Records.Any(record => record.Assessment == assessment))
+        var assessedProfiles = teamProfiles
+            .Where(profile => profile.Records.Any(record => record.Assessment == assessment));
+        var interviewedIds = assessedProfiles
             .SelectMany(profile => profile.Records)
             .Where(record => record.InterviewCount > 0)
             .Select(record => record.Id);
-        var liveInterviews = await scorecards.List(user, organization, new(Candidates: [.. interviewed]), cancel);
+        var liveInterviews = await scorecards.List(user, organization, new(Candidates: [.. interviewedIds]), cancel);
         return
         [
             BuildCandidatesTable(ranking, times),

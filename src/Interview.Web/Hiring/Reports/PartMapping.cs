@@ -18,16 +18,17 @@ internal static class PartMapping
     /// <summary>Maps each old index to its new one, ignoring malformed pairs.</summary>
     public static Dictionary<int, int> Parse(IEnumerable<string?> pairs)
     {
-        var same = new Dictionary<int, int>();
+        var newIndexes = new Dictionary<int, int>();
         foreach (var pair in pairs)
         {
-            if (pair?.Split('-').Select(ParseIndex).ToList() is [{ } before, { } after])
+            var indexes = pair?.Split('-').Select(ParseIndex).ToList();
+            if (indexes is [int oldIndex, int newIndex])
             {
-                same[before] = after;
+                newIndexes[oldIndex] = newIndex;
             }
         }
 
-        return same;
+        return newIndexes;
     }
 
     private static int? ParseIndex(string text) =>

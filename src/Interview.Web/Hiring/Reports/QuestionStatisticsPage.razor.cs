@@ -14,7 +14,7 @@ namespace Interview.Web.Hiring.Reports;
 public sealed partial class QuestionStatisticsPage
 {
     private AssessmentStatistics? _statistics;
-    private Dictionary<string, Question> _own = [];
+    private Dictionary<string, Question> _teamQuestions = [];
     private IReadOnlyDictionary<string, Exposure> _exposures = ImmutableDictionary<string, Exposure>.Empty;
     private SetDefinition _draft = SetDefinition.Empty;
 
@@ -49,7 +49,7 @@ public sealed partial class QuestionStatisticsPage
         _statistics = await Reports.GetStatistics(User, Id, AssessmentId);
         _exposures = await Exposures.GetForAssessment(User, Id, AssessmentId) ?? _exposures;
         _draft = (await Sets.Find(User, Id, Assessment!.Set))?.Draft ?? _draft;
-        _own = (await Items.ListForTeam(User, Id) ?? [])
+        _teamQuestions = (await Items.ListForTeam(User, Id) ?? [])
             .Where(item => item.State == ItemState.Published)
             .ToDictionary(item => item.Question.Id, item => item.Question, StringComparer.Ordinal);
     }
@@ -95,10 +95,11 @@ public sealed partial class QuestionStatisticsPage
             return null;
         }
 
-        var unused = _own.Values.Concat(Bank.Questions).Concat(Bank.ListReserved(Team))
+        var unused = _teamQuestions.Values.Concat(Bank.Questions).Concat(Bank.ListReserved(Team))
             .Where(other => !_draft.HasFixedQuestion(other));
         return ReplacementQuestions.Find(question, unused, _exposures);
     }
 
-    private Question? FindCurrentVersion(string id) => Bank.FindForTeam(Team, id) ?? _own.GetValueOrDefault(id);
+    private Question? FindCurrentVersion(string id) =>
+        Bank.FindForTeam(Team, id) ?? _teamQuestions.GetValueOrDefault(id);
 }

@@ -88,10 +88,10 @@ public sealed partial class RankingForm
             return;
         }
 
-        var candidates = Overview.Ranking.IntersectBy(Selected, row => row.Id);
-        if (ShownResults.FindChange(Shown, candidates, decision) is { } change)
+        var selectedCandidates = Overview.Ranking.IntersectBy(Selected, candidate => candidate.Id);
+        if (ShownResults.FindChange(Shown, selectedCandidates, decision) is { } conflictMessage)
         {
-            _error = change;
+            _error = conflictMessage;
             return;
         }
 

@@ -29,9 +29,9 @@ internal static class ReplacementQuestions
     private static bool IsSimilar(Question question, Question other) =>
         GetModule(question) == GetModule(other)
         && Math.Abs(question.Level - other.Level) <= 1
-        && IsLong(question) == IsLong(other);
+        && NeedsLongAnswer(question) == NeedsLongAnswer(other);
 
     private static string GetModule(Question question) => question.Topic.Split('/')[0];
 
-    private static bool IsLong(Question question) => question.Kind is "open" or "code";
+    private static bool NeedsLongAnswer(Question question) => question.Kind is "open" or "code";
 }

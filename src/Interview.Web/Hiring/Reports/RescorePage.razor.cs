@@ -8,7 +8,7 @@ namespace Interview.Web.Hiring.Reports;
 public sealed partial class RescorePage
 {
     private CorrectionPreview? _preview;
-    private int? _undone;
+    private int? _undoNumber;
 
     /// <summary>The hash of the text that candidates were asked.</summary>
     [SupplyParameterFromQuery]
@@ -39,24 +39,29 @@ public sealed partial class RescorePage
 
     private string BackUrl => $"{Address}/questions#{Text}";
 
+    private bool HasPartMapping => Same is { Length: > 0 };
+
+    private bool IsExcluding => Leave == "out";
+
     /// <inheritdoc/>
     protected override async Task LoadResults()
     {
-        _undone = int.TryParse(Undo, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+        var isUndo = int.TryParse(Undo, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+        _undoNumber = isUndo ? number : null;
         var request = CorrectionInput.ToRequest(Text, By, Same ?? [], Key ?? [], Leave);
-        _preview = _undone is null
+        _preview = _undoNumber is null
             ? await Corrections.Preview(User, Id, AssessmentId, request)
             : await Corrections.PreviewUndo(User, Id, AssessmentId, request.ContentHash, number);
     }
 
     private string GetActionLabel()
     {
-        if (_undone is not null)
+        if (_undoNumber is not null)
         {
             return "Undo";
         }
 
-        return Leave == "out" ? "Exclude" : "Re-score";
+        return IsExcluding ? "Exclude" : "Re-score";
     }
 
     private string GetHeading()
@@ -66,14 +71,14 @@ public sealed partial class RescorePage
             return "Re-score a question";
         }
 
-        return _undone is null
+        return _undoNumber is null
             ? $"{GetActionLabel()} “{_preview.Title}”"
             : $"Undo the last correction of “{_preview.Title}”";
     }
 
     private string DescribeMissingPreview()
     {
-        if (Leave == "out")
+        if (IsExcluding)
         {
             return "This question can't be excluded: it already is, or it's the only one that counts.";
         }

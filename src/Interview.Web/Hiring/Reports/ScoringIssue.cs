@@ -9,23 +9,24 @@ namespace Interview.Web.Hiring.Reports;
 /// <param name="Page">The path of the page that resolves it, relative to the assessment's URL.</param>
 public sealed record ScoringIssue(string Title, string Reason, string Page)
 {
-    /// <summary>Above this count, questions are combined into one issue.</summary>
+    /// <summary>How many questions get an issue of their own. The rest are combined into one issue.</summary>
     private const int MaxSeparateQuestions = 3;
 
     /// <summary>Lists all of an assessment's issues, starting with the viewer's own work.</summary>
     internal static IEnumerable<ScoringIssue> List(
         AssessmentOverview overview, IReadOnlyDictionary<string, Exposure> exposures)
     {
-        var questions = overview.Statistics.Items
+        var questionIssues = overview.Statistics.Items
             .OrderByDescending(item => IsSerious(item, exposures.GetValueOrDefault(item.Question.Id)))
             .Select(item => FindForItem(item, exposures.GetValueOrDefault(item.Question.Id)))
             .OfType<ScoringIssue>()
             .ToList();
-        List<ScoringIssue> issues = [.. ListGradingIssues(overview), .. questions.Take(MaxSeparateQuestions)];
-        var more = questions.Count - MaxSeparateQuestions;
-        if (more > 0)
+        List<ScoringIssue> issues = [.. ListGradingIssues(overview), .. questionIssues.Take(MaxSeparateQuestions)];
+        var unlistedCount = questionIssues.Count - MaxSeparateQuestions;
+        if (unlistedCount > 0)
         {
-            issues.Add(new($"Look at {PluralText.Format(more, "more question", "more questions")}", "", "/questions"));
+            var title = $"Look at {PluralText.Format(unlistedCount, "more question", "more questions")}";
+            issues.Add(new(title, Reason: "", Page: "/questions"));
         }
 
         return issues;
@@ -64,9 +65,9 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
 
     private static IEnumerable<ScoringIssue> ListGradingIssues(AssessmentOverview overview)
     {
-        var isForReader = overview.Waiting > 0 && (overview.Marks || overview.HasSingleGrader);
+        var hasOwnGradingToDo = overview.Waiting > 0 && (overview.Marks || overview.HasSingleGrader);
         var ungraded = overview.Unfinished - overview.Disputed;
-        if (isForReader)
+        if (hasOwnGradingToDo)
         {
             yield return new(
                 $"Grade {PluralText.Format(overview.Waiting, "answer", "answers")}",
@@ -83,7 +84,7 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
                 "/marking");
         }
 
-        if (overview.Disputed > 0 && !isForReader)
+        if (overview.Disputed > 0 && !hasOwnGradingToDo)
         {
             yield return new(
                 $"Ask a third reviewer about {PluralText.Format(overview.Disputed, "answer", "answers")}",

@@ -44,9 +44,12 @@ internal static class DrawOptions
 
     /// <summary>Lists each module, followed by its topics.</summary>
     public static IEnumerable<SelectOption> ListTopics(QuestionBank bank) =>
-        bank.Topics.GroupBy(topic => topic.Module).SelectMany(module => module
-            .Select(topic => new SelectOption(topic.Slug, topic.Title, module.Key.Title))
-            .Prepend(new(module.Key.Slug, $"{module.Key.Title} (all)", module.Key.Title)));
+        bank.Topics.GroupBy(topic => topic.Module).SelectMany(topics =>
+        {
+            var module = topics.Key;
+            var wholeModule = new SelectOption(module.Slug, $"{module.Title} (all)", module.Title);
+            return topics.Select(topic => new SelectOption(topic.Slug, topic.Title, module.Title)).Prepend(wholeModule);
+        });
 
     public static ImmutableArray<SelectOption> ListKinds(QuestionBank bank) =>
         [

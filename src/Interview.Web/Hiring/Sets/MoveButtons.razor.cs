@@ -7,9 +7,9 @@ namespace Interview.Web.Hiring.Sets;
 /// </summary>
 public sealed partial class MoveButtons
 {
-    private ElementReference _up;
-    private ElementReference _down;
-    private ElementReference _remove;
+    private ElementReference _upButton;
+    private ElementReference _downButton;
+    private ElementReference _removeButton;
 
     /// <summary>The item's display name.</summary>
     [Parameter, EditorRequired]
@@ -46,11 +46,13 @@ public sealed partial class MoveButtons
         Followed.NeedsFocus = false;
         var button = Followed.Step switch
         {
-            < 0 => _up,
-            > 0 => _down,
-            _ => _remove,
+            < 0 => _upButton,
+            > 0 => _downButton,
+            _ => _removeButton,
         };
         await button.FocusAsync();
+
+        // Keep the index if the user moved or removed an item while the focus was being set.
         if (Followed.Index == Place && !Followed.NeedsFocus)
         {
             Followed.Index = null;

@@ -9,7 +9,7 @@ namespace Interview.Web.Hiring.Sets;
 public sealed partial class SectionEditor
 {
     private readonly RowFocusState _focus = new();
-    private ElementReference _add;
+    private ElementReference _addButton;
 
     /// <summary>The section being edited.</summary>
     [Parameter, EditorRequired]
@@ -79,7 +79,7 @@ public sealed partial class SectionEditor
         if (Section.Parts.Length == 1)
         {
             // No neighboring row is left to take the focus.
-            focusing = _add.FocusAsync().AsTask();
+            focusing = _addButton.FocusAsync().AsTask();
         }
 
         var updating = UpdateParts(Section.Parts.RemoveAt(place));

@@ -29,17 +29,18 @@ internal sealed class SelectionSets(QuestionSets sets, SetImports imports)
     {
         var draft = CreateDraft(questions);
         var teamSets = await sets.ListForTeam(user, team) ?? [];
-        var earlier = teamSets.Where(set => set.Title.StartsWith(Title, StringComparison.Ordinal)).ToList();
-        foreach (var summary in earlier)
+        var generatedSets = teamSets.Where(set => set.Title.StartsWith(Title, StringComparison.Ordinal)).ToList();
+        foreach (var summary in generatedSets)
         {
-            if (await sets.Find(user, team, summary.Id) is { Draft.Sections: [var section] }
-                && section.Parts.SequenceEqual(draft.Sections[0].Parts))
+            var existing = await sets.Find(user, team, summary.Id);
+            if (existing is { Draft.Sections: [var onlySection] }
+                && onlySection.Parts.SequenceEqual(draft.Sections[0].Parts))
             {
                 return summary.Id;
             }
         }
 
-        var title = earlier.Count == 0 ? Title : $"{Title} {earlier.Count + 1}";
+        var title = generatedSets.Count == 0 ? Title : $"{Title} {generatedSets.Count + 1}";
         return await imports.Save(user, team, new ImportedSet(null, title, draft, []));
     }
 }

@@ -14,12 +14,12 @@ internal sealed record SetCoverage(int Minutes, ImmutableArray<(string Title, do
 
     public static SetCoverage Compute(SetDefinition set, QuestionBank bank, ImmutableArray<Question> own)
     {
-        var asked = set.Sections.SelectMany(section => section.Parts).SelectMany(ListChances).ToList();
-        var modules = asked
+        var chances = set.Sections.SelectMany(section => section.Parts).SelectMany(ListChances).ToList();
+        var modules = chances
             .GroupBy(entry => GetModule(entry.Question), StringComparer.Ordinal)
             .Select(module => (Title: module.Key, Count: module.Sum(entry => entry.Chance)))
             .OrderByDescending(module => module.Count);
-        var minutes = asked.Sum(entry => entry.Chance * EstimateMinutes(entry.Question));
+        var minutes = chances.Sum(entry => entry.Chance * EstimateMinutes(entry.Question));
         return new SetCoverage((int)Math.Round(minutes), [.. modules]);
 
         string GetModule(Question question) =>

@@ -47,9 +47,9 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
         return Change(Refused);
     }
 
-    private async Task SaveAfter(Task before)
+    private async Task SaveAfter(Task previousSave)
     {
-        await before;
+        await previousSave;
         var sent = Draft;
         TeamResult<SetSaveResult> result = new SetSaveResult(_basis, Refused);
         if (!SetMerge.AreEqual(sent, _basis))

@@ -23,12 +23,12 @@ public sealed partial class SetEditor
     private Guid _user;
     private DatabaseRetryPolicy _retries = null!;
     private SetEditSession _editing = null!;
-    private SetDefinition? _removedFrom;
+    private SetDefinition? _draftBeforeRemoval;
     private SetCheck? _check;
-    private int? _latest;
+    private int? _latestVersion;
     private bool _isPublished;
     private string _inviteUrl = "";
-    private ElementReference _add;
+    private ElementReference _addButton;
     private bool _isInReview;
     private bool _isPicking;
     private ImmutableArray<Question> _own = [];
@@ -100,12 +100,14 @@ public sealed partial class SetEditor
     {
         get
         {
-            if (_latest is null)
+            if (_latestVersion is null)
             {
                 return "Not published yet.";
             }
 
-            return _isPublished ? $"Version {_latest} is published." : $"Changed since version {_latest}.";
+            return _isPublished
+                ? $"Version {_latestVersion} is published."
+                : $"Changed since version {_latestVersion}.";
         }
     }
 
@@ -129,7 +131,7 @@ public sealed partial class SetEditor
         _editing = new SetEditSession(
             new SetDraft(set.Title, definition),
             (basis, changed) => Retry(() => Sets.Merge(_user, TeamId, Set, basis, changed)));
-        _latest = set.Versions.LastOrDefault()?.Number;
+        _latestVersion = set.Versions.LastOrDefault()?.Number;
         await LoadPublishedVersion();
         _check = await Retry(() => Sets.Check(_user, TeamId, Set));
     }
@@ -145,10 +147,11 @@ public sealed partial class SetEditor
         return set with { Sections = set.Sections.Add(section) };
     }
 
+    /// <summary>Counts everything that can be removed: sections, exclusion groups, and the entries of both.</summary>
     private static int CountElements(SetDefinition set) =>
         set.Sections.Sum(section => 1 + section.Parts.Length) + set.Apart.Sum(group => 1 + group.Length);
 
-    /// <summary>An open editor waits out an outage. A request for the page gets the outage page instead.</summary>
+    /// <summary>Retries a call during an outage. Prerendering doesn't retry, so it shows the outage page.</summary>
     private Task<T> Retry<T>(Func<Task<T>> call) => RendererInfo.IsInteractive ? _retries.Run(call) : call();
 
     private bool IsInSet(string question) =>
@@ -230,7 +233,7 @@ public sealed partial class SetEditor
         if (Draft.Sections.Length == 1)
         {
             // No neighboring section is left to take the focus.
-            focusing = _add.FocusAsync().AsTask();
+            focusing = _addButton.FocusAsync().AsTask();
         }
 
         var saving = Change(Draft with { Sections = Draft.Sections.RemoveAt(place) });
@@ -243,33 +246,34 @@ public sealed partial class SetEditor
     private Task Change(SetDefinition draft)
     {
         var isRemoval = CountElements(draft) < CountElements(Draft);
-        _removedFrom = isRemoval ? Draft : null;
+        _draftBeforeRemoval = isRemoval ? Draft : null;
         return RefreshAfterSave(_editing.Change(_editing.Draft with { Definition = draft }));
     }
 
     private async Task RefreshAfterSave(Task saving)
     {
         _isInReview = false;
-        var own = Draft;
+        var draftBeforeSave = Draft;
         await saving;
-        if (!SetMerge.AreEqual(own, Draft))
+        if (!SetMerge.AreEqual(draftBeforeSave, Draft))
         {
             // An undo would also take back the other user's changes.
-            _removedFrom = null;
+            _draftBeforeRemoval = null;
         }
 
         _check = await Retry(() => Sets.Check(_user, TeamId, Set)) ?? _check;
         await LoadPublishedVersion();
     }
 
-    /// <summary>If the latest version matches the draft, more candidates join its open assessment.</summary>
+    /// <summary>Checks whether the latest version has no differences from the draft, and sets the invite URL.</summary>
     private async Task LoadPublishedVersion()
     {
-        _isPublished = _latest is { } latest
+        _isPublished = _latestVersion is { } latest
             && await Retry(() => Sets.Compare(_user, TeamId, Set, latest, to: null)) is [];
         _inviteUrl = await FindInviteUrl();
     }
 
+    /// <summary>If the latest version matches the draft, more candidates join its open assessment.</summary>
     private async Task<string> FindInviteUrl()
     {
         var startUrl = $"/teams/{TeamId}/start?set={Set}";
@@ -280,7 +284,9 @@ public sealed partial class SetEditor
 
         var assessments = await Retry(() => Assessments.ListForTeam(_user, TeamId));
         var open = assessments?.FirstOrDefault(assessment =>
-            assessment.Set == Set && assessment.Version == _latest && assessment.Terms.ClosesAt > Time.GetUtcNow());
+            assessment.Set == Set
+            && assessment.Version == _latestVersion
+            && assessment.Terms.ClosesAt > Time.GetUtcNow());
         return open is null ? startUrl : $"/teams/{TeamId}/assessments/{open.Id}/invite";
     }
 
@@ -300,7 +306,7 @@ public sealed partial class SetEditor
         await _editing.Saving;
         var check = await Retry(() => Sets.Publish(_user, TeamId, Set));
         _check = check ?? _check;
-        _latest = check?.Version ?? _latest;
+        _latestVersion = check?.Version ?? _latestVersion;
         _isInReview = check is { Version: null, Faults.IsEmpty: true };
         await LoadPublishedVersion();
     }

@@ -16,7 +16,7 @@ public sealed partial class ItemList(
 {
     private const int MaxApprovalNotes = 100;
 
-    private readonly Dictionary<GridRow, string?> _approvals = [];
+    private readonly Dictionary<GridRow, string?> _approvalNotes = [];
     private List<GridRow> _rows = [];
     private Organization? _team;
     private QuestionGrid _grid = null!;
@@ -48,12 +48,12 @@ public sealed partial class ItemList(
             .OrderBy(item => GetSortOrder(item.State))
             .Select(item => new GridRow(item.Question) { State = item.State })];
 
-        // A question's history tells who can approve it.
+        // Each question in review is loaded with its history, which determines who can approve it.
         foreach (var row in _rows.Where(row => row.State == ItemState.InReview).Take(MaxApprovalNotes))
         {
             if (_team is not null && await items.Find(User, TeamId, row.Question.Id) is { } item)
             {
-                _approvals[row] = PendingApprovalText.Describe(item, _team);
+                _approvalNotes[row] = PendingApprovalText.Describe(item, _team);
             }
         }
     }
@@ -66,7 +66,7 @@ public sealed partial class ItemList(
     };
 
     private string? FindApprovalNote(GridRow row) =>
-        row.State == ItemState.InReview ? _approvals.GetValueOrDefault(row) : null;
+        row.State == ItemState.InReview ? _approvalNotes.GetValueOrDefault(row) : null;
 
     private bool CanRestore(IReadOnlyList<GridRow> rows) =>
         !RequiresApproval && rows.Count > 0 && rows.All(row => row.State == ItemState.Retired);

@@ -11,7 +11,7 @@ namespace Interview.Web.Hiring.TeamQuestions;
 public sealed partial class ItemPage
 {
     private TeamItem? _item;
-    private string? _reviewed;
+    private string? _reviewedSource;
     private string? _problem;
 
     /// <summary>The question's name in URLs; null for a new one.</summary>
@@ -59,12 +59,14 @@ public sealed partial class ItemPage
         }
 
         _item = item;
-        var earlier = item.Events.LastOrDefault(itemEvent =>
+        var earlierReviewRequest = item.Events.LastOrDefault(itemEvent =>
             itemEvent.Step == ItemStep.SentToReview && itemEvent.ContentHash != item.Question.ContentHash);
-        _reviewed = earlier is null ? null : await Items.FindSource(User, Id, item.Question.Id, earlier.ContentHash);
+        _reviewedSource = earlierReviewRequest is null
+            ? null
+            : await Items.FindSource(User, Id, item.Question.Id, earlierReviewRequest.ContentHash);
     }
 
-    private static bool IsForward(ItemStep step) => step is ItemStep.SentToReview or ItemStep.Published;
+    private static bool LeadsToPublishing(ItemStep step) => step is ItemStep.SentToReview or ItemStep.Published;
 
     private bool CanInviteReviewer(TeamItem item, Organization team) =>
         item.State == ItemState.InReview && team.ReviewsQuestions && Role.Allows(TeamRight.Manage);

@@ -39,10 +39,10 @@ internal static class ItemText
     /// <summary>Inserts the ID into a question's front matter.</summary>
     public static string WithId(string id, string text)
     {
-        var lines = text.ReplaceLineEndings("\n").TrimStart();
-        return lines.StartsWith(FrontMatterStart, StringComparison.Ordinal)
-            ? $"{FrontMatterStart}{IdKey}{id}\n{lines[FrontMatterStart.Length..]}"
-            : lines;
+        var normalized = text.ReplaceLineEndings("\n").TrimStart();
+        return normalized.StartsWith(FrontMatterStart, StringComparison.Ordinal)
+            ? $"{FrontMatterStart}{IdKey}{id}\n{normalized[FrontMatterStart.Length..]}"
+            : normalized;
     }
 
     /// <summary>The text without the line that <see cref="WithId"/> adds.</summary>

@@ -80,7 +80,7 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
             return claims;
         }
 
-        // The preview shows the answer.
+        // The question has to be prepared, because the preview shows its answer.
         question.Prepare();
         var faults = AnswerProof.Lint(question);
         if (!faults.IsEmpty)

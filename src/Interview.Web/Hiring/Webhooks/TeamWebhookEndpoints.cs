@@ -34,6 +34,8 @@ internal static class TeamWebhookEndpoints
         }
 
         var outcome = await client.Send(test, CancellationToken.None);
+
+        // IsGone keeps the queue from retrying a failed test.
         await queue.RecordOutcome(test.Id, outcome with { IsGone = true });
         return TypedResults.LocalRedirect($"/teams/{organization}/integrations?test={test.Id}#webhooks");
     }

@@ -12,13 +12,13 @@ internal sealed class WebhookClient : IDisposable
     private const int TimeoutSeconds = 15;
     private const int MaxBodyBytes = 1024 * 1024;
 
-    private readonly WebhookUrlPolicy _addresses;
+    private readonly WebhookUrlPolicy _urlPolicy;
     private readonly TimeProvider _time;
     private readonly HttpClient _client;
 
     public WebhookClient(WebhookUrlPolicy addresses, TimeProvider time)
     {
-        _addresses = addresses;
+        _urlPolicy = addresses;
         _time = time;
         _client = new HttpClient(new SocketsHttpHandler
         {
@@ -47,7 +47,7 @@ internal sealed class WebhookClient : IDisposable
     public async Task<DeliveryOutcome> Send(
         HttpRequestMessage request, Func<string, string?>? refusal, CancellationToken cancel)
     {
-        if (_addresses.Parse(request.RequestUri?.AbsoluteUri) is null)
+        if (_urlPolicy.Parse(request.RequestUri?.AbsoluteUri) is null)
         {
             return new DeliveryOutcome(HasArrived: false, "This address isn't allowed anymore");
         }
@@ -111,7 +111,7 @@ internal sealed class WebhookClient : IDisposable
     private async ValueTask<Stream> Connect(SocketsHttpConnectionContext context, CancellationToken cancel)
     {
         var servers = await Dns.GetHostAddressesAsync(context.DnsEndPoint.Host, cancel);
-        if (!servers.All(_addresses.Allows))
+        if (!servers.All(_urlPolicy.Allows))
         {
             throw new HttpRequestException("The URL resolves to a private IP address.");
         }

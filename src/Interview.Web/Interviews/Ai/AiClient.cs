@@ -21,7 +21,7 @@ internal sealed partial class AiClient(AiSettings? settings, TimeProvider time, 
     public AiStatus Status { get; private set; } = new();
 
     public Task<string?> RequestTurn(ChatRequest request, CancellationToken cancel) =>
-        WaitForReply(Measure, request, TurnTimeout, cancel);
+        WaitForReply(SendTimedTurn, request, TurnTimeout, cancel);
 
     public Task<string?> RequestReview(ChatRequest request, CancellationToken cancel) =>
         WaitForReply(Send, request, settings?.Timeout ?? TurnTimeout, cancel);
@@ -32,7 +32,7 @@ internal sealed partial class AiClient(AiSettings? settings, TimeProvider time, 
         var reply = await SendTurn(request, cancel);
         if (reply is not null && Status.Latency is null)
         {
-            await Measure(request, cancel);
+            await SendTimedTurn(request, cancel);
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed partial class AiClient(AiSettings? settings, TimeProvider time, 
     }
 
     /// <summary>Sends a turn, and records its latency.</summary>
-    private async Task<string?> Measure(ChatRequest request, CancellationToken cancel)
+    private async Task<string?> SendTimedTurn(ChatRequest request, CancellationToken cancel)
     {
         var start = time.GetTimestamp();
         var reply = await SendTurn(request, cancel);

@@ -10,6 +10,9 @@ namespace Interview.Web.Interviews.Ai;
 internal sealed class AiWarmUpService(AiClient client, AiRateLimiter limits, IServiceScopeFactory scopes)
     : BackgroundService
 {
+    /// <summary>How often the startup message repeats its sentence, to equal about 25 minutes of speech.</summary>
+    private const int SentenceRepeats = 400;
+
     private static readonly TimeSpan RoundLifetime = TimeSpan.FromHours(2);
 
     private readonly MemoryCache _warmUps = new(new MemoryCacheOptions());
@@ -53,8 +56,9 @@ internal sealed class AiWarmUpService(AiClient client, AiRateLimiter limits, ISe
         var bank = scope.ServiceProvider.GetRequiredService<QuestionBank>();
         if (bank.Mocks is [var mock, ..])
         {
-            // A first turn can fit a context that's too small for a round, so this sends about 25 minutes of speech.
-            var message = string.Join(' ', Enumerable.Repeat("I'd start with one service and a database.", 400));
+            // A first turn can fit a context that's too small for a round, so this sends a long message.
+            var sentences = Enumerable.Repeat("I'd start with one service and a database.", SentenceRepeats);
+            var message = string.Join(' ', sentences);
             var round = SingleMessageRound.Create(bank, mock, message);
             await client.WarmUp(TurnPrompt.BuildWarmUp(round), stoppingToken);
         }

@@ -18,6 +18,8 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     /// <summary>The index of the follow-up stage, which comes after coding.</summary>
     public const int FollowUpStage = 1;
 
+    private const int CodingStage = 0;
+
     /// <summary>The events that are attempts, in order.</summary>
     public ImmutableArray<MockEvent> Attempts { get; } =
         [.. Session.Events.Where(mockEvent => mockEvent.Kind == MockEventKind.Judged)];
@@ -30,7 +32,7 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     public int Hints => Session.Events.Count(mockEvent => mockEvent.Kind == MockEventKind.Answered);
 
     /// <summary>Whether the round is in its coding stage.</summary>
-    public bool IsCoding => Session is { IsStarted: true, IsEnded: false, Stage: 0 };
+    public bool IsCoding => Session is { IsStarted: true, IsEnded: false, Stage: CodingStage };
 
     /// <summary>Whether this participant controls the round: the interviewer, or a solo candidate.</summary>
     public bool Leads => Session.IsAlone || Session.Role == MockRole.Interviewer;
@@ -70,7 +72,7 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     {
         "say" => [new(Session.Role, MockEventKind.Said, words)],
         "hint" when Hints < Exercise.Hints.Length && IsCoding =>
-            [new(MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(0, Hints)}")],
+            [new(MockRole.Interviewer, MockEventKind.Answered, $"{new MockPlace(CodingStage, Hints)}")],
         "next" when IsCoding => [new(MockRole.Interviewer, MockEventKind.Stage, $"{FollowUpStage}")],
         _ => [],
     };

@@ -49,17 +49,17 @@ internal static class CodingRoundEndpoints
         TimeProvider time,
         HttpContext context)
     {
-        var named = bank.FindExercise(name ?? "");
-        var canPickOne = string.IsNullOrEmpty(name) && !bank.Exercises.IsEmpty;
-        if (named is null && !canPickOne)
+        var requestedExercise = bank.FindExercise(name ?? "");
+        var canPickExercise = string.IsNullOrEmpty(name) && !bank.Exercises.IsEmpty;
+        if (requestedExercise is null && !canPickExercise)
         {
             return TypedResults.NotFound();
         }
 
         var user = await context.EnsureVisitor(visitors);
         var level = (await settings.Get(user)).Level ?? InterviewLevel.Senior;
-        var length = FormText.ParseInt(minutes) is { } sent && Lengths.Contains(sent) ? sent : DefaultMinutes;
-        var exercise = named ?? PickExercise(bank, await attempts.GetStatuses(user), level, length);
+        var length = FormText.ParseInt(minutes) is { } posted && Lengths.Contains(posted) ? posted : DefaultMinutes;
+        var exercise = requestedExercise ?? PickExercise(bank, await attempts.GetStatuses(user), level, length);
         var partner = RoomEndpoints.ParsePartner(role, AppointmentParser.Parse(when, time.GetUtcNow()));
         return await RoomEndpoints.CreateRoom(sessions, user, exercise.Id, level, length, partner);
     }

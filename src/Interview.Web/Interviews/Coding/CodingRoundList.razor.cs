@@ -15,7 +15,7 @@ namespace Interview.Web.Interviews.Coding;
 public sealed partial class CodingRoundList
 {
     private List<(MockSummary Round, CodeQuestion Exercise)> _rounds = [];
-    private IReadOnlySet<Guid> _solved = new HashSet<Guid>();
+    private IReadOnlySet<Guid> _solvedRoundIds = new HashSet<Guid>();
 
     [CascadingParameter] private Task<AuthenticationState> Authentication { get; set; } = null!;
 
@@ -28,19 +28,19 @@ public sealed partial class CodingRoundList
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        if (await Authentication.GetVisitorId() is not { } person)
+        if (await Authentication.GetVisitorId() is not { } user)
         {
             return;
         }
 
-        var coding = from round in await Summaries.ListForUser(person)
+        var coding = from round in await Summaries.ListForUser(user)
                      let exercise = Bank.FindExercise(round)
                      where exercise is not null
                      select (round, exercise);
         _rounds = [.. coding];
         if (_rounds.Count > 0)
         {
-            _solved = await Rounds.ListSolvedIds(person);
+            _solvedRoundIds = await Rounds.ListSolvedIds(user);
         }
     }
 
@@ -65,6 +65,6 @@ public sealed partial class CodingRoundList
             return "You were the interviewer";
         }
 
-        return _solved.Contains(round.Id) ? "Solved" : "Not solved";
+        return _solvedRoundIds.Contains(round.Id) ? "Solved" : "Not solved";
     }
 }

@@ -16,8 +16,8 @@ internal static class PartnerEmails
         var start = TimeZoneInfo.ConvertTime(notification.Match.Time.Start, zone);
         var when = start.ToString("dddd 'at' h:mm tt", CultureInfo.InvariantCulture);
         var (subject, text, button) = GetContent(notification, when);
-        var match = new Uri(site, MatchEndpoints.GetUrl(notification.Match.Id));
-        var home = new Uri(site, "/partners");
+        var matchUrl = new Uri(site, MatchEndpoints.GetUrl(notification.Match.Id));
+        var homeUrl = new Uri(site, "/partners");
         var day = start.ToString("MMMM d", CultureInfo.InvariantCulture);
         var zoneName = PartnerLabels.FormatTimeZone(notification.TimeZone);
         return new Email(
@@ -28,14 +28,14 @@ internal static class PartnerEmails
 
             {day}, {zoneName}. {PartnerLabels.FormatDuration(notification.Match.Time)}.
 
-            {match}
+            {matchUrl}
 
             You get this email because you looked for a practice partner.
 
-            {home}
+            {homeUrl}
             """)
         {
-            Links = [new(button, $"{match}"), new("Change your times, or stop looking", $"{home}")],
+            Links = [new(button, $"{matchUrl}"), new("Change your times, or stop looking", $"{homeUrl}")],
         };
     }
 

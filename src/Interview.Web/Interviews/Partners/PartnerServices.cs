@@ -16,7 +16,7 @@ internal static class PartnerServices
             .AddSingleton(settings)
             .AddSingleton(provider => new PartnerOptions(
                 settings.Scope,
-                provider.GetRequiredService<EmailOutbox>().IsConfigured
+                SendsEmails: provider.GetRequiredService<EmailOutbox>().IsConfigured
                     && provider.GetRequiredService<SiteUrl>().Address is not null))
             .AddSingleton<MatchmakingService>()
             .AddHostedService(provider => provider.GetRequiredService<MatchmakingService>());

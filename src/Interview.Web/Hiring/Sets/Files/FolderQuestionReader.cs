@@ -11,11 +11,11 @@ namespace Interview.Web.Hiring.Sets.Files;
 /// <param name="known">The ids of the team's questions.</param>
 internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<string> known)
 {
-    private readonly Dictionary<string, string> _linked = new(StringComparer.OrdinalIgnoreCase);
-    private readonly HashSet<string> _taken = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _idsByPath = new(StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<string> _claimedIds = new(StringComparer.Ordinal);
     private readonly List<Question> _questions = [];
     private readonly List<string> _problems = [];
-    private Queue<string>? _ids;
+    private Queue<string>? _newIds;
 
     /// <summary>The questions that could be read.</summary>
     public ImmutableArray<Question> Questions => [.. _questions];
@@ -29,7 +29,7 @@ internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<st
     {
         text = text.TrimStart();
         var id = ClaimId(QuestionFileText.GetId(text));
-        _linked[path] = id;
+        _idsByPath[path] = id;
         var result = Parse(id, text);
         if (result.Question is { } question)
         {
@@ -68,7 +68,7 @@ internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<st
     private string ResolveId(string question)
     {
         var path = SetMarkdown.GetPath(question);
-        if (_linked.TryGetValue(path, out var id))
+        if (_idsByPath.TryGetValue(path, out var id))
         {
             return id;
         }
@@ -90,14 +90,14 @@ internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<st
             return AllocateId();
         }
 
-        var isFirstClaim = _taken.Add(writtenId);
+        var isFirstClaim = _claimedIds.Add(writtenId);
         return isFirstClaim ? writtenId : AllocateId();
     }
 
     /// <summary>IDs that are allocated together keep their order.</summary>
     private string AllocateId()
     {
-        _ids ??= new Queue<string>(own.NewIds().Take(SetFolders.MaxQuestions));
-        return _ids.Dequeue();
+        _newIds ??= new Queue<string>(own.NewIds().Take(SetFolders.MaxQuestions));
+        return _newIds.Dequeue();
     }
 }

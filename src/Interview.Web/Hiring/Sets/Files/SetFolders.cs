@@ -45,14 +45,14 @@ internal sealed class SetFolders(
             return null;
         }
 
-        var all = await items.ListForTeam(user, team, cancel);
-        if (all is null)
+        var teamItems = await items.ListForTeam(user, team, cancel);
+        if (teamItems is null)
         {
             return null;
         }
 
-        var text = new SetMarkdown(set, found.Title, found.Draft).Serialize(new SetPartLabels(bank, all));
-        var questions = all
+        var text = new SetMarkdown(set, found.Title, found.Draft).Serialize(new SetPartLabels(bank, teamItems));
+        var questions = teamItems
             .Select(item => item.Question)
             .Where(question => found.Draft.MayAsk(question) || IsInExclusionGroup(found.Draft, question))
             .Select(question => KeyValuePair.Create(SetMarkdown.GetPath(question.Id), question.Source));
@@ -64,13 +64,13 @@ internal sealed class SetFolders(
     /// <summary>Saves a folder's set and questions. Saves nothing if any file can't be read.</summary>
     public async Task<FolderImportResult> Import(Guid user, Guid team, byte[] zip, CancellationToken cancel)
     {
-        var known = await items.ListForTeam(user, team, cancel);
-        if (known is null)
+        var teamItems = await items.ListForTeam(user, team, cancel);
+        if (teamItems is null)
         {
             return FolderImportResult.Fail("You can't change the question sets of this team.");
         }
 
-        var ids = known.Select(item => item.Question.Id).ToImmutableHashSet(StringComparer.Ordinal);
+        var ids = teamItems.Select(item => item.Question.Id).ToImmutableHashSet(StringComparer.Ordinal);
         var (parsed, problems) = await ParseQueued($"{user}", zip, ids, cancel);
         if (parsed is null)
         {
@@ -96,19 +96,19 @@ internal sealed class SetFolders(
         string user, byte[] zip, ImmutableHashSet<string> known, CancellationToken cancel)
     {
         using var timeout = new CancellationTokenSource(TotalTimeout, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
+        using var timeoutOrCancel = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
         try
         {
             var parse = new Computation<(ImportedSet?, ImmutableArray<string>)>(stop => ParseZip(zip, known, stop))
             {
                 TimeLimit = ParseTimeout,
             };
-            if (await scanner.Scan(zip, ended.Token) is { } refusal)
+            if (await scanner.Scan(zip, timeoutOrCancel.Token) is { } refusal)
             {
                 return (null, [refusal]);
             }
 
-            return await scheduler.Run(new Requester(user), parse, ended.Token);
+            return await scheduler.Run(new Requester(user), parse, timeoutOrCancel.Token);
         }
         catch (QueueFullException full)
         {
@@ -123,13 +123,13 @@ internal sealed class SetFolders(
     private (ImportedSet? Set, ImmutableArray<string> Problems) ParseZip(
         byte[] zip, ImmutableHashSet<string> known, CancellationToken cancel)
     {
-        var (files, unreadable) = MarkdownFolder.Read(new MemoryStream(zip), SetMarkdown.FileName);
-        if (unreadable is not null)
+        var (files, readError) = MarkdownFolder.Read(new MemoryStream(zip), SetMarkdown.FileName);
+        if (readError is not null)
         {
-            return (null, [unreadable]);
+            return (null, [readError]);
         }
 
-        var texts = files
+        var questionFiles = files
             .Where(file => file.Key.StartsWith(SetMarkdown.QuestionsFolder, StringComparison.OrdinalIgnoreCase))
             .ToList();
         if (files[SetMarkdown.FileName].Length > MaxSetFileLength)
@@ -138,13 +138,13 @@ internal sealed class SetFolders(
             return (null, [$"{SetMarkdown.FileName} can have up to {limit} characters."]);
         }
 
-        if (texts.Count > MaxQuestions)
+        if (questionFiles.Count > MaxQuestions)
         {
             return (null, [$"A folder can have up to {MaxQuestions} questions."]);
         }
 
         var (set, problem) = SetMarkdownParser.Parse(files[SetMarkdown.FileName]);
-        var reader = ReadQuestions(texts, known, cancel);
+        var reader = ReadQuestions(questionFiles, known, cancel);
         if (set is null)
         {
             return (null, [problem!, .. reader.Problems]);

@@ -54,7 +54,7 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
     }
 
     /// <summary>Removes Markdown escapes, restoring the text that the user typed.</summary>
-    public static string Unescape(string text) => EscapedCharRegex().Replace(text, sign => sign.Value[1..]);
+    public static string Unescape(string text) => EscapedCharRegex().Replace(text, match => match.Value[1..]);
 
     private static string FormatPart(SetPart part, SetPartLabels labels) => part switch
     {

@@ -26,11 +26,11 @@ internal sealed partial class SetMarkdownParser
     public static (SetMarkdown? Set, string? Problem) Parse(string text)
     {
         var parser = new SetMarkdownParser();
-        foreach (var (place, line) in text.Split('\n').Index())
+        foreach (var (lineIndex, line) in text.Split('\n').Index())
         {
             if (parser.ParseLine(line.Trim()) is { } problem)
             {
-                return (null, $"{SetMarkdown.FileName}, line {place + 1}: {problem}");
+                return (null, $"{SetMarkdown.FileName}, line {lineIndex + 1}: {problem}");
             }
         }
 
@@ -57,16 +57,16 @@ internal sealed partial class SetMarkdownParser
             return null;
         }
 
-        // A heading without a title consists of only its # marker.
-        var start = $"{line} ";
-        if (start.StartsWith(SectionPrefix, StringComparison.Ordinal))
+        // The added space lets a heading without a title, which is only its # marker, match the prefixes.
+        var paddedLine = $"{line} ";
+        if (paddedLine.StartsWith(SectionPrefix, StringComparison.Ordinal))
         {
-            return StartSection(UnescapeHeading(start[SectionPrefix.Length..]));
+            return StartSection(UnescapeHeading(paddedLine[SectionPrefix.Length..]));
         }
 
-        if (start.StartsWith(HeadingPrefix, StringComparison.Ordinal))
+        if (paddedLine.StartsWith(HeadingPrefix, StringComparison.Ordinal))
         {
-            return ParseHeading(UnescapeHeading(start[HeadingPrefix.Length..]));
+            return ParseHeading(UnescapeHeading(paddedLine[HeadingPrefix.Length..]));
         }
 
         if (line.StartsWith(ItemPrefix, StringComparison.Ordinal))
@@ -126,7 +126,8 @@ internal sealed partial class SetMarkdownParser
         var question = link.Success ? link.Groups["question"].Value : item;
         if (!draw.Success && !IsQuestionId(question))
         {
-            return item.TrimEnd(')').EndsWith(SetMarkdown.FileExtension, StringComparison.OrdinalIgnoreCase)
+            var namesFile = item.TrimEnd(')').EndsWith(SetMarkdown.FileExtension, StringComparison.OrdinalIgnoreCase);
+            return namesFile
                 ? SetMarkdown.NewQuestionHint
                 : "Write the ID of a question, a link to its file, or “Draw 3: replication, level 2 to 4”.";
         }

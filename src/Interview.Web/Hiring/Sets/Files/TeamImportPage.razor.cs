@@ -51,7 +51,7 @@ public sealed partial class TeamImportPage
             _preview = preview;
         }
 
-        // The old URL still takes its form.
+        // Only a GET of the old URL is redirected, so that a form posted to that URL still works.
         var isOldUrl = Context.Request.Path == $"{TeamUrl}/sets/import";
         if (isOldUrl && HttpMethods.IsGet(Context.Request.Method) && Role.Allows(TeamRight.Curate))
         {
@@ -158,7 +158,7 @@ public sealed partial class TeamImportPage
 
     private async Task Continue(SavedImport saved)
     {
-        // "retire" is what this form posted before an undo covered updates.
+        // Forms from earlier releases post "retire" for an undo.
         if (Next is "undo" or "retire")
         {
             await Undo(saved);

@@ -12,6 +12,8 @@ namespace Interview.Web.Hiring.Sets.Picking;
 /// <summary>Searches everything that a team can add to a set.</summary>
 internal sealed class QuestionCatalog
 {
+    private const int MidLevel = 2;
+
     private readonly BankSearch _siteSearch;
     private readonly BankSearch _teamSearch;
 
@@ -34,7 +36,7 @@ internal sealed class QuestionCatalog
         var byKeyword = SearchText(otherWords)
             .Where(question => keywords.TrueForAll(word => HasKeyword(question, word)));
 
-        // In "status code", the keyword is meant literally.
+        // A keyword can also be an ordinary word, as in "status code", so the whole text is tried as a phrase, too.
         var byPhrase = All.Where(question => keywords.Count > 0 && ContainsPhrase(question, text));
         return byKeyword.Union(byPhrase);
     }
@@ -47,7 +49,7 @@ internal sealed class QuestionCatalog
         "code" or "coding" or "python" or "programming" or "exercise" or "exercises" => question is CodeQuestion,
         "drill" or "drills" => question is DrillQuestion,
         "written" or "essay" => question is OpenQuestion,
-        "mid" => question.Level == 2,
+        "mid" => question.Level == MidLevel,
         var other => other == LevelLabels.GetInlineLabel(question.Level),
     };
 

@@ -18,8 +18,11 @@ public sealed partial class ItemEditForm
 
     private string _id = "";
     private string _text = "";
+
+    /// <summary>The content hash of the version that the author is editing, or null for a new question.</summary>
     private string? _basis;
-    private string? _theirs;
+
+    private string? _conflictingText;
     private string? _problem;
     private ImmutableArray<string> _errors = [];
 
@@ -179,7 +182,7 @@ public sealed partial class ItemEditForm
         }
 
         var current = (await Items.Find(User, Team.Id, _id))?.Question;
-        _theirs = current is null ? null : ItemText.WithoutId(current.Source);
+        _conflictingText = current is null ? null : ItemText.WithoutId(current.Source);
         if (current is not null)
         {
             _basis = current.ContentHash;

@@ -23,7 +23,7 @@ public sealed partial class ItemEditor
     private QuestionForm? _form;
     private int _formVersion;
     private int _tab;
-    private int _changes;
+    private int _changeCount;
 
     /// <summary>The selected example. Null after the first edit, so an example never replaces typed text.</summary>
     private string? _example;
@@ -114,7 +114,8 @@ public sealed partial class ItemEditor
         await ValidateAfterPause();
         if (isRestoringDraft)
         {
-            // A draft fills the text and then the fields. The render in between has overwritten them in the browser.
+            // Restoring a draft fills the text and then the fields. The render in between overwrites the fields in the
+            // browser, so a new key recreates them.
             _formVersion++;
             if (_form is null)
             {
@@ -132,24 +133,24 @@ public sealed partial class ItemEditor
     private async Task ValidateAfterPause()
     {
         _example = null;
-        var change = ++_changes;
+        var change = ++_changeCount;
         await Task.Delay(DebounceDelay);
-        if (change == _changes)
+        if (change == _changeCount)
         {
             await Validate();
         }
     }
 
-    /// <summary>Skips text that changed while it was queued.</summary>
+    /// <summary>Validates the current text, unless the text changes again while the validation is queued.</summary>
     private async Task Validate()
     {
-        var change = ++_changes;
+        var change = ++_changeCount;
         var text = QuestionFormParser.Normalize(CurrentText);
-        var showsLines = _tab == MarkdownTab && FrontMatter.Split(_text).Keys is not null;
-        var result = await Schedule(() => change == _changes ? Validator.Validate(QuestionId, text) : _validation);
-        if (change == _changes)
+        var showsLineNumbers = _tab == MarkdownTab && FrontMatter.Split(_text).Keys is not null;
+        var result = await Schedule(() => change == _changeCount ? Validator.Validate(QuestionId, text) : _validation);
+        if (change == _changeCount)
         {
-            _validation = showsLines ? result : result.WithoutLineNumber();
+            _validation = showsLineNumbers ? result : result.WithoutLineNumber();
         }
     }
 

@@ -149,7 +149,8 @@ public sealed class QuestionForm
     {
         // With the same bullet, a list at the end of the prompt would merge with the options.
         var lastUnindentedLine = Prompt.Split('\n').LastOrDefault(line => line.Length > 0 && line[0] != ' ');
-        var bullet = lastUnindentedLine is ['-', ' ', ..] ? '*' : '-';
+        var endsWithDashList = lastUnindentedLine?.StartsWith("- ", StringComparison.Ordinal) == true;
+        var bullet = endsWithDashList ? '*' : '-';
         var options = Options.Where(option => option.HasContent)
             .Select(option => option.ToMarkdown(option.IsCorrect ? $"{bullet} [x]" : $"{bullet} [ ]"));
         var points = Rubric.Where(point => point.HasText).Select(point => point.ToMarkdown("-"));

@@ -12,8 +12,8 @@ public sealed partial class QuestionFormFields(QuestionBank bank)
         [new("", "Choose one"), new("true", "True"), new("false", "False")];
 
     private List<SelectOption> _topics = [];
-    private int _optionCount = 4;
-    private int _pointCount = 3;
+    private int _visibleOptionCount = 4;
+    private int _visiblePointCount = 3;
     private bool _showsFeedback;
 
     /// <summary>The values, which are edited in place.</summary>
@@ -36,6 +36,7 @@ public sealed partial class QuestionFormFields(QuestionBank bank)
         ];
         if (!_topics.Exists(topic => topic.Value == Form.Topic))
         {
+            // A topic that isn't in the bank goes right after "No topic".
             _topics.Insert(1, new SelectOption(Form.Topic, Form.Topic));
         }
     }
@@ -43,8 +44,8 @@ public sealed partial class QuestionFormFields(QuestionBank bank)
     /// <inheritdoc/>
     protected override void OnParametersSet()
     {
-        _optionCount = Math.Max(_optionCount, CountUsedRows(Form.Options));
-        _pointCount = Math.Max(_pointCount, CountUsedRows(Form.Rubric));
+        _visibleOptionCount = Math.Max(_visibleOptionCount, CountUsedRows(Form.Options));
+        _visiblePointCount = Math.Max(_visiblePointCount, CountUsedRows(Form.Rubric));
         if (Form.Options.Any(option => option.Note.Length > 0))
         {
             _showsFeedback = true;

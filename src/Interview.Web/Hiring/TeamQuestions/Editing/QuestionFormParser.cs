@@ -12,7 +12,10 @@ internal static partial class QuestionFormParser
 {
     private static readonly MarkdownPipeline BlocksOnly = CreatePipeline();
 
-    [GeneratedRegex(@"^(?<bullet> *([-*+]|\d+[.)]) ?) *(?<box>\[[ xX]\](\s|$))?", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(
+        @"^(?<bullet> *([-*+]|\d+[.)]) ?) *(?<box>\[[ xX]\](\s|$))?",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1000)]
     private static partial Regex ListMarker { get; }
 
     /// <summary>Adds missing front matter, and quotes a title that needs it. Other text stays as it is.</summary>
@@ -24,6 +27,7 @@ internal static partial class QuestionFormParser
             return Parse(text)?.ToMarkdown() ?? text;
         }
 
+        // Setting the title to its own value adds quotes if it needs them.
         keys.Set("title", keys.Get("title"));
         return $"{keys}{body}";
     }
@@ -32,8 +36,8 @@ internal static partial class QuestionFormParser
     public static QuestionForm? Parse(string text)
     {
         var (keys, body) = FrontMatter.Split(text);
-        var isUnclosed = keys is null && body.StartsWith("---", StringComparison.Ordinal);
-        if (isUnclosed || text.Length > 2 * ItemText.MaxLength)
+        var hasUnclosedFrontMatter = keys is null && body.StartsWith("---", StringComparison.Ordinal);
+        if (hasUnclosedFrontMatter || text.Length > 2 * ItemText.MaxLength)
         {
             return null;
         }
@@ -172,6 +176,8 @@ internal static partial class QuestionFormParser
             var indent = marker.Groups["bullet"].Length;
             var firstLine = item.Lines[0][marker.Length..];
             List<string> lines = [firstLine, .. item.Lines.Skip(1).Select(line => Unindent(line, indent))];
+
+            // A block quote that follows the item's text and ends the item is the row's note.
             var noteStart = item.Node is ListItemBlock { Count: > 1, LastChild: QuoteBlock quote }
                 ? quote.Line - item.Node.Line
                 : lines.Count;
@@ -217,7 +223,8 @@ internal static partial class QuestionFormParser
     private static bool IsTaskList(SourceBlock block) =>
         block.Node is ListBlock && SplitItems(block).TrueForAll(item => GetCheckbox(item).Length > 0);
 
-    private static bool IsChecked(SourceBlock item) => GetCheckbox(item) is ['[', 'x' or 'X', ..];
+    private static bool IsChecked(SourceBlock item) =>
+        GetCheckbox(item).StartsWith("[x]", StringComparison.OrdinalIgnoreCase);
 
     private static string GetCheckbox(SourceBlock item) => ListMarker.Match(item.Lines[0]).Groups["box"].Value;
 

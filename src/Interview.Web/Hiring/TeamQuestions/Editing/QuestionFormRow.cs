@@ -27,7 +27,9 @@ internal sealed partial class QuestionFormRow
     [GeneratedRegex(@"\\(?<character>[\W_])", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex EscapeRegex { get; }
 
-    /// <summary>Returns a list's line as it was typed, if typing that gives the same line.</summary>
+    /// <summary>
+    /// Removes a list item's bullet and escapes, but only if saving the result would produce the same line again.
+    /// </summary>
     public static string ToTypedLine(string line)
     {
         var typed = line is ['-', ' ', .. var text] ? Unescape(text) : line;
@@ -40,12 +42,14 @@ internal sealed partial class QuestionFormRow
         var rendered = RichText.OfMarkdown(markdown);
         var unescaped = Unescape(markdown);
         var plain = Escape(unescaped) == markdown ? unescaped : rendered?.Plain ?? "";
+
+        // The Markdown has formatting if its plain text renders differently.
         _hasFormatting = RichText.OfMarkdown(Escape(plain)) != rendered;
         Text = _hasFormatting ? markdown : plain;
         _loaded = (Text, markdown);
     }
 
-    /// <summary>Writes it as a list item that starts with the marker.</summary>
+    /// <summary>Writes the row as a list item that starts with the marker.</summary>
     public string ToMarkdown(string marker)
     {
         // A code block can't start on the line of a checkbox.

@@ -66,22 +66,22 @@ internal sealed partial class AiInterviewer(
 
     private bool IsCircuitOpen(Round round)
     {
-        var last = round.Lines.Where(line => line.Cue?.Lead is TurnSource.Model or TurnSource.Fallback)
+        var recentAttempts = round.Lines.Where(line => line.Cue?.Lead is TurnSource.Model or TurnSource.Fallback)
             .TakeLast(MaxFailures)
             .ToList();
-        return last.Count(line => line.Cue!.Lead == TurnSource.Fallback) == MaxFailures
-            && time.GetUtcNow() - last[^1].Event.At < BreakDuration;
+        var failureCount = recentAttempts.Count(line => line.Cue!.Lead == TurnSource.Fallback);
+        return failureCount == MaxFailures && time.GetUtcNow() - recentAttempts[^1].Event.At < BreakDuration;
     }
 
     /// <summary>A turn's first remark records who decided it.</summary>
     private static NewMockEvent[] WithSource(NewMockEvent[] events, TurnSource lead)
     {
-        var first = Array.FindIndex(events, mockEvent => mockEvent.Kind == MockEventKind.Remarked);
+        var remarkIndex = Array.FindIndex(events, mockEvent => mockEvent.Kind == MockEventKind.Remarked);
         NewMockEvent[] marked = [.. events];
-        if (first >= 0)
+        if (remarkIndex >= 0)
         {
-            var (cue, words) = Cue.Parse(events[first].Text);
-            marked[first] = (cue with { Lead = lead }).Say(words);
+            var (cue, words) = Cue.Parse(events[remarkIndex].Text);
+            marked[remarkIndex] = (cue with { Lead = lead }).Say(words);
         }
 
         return marked;

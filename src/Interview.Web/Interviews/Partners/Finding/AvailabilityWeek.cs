@@ -22,10 +22,12 @@ internal sealed class AvailabilityWeek
         var zone = TimeZones.Find(Zone)!;
         var marked = FreeTime.Of(home.Hours, TimeZones.Find(home.TimeZone) ?? zone);
         var earliest = now + PartnerFit.ShortNotice;
-        var first = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(earliest.AddHours(24 - LastHour), zone).Date);
-        Days = [.. Enumerable.Range(0, 7).Select(first.AddDays)];
-        _hours = Days.SelectMany(_ => Enumerable.Range(0, 24), (day, hour) => (day, hour))
-            .ToDictionary(place => place, place => CreateHour(place.day.ToDateTime(new(place.hour, 0))));
+
+        // If the earliest possible start is at or after the last daytime hour, the week begins on the next day.
+        var firstDay = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(earliest.AddHours(24 - LastHour), zone).Date);
+        Days = [.. Enumerable.Range(0, 7).Select(firstDay.AddDays)];
+        var cells = Days.SelectMany(_ => Enumerable.Range(0, 24), (day, hour) => (day, hour));
+        _hours = cells.ToDictionary(cell => cell, cell => CreateHour(cell.day.ToDateTime(new TimeOnly(cell.hour, 0))));
         Hours = [.. Enumerable.Range(0, 24).Where(hour => showsNight || IsDaytime(hour) || IsMarkedOnAnyDay(hour))];
 
         AvailabilityHour CreateHour(DateTime hour)
@@ -36,7 +38,7 @@ internal sealed class AvailabilityWeek
             }
 
             var others = home.Others.Count(
-                other => other.Any(free => free.Start <= time.Start && time.End <= free.End));
+                periods => periods.Any(period => period.Start <= time.Start && time.End <= period.End));
             return new AvailabilityHour(MarkedHours.FormatHour(hour), marked.Contains(time), others);
         }
     }

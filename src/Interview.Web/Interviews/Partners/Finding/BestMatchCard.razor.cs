@@ -28,6 +28,7 @@ public sealed partial class BestMatchCard
 
     private DateTime LocalNow => TimeZoneInfo.ConvertTime(Time.GetUtcNow(), TimeZones.Find(Home.TimeZone)!).DateTime;
 
+    /// <summary>Whether the user has marked an hour that's more than two hours away.</summary>
     private bool HasHours => Home.Hours.Any(hour => hour > LocalNow.AddHours(2));
 
     /// <summary>Whether the card shows a search in progress, which has its own button to stop.</summary>
@@ -49,7 +50,8 @@ public sealed partial class BestMatchCard
             return false;
         }
 
-        return match.NeedsAnswer || match.Kind == MatchOrigin.Paired || match.Moves > 0;
+        var wasRescheduled = match.Moves > 0;
+        return match.NeedsAnswer || match.Kind == MatchOrigin.Paired || wasRescheduled;
     }
 
     private string DescribeOffer(PartnerOffer offer)

@@ -21,7 +21,7 @@ public sealed partial class PartnerProfileForm
         new(nameof(Turns.Interviewer), "Interviewer only"),
     ];
 
-    private PartnerProfile _shown = null!;
+    private PartnerProfile _shownProfile = null!;
     private string? _problem;
 
     /// <summary>The saved profile, if any.</summary>
@@ -68,7 +68,9 @@ public sealed partial class PartnerProfileForm
         AllLanguages.Select(language => new SelectOption($"{language}", $"{language}"));
 
     private string[] SelectedLanguages =>
-        [.. AllLanguages.Where(language => _shown.Languages.HasFlag(language)).Select(language => $"{language}")];
+    [
+        .. AllLanguages.Where(language => _shownProfile.Languages.HasFlag(language)).Select(language => $"{language}"),
+    ];
 
     private IEnumerable<SelectOption> Tasks => MockRanking.ListInRehearsalOrder(Bank).Where(mock => mock.IsDesign)
         .Select(mock => new SelectOption(mock.Slug, mock.Title)).Prepend(new("", "Surprise me"));
@@ -76,7 +78,7 @@ public sealed partial class PartnerProfileForm
     private Guid User => Context.User.GetVisitorId()!.Value;
 
     /// <inheritdoc/>
-    protected override async Task OnInitializedAsync() => _shown = Profile ?? await CreateProfile();
+    protected override async Task OnInitializedAsync() => _shownProfile = Profile ?? await CreateProfile();
 
     private async Task<PartnerProfile> CreateProfile()
     {
@@ -92,15 +94,15 @@ public sealed partial class PartnerProfileForm
             spoken |= FormText.ParseEnum<Languages>(name) ?? Languages.None;
         }
 
-        var level = FormText.ParseEnum<InterviewLevel>(Level) ?? _shown.Level;
-        _shown = new PartnerProfile(FormText.NormalizeLines(Name), level, spoken)
+        var level = FormText.ParseEnum<InterviewLevel>(Level) ?? _shownProfile.Level;
+        _shownProfile = new PartnerProfile(FormText.NormalizeLines(Name), level, spoken)
         {
-            Turns = FormText.ParseEnum<Turns>(Role) ?? _shown.Turns,
+            Turns = FormText.ParseEnum<Turns>(Role) ?? _shownProfile.Turns,
             Wish = Bank.Mocks.FirstOrDefault(mock => mock.Slug == Wish)?.Slug,
             TakesQuestions = Questions is not null,
             IsAdult = Adult is not null,
         };
-        _problem = await Profiles.Save(User, _shown);
+        _problem = await Profiles.Save(User, _shownProfile);
         if (_problem is null)
         {
             Navigation.NavigateTo(PartnerSearchEndpoints.HomeUrl);

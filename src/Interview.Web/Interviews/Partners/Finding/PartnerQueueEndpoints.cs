@@ -17,12 +17,13 @@ internal static class PartnerQueueEndpoints
 
     public static void MapPartnerQueue(this IEndpointRouteBuilder routes)
     {
+        // Each handler's unused form parameter makes ASP.NET Core require an antiforgery token.
         routes.MapPost($"{Url}/pulse", HandleHeartbeat);
         routes.MapPost($"{Url}/leave", Leave);
         routes.MapPost($"{Url}/app", StartWithApp);
     }
 
-    /// <summary>Each opened page waits its own three minutes, starting at <c>since</c>.</summary>
+    /// <summary>Keeps the user in the queue. The wait counts from <c>since</c>, when the page was opened.</summary>
     private static async Task<IResult> HandleHeartbeat(
         [FromQuery] string? since, [FromForm] string? _, PartnerQueue queue, TimeProvider time, HttpContext context)
     {
@@ -115,10 +116,10 @@ internal static class PartnerQueueEndpoints
         }
 
         var rounds = await summaries.ListForUser(user);
-        var done = rounds.Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
+        var triedSlugs = rounds.Select(summary => summary.Mock).ToHashSet(StringComparer.Ordinal);
         var mocks = MockRanking.ListInRehearsalOrder(bank).ToList();
         var mock = mocks.Find(interview => interview.Slug == profile.Wish)
-            ?? mocks.Find(interview => !done.Contains(interview.Slug))
+            ?? mocks.Find(interview => !triedSlugs.Contains(interview.Slug))
             ?? mocks.FirstOrDefault();
         if (mock is null)
         {

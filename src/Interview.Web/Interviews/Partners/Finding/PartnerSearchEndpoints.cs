@@ -85,6 +85,7 @@ internal static class PartnerSearchEndpoints
         return (start.Value, level.Value);
     }
 
+    // The unused form parameter makes ASP.NET Core require an antiforgery token.
     private static async Task<IResult> RotateCalendarKey(
         [FromForm] string? _, PartnerProfiles profiles, HttpContext context)
     {

@@ -59,7 +59,7 @@ internal static class MatchEndpoints
             return TypedResults.LocalRedirect(GetUrl(id));
         }
 
-        var outcome = await matches.Accept(user, id, mocks.ConvertAll(mock => mock.Slug), value == "short");
+        var outcome = await matches.Accept(user, id, mocks.ConvertAll(mock => mock.Slug), isShort: value == "short");
         if (outcome == MatchOutcome.Succeeded && await matches.Find(user, id) is { Kind: MatchOrigin.Now })
         {
             return TypedResults.LocalRedirect(await rooms.EnterAndGetUrl(user, id));
@@ -98,6 +98,7 @@ internal static class MatchEndpoints
         return link.Length > 0 ? link : null;
     }
 
+    // The unused form parameter makes ASP.NET Core require an antiforgery token.
     private static async Task<IResult> Enter(Guid id, [FromForm] string? _, MatchRooms rooms, HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user)
