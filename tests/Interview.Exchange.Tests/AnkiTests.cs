@@ -78,6 +78,22 @@ public sealed class AnkiTests : IDisposable
             StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_deck_without_note_types_is_reported_as_damaged()
+    {
+        var path = Path.Combine(_folder.FullName, "empty.anki2");
+        using (var connection = new SqliteConnection($"Data Source={path};Pooling=False"))
+        {
+            connection.Open();
+            using var command = new SqliteCommand("CREATE TABLE col (models); CREATE TABLE notes (id)", connection);
+            command.ExecuteNonQuery();
+        }
+
+        var reading = Reading.Of("anki", Reading.Zip(("collection.anki2", File.ReadAllBytes(path))));
+
+        Assert.Contains("damaged or isn't from Anki", reading.Problem?.What, StringComparison.Ordinal);
+    }
+
     private List<string[]> Rows(Item item, string sql)
     {
         using var file = new MemoryStream();

@@ -15,6 +15,7 @@ namespace Interview.Exchange.Anki;
 internal static partial class AnkiCollection
 {
     private const char FieldSeparator = '\u001f';
+    private const string DamagedMessage = "This deck's database is damaged or isn't from Anki.";
 
     /// <summary>The bytes of a database with some notes, each with one new card.</summary>
     public static byte[] Write(ImmutableArray<AnkiNote> notes, DateTimeOffset now) => WithTempFile([], file =>
@@ -55,16 +56,28 @@ internal static partial class AnkiCollection
 
             var types = tables.Contains("notetypes") && tables.Contains("fields")
                 ? ReadTypeTables(database, tables)
-                : ReadTypes(ReadRows(database, "SELECT models FROM col")[0][0]);
+                : ReadTypes(ReadModels(database));
             var rows = ReadRows(database, "SELECT flds, mid, tags FROM notes ORDER BY id");
             return [.. rows.Select(row => ToNote(fields: row[0], typeId: row[1], tags: row[2], types))];
         }
         catch (Exception e) when (
             e is SqliteException or JsonException or KeyNotFoundException or InvalidOperationException)
         {
-            throw new UnreadableException("This deck's database is damaged or isn't from Anki.");
+            throw new UnreadableException(DamagedMessage);
         }
     });
+
+    /// <summary>Reads the JSON in which older versions of Anki keep all note types.</summary>
+    private static string ReadModels(SqliteConnection database)
+    {
+        var rows = ReadRows(database, "SELECT models FROM col");
+        if (rows.Count == 0)
+        {
+            throw new UnreadableException(DamagedMessage);
+        }
+
+        return rows[0][0];
+    }
 
     private static AnkiNote ToNote(string fields, string typeId, string tags, Dictionary<string, NoteType> types)
     {
