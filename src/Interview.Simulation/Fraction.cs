@@ -64,6 +64,7 @@ public sealed record Fraction
     }
 
     /// <summary>Converts the fraction to a double, accurate except for the last bit.</summary>
+    /// <remarks>A value below about 2^-940 or above 2^940 can lose more, and can become 0 or infinity.</remarks>
     public double ToDouble()
     {
         // A double overflows beyond 1023 bits, so shift both terms right by the same amount.

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Clusters;
 /// <typeparam name="TMessage">The message type.</typeparam>
 /// <remarks>
 /// Only <see cref="ClusterSystem{TState, TMessage}"/> creates instances, so callers can't set any property. The
-/// properties with empty <c>init</c> accessors are computed from the state's parts.
+/// properties are computed from the state's parts. Their empty <c>init</c> accessors stay because they were released.
 /// </remarks>
 public sealed class ClusterState<TState, TMessage> : IEquatable<ClusterState<TState, TMessage>>
     where TState : IEquatable<TState>

@@ -31,7 +31,7 @@ internal sealed class ClientOrder : IOrderRule
 
         for (var lag = 0; lag < maxLag; lag = (4 * lag) + FirstLag)
         {
-            // Use half the remaining budget, so that one expensive lag can't starve the larger ones.
+            // Leave half of this budget for the larger lags. A parent budget can still run out first.
             var search = new SequentialSearch<TState, TOperation, TResult>(
                 model, operations, budget.CreateChild(budget.Left / 2), lag);
             var found = search.Run();

@@ -77,7 +77,8 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
             Acquire take => Lock(take.Mutex),
             Release release => Unlock(release.Mutex),
             Begin begin => Open(begin.Level),
-            Commit or Rollback => Close(),
+            Commit => Close("commit"),
+            Rollback => Close("roll back"),
             Count count => CheckCounter(count.Counter),
             CountOnce count => CheckCounter(count.Counter),
             Crash => MarkCrashed(),
@@ -366,11 +367,11 @@ internal sealed class ThreadRules(ConcurrentProgram program, int thread)
         return null;
     }
 
-    private string? Close()
+    private string? Close(string verb)
     {
         if (!_isInTransaction)
         {
-            return "There is no transaction to commit.";
+            return $"There is no transaction to {verb}.";
         }
 
         _isInTransaction = false;

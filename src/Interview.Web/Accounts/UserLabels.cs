@@ -9,7 +9,7 @@ internal static class UserLabels
     public static string GetDisplayName(UserSummary user) =>
         user.Account.Email ?? $"No email address (…{user.Account.Id.ToString()[^6..]})";
 
-    /// <summary>Lists a user's sign-in methods, such as <c>Password, authenticator app, GitHub</c>.</summary>
+    /// <summary>Lists a user's sign-in methods, such as <c>Password, GitHub, authenticator app</c>.</summary>
     public static string DescribeSignInMethods(UserSummary user)
     {
         var methods = new List<string>();

@@ -121,6 +121,7 @@ public sealed class ProgramTextTests
     [InlineData("mutex m\nthread A\n  lock m\nthread B\nskip",
         "Line 2, column 1: The mutex \"m\" is never released.")]
     [InlineData("thread A\n  commit\nthread B\nskip", "Line 2, column 3: There is no transaction to commit.")]
+    [InlineData("thread A\n  ROLLBACK\nthread B\nskip", "Line 2, column 3: There is no transaction to roll back.")]
     [InlineData("thread A\n  begin repeatable-read", "Line 2, column 9: expected a level, such as "
         + "ISOLATION LEVEL REPEATABLE READ, found \"repeatable-r\".")]
     [InlineData("thread A\nskip; skip; skip; skip; skip; skip; skip; skip; skip\nthread B\nskip",

@@ -39,6 +39,8 @@ internal sealed class IntentFinder
             .SelectMany(intent => intent.Asked.Add(intent.Means).Add(intent.Says).Select(text => (text, intent.Id)));
         var labeledExamples = labeled
             .Select(question => (text: question.Question, Id: string.Join('+', question.Ways[0])));
+
+        // An example teaches one intent, so a question that asks for two ("a+b") matches no label and is left out.
         var examples = intentExamples.Concat(labeledExamples)
             .Where(example => labels.Contains(example.Id))
             .Take(MaxExamples)

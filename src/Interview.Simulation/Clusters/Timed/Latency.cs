@@ -8,9 +8,7 @@ namespace Interview.Simulation.Clusters.Timed;
 public abstract record Latency
 {
     /// <summary>Samples a latency, in microseconds.</summary>
-    /// <param name="random">
-    /// The random number generator. The number of values consumed depends only on the distribution.
-    /// </param>
+    /// <param name="random">The random number generator.</param>
     /// <returns>A time in microseconds, at least 0.</returns>
     public abstract long Draw(Xoshiro256 random);
 

@@ -107,7 +107,7 @@ internal sealed class EventPairs
             _ => throw _text.Fault(
                 entry.At,
                 $"\"{entry.Function}\" cannot be checked, only :read, :write, :cas, :add, :enqueue, "
-                + ":dequeue, :get, :put and :append."),
+                + ":dequeue, :get, :set, :put, and :append."),
         };
     }
 

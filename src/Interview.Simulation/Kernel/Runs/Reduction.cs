@@ -15,7 +15,9 @@ public static class Reduction
     /// <typeparam name="TState">The state type.</typeparam>
     /// <typeparam name="TAction">The action type, which must have value equality.</typeparam>
     /// <param name="actions">The actions of the run, in order.</param>
-    /// <param name="property">The property that the run violates or witnesses; any kind except Eventually.</param>
+    /// <param name="property">
+    /// The property that the run violates or witnesses; any kind except Eventually and AlwaysReachable.
+    /// </param>
     /// <param name="options">The limits of the search that proves minimality. Its depth limit is overridden.</param>
     /// <param name="cancel">Ends the search early, leaving the run reduced but not proven shortest.</param>
     /// <returns>A run that ends at the first state that violates or witnesses the property.</returns>

@@ -9,7 +9,7 @@ public sealed record ClusterSizeComparison(ImmutableArray<SizedCluster> Sizes)
 {
     private const int MaxNodes = 9;
 
-    /// <summary>The smallest difference from 1 that floating point resolves. Caps the number of nines.</summary>
+    /// <summary>Caps the number of nines at 15, which is about as many digits as a double holds.</summary>
     private const double MinUnavailability = 1e-15;
 
     /// <summary>Computes the availability of each cluster size.</summary>

@@ -26,9 +26,14 @@ public sealed class SettingsDrill : BreakDrill
     {
         _invariant = promise.Invariant ?? throw new ArgumentException(
             $"\"{promise.Name}\" isn't an invariant of {scenario.Id}.", nameof(promise));
+        if (maySet.IsEmpty)
+        {
+            throw new ArgumentException("Name at least one parameter to set.", nameof(maySet));
+        }
+
         var unknown = maySet.FirstOrDefault(
             name => !scenario.Parameters.Any(known => string.Equals(known.Name, name, StringComparison.Ordinal)));
-        if (unknown is not null || maySet.IsEmpty)
+        if (unknown is not null)
         {
             throw new ArgumentException($"{scenario.Id} has no parameter \"{unknown}\" to set.", nameof(maySet));
         }

@@ -76,7 +76,9 @@ internal static class RingFacts
             .Fact("spread", new DecimalValue(spread.Value, 4), spread.Steps);
     }
 
-    /// <summary>Returns the most loaded node, before or after the change, and its multiple of the fair share.</summary>
+    /// <summary>
+    /// Returns a description of the most loaded node, before or after the change, and its multiple of the fair share.
+    /// </summary>
     public static (string Node, double Load) Fullest(RingPlacement placement)
     {
         var before = Heaviest(placement, placement.Before, placement.NodesBefore, "before");
