@@ -88,9 +88,9 @@ public sealed partial class PracticeCard(
     {
         get
         {
-            var all = Among.IsDefaultOrEmpty ? bank.Questions.RemoveAll(item => item is CodeQuestion) : Among;
-            var index = all.Select(question => question.Id).ToList().IndexOf(Question.Id);
-            return all[(index + 1) % all.Length].Id;
+            var questions = Among.IsDefaultOrEmpty ? bank.Questions.RemoveAll(item => item is CodeQuestion) : Among;
+            var index = questions.Select(question => question.Id).ToList().IndexOf(Question.Id);
+            return questions[(index + 1) % questions.Length].Id;
         }
     }
 

@@ -15,10 +15,7 @@ internal static class QuestionFilters
 
     /// <summary>Lists a filter option for each module, followed by its topics.</summary>
     public static IEnumerable<FilterOption> ListTopics(QuestionBank bank) =>
-        bank.Topics.GroupBy(topic => topic.Module).SelectMany(module => module
-            .Select(topic => new FilterOption(topic.Slug, topic.Title))
-            .Prepend(new FilterOption(module.Key.Slug, $"{module.Key.Title} (all)"))
-            .Select(option => option with { Group = module.Key.Title }));
+        bank.Topics.GroupBy(topic => topic.Module).SelectMany(topics => ListModuleOptions(topics.Key, topics));
 
     /// <summary>Lists the kinds among the given questions.</summary>
     public static IEnumerable<FilterOption> ListKinds(IEnumerable<Question> questions) => questions
@@ -32,4 +29,9 @@ internal static class QuestionFilters
                 SearchQuery.ToQueryValue(status),
                 QuestionStatuses.GetLabel(status),
                 counts?.GetValueOrDefault(status)));
+
+    private static IEnumerable<FilterOption> ListModuleOptions(Module module, IEnumerable<Topic> topics) => topics
+        .Select(topic => new FilterOption(topic.Slug, topic.Title))
+        .Prepend(new FilterOption(module.Slug, $"{module.Title} (all)"))
+        .Select(option => option with { Group = module.Title });
 }

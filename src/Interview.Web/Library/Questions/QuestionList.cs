@@ -36,17 +36,19 @@ public sealed record QuestionList(
     {
         var found = find(query);
         var allRows = found.Entries.Select(CreateRow).ToList();
-        var rowsByStatus = allRows.FindAll(MatchesStatusFilter);
-        var rowsByBookmark = allRows.FindAll(MatchesBookmarkFilter);
-        var rows = Sort(rowsByStatus.Where(MatchesBookmarkFilter), query);
-        var statusCounts = rowsByBookmark
+        var rowsMatchingStatus = allRows.FindAll(MatchesStatusFilter);
+        var rowsMatchingBookmark = allRows.FindAll(MatchesBookmarkFilter);
+        var rows = Sort(rowsMatchingStatus.Where(MatchesBookmarkFilter), query);
+
+        // Each filter's counts apply the other filter, but not its own.
+        var statusCounts = rowsMatchingBookmark
             .SelectMany(row => row.Statuses)
             .CountBy(questionStatus => questionStatus)
             .ToImmutableDictionary();
         var bookmarkCounts = Enum.GetValues<BookmarkFilter>().ToImmutableDictionary(
-            view => view, view => rowsByStatus.Count(row => BookmarkList.Matches(view, row.Kept)));
+            view => view, view => rowsMatchingStatus.Count(row => BookmarkList.Matches(view, row.Kept)));
         return new QuestionList(
-            rows, rowsByBookmark.Count, statusCounts, bookmarkCounts, FormatHeading(rows.Length, bank, query));
+            rows, rowsMatchingBookmark.Count, statusCounts, bookmarkCounts, FormatHeading(rows.Length, bank, query));
 
         bool MatchesStatusFilter(QuestionRow row) => query.Status is not { } wanted || row.Statuses.Contains(wanted);
 

@@ -10,7 +10,7 @@ namespace Interview.Web.Library.Questions;
 public sealed partial class QuestionsPage(QuestionBank bank)
 {
     private SearchQuery _query = null!;
-    private BankSearch _own = null!;
+    private BankSearch _ownSearch = null!;
     private QuestionList _list = null!;
     private bool _isSearchPending;
 
@@ -31,12 +31,12 @@ public sealed partial class QuestionsPage(QuestionBank bank)
         var skills = await Progress.Skills;
         var due = await Today.ListDueQuestions();
         _query = SearchQuery.Parse(bank, SearchCategory.Questions, Context.Request.QueryString.ToString());
-        _own = await Own.GetForLearner(Context.User.GetVisitorId());
+        _ownSearch = await Own.GetForLearner(Context.User.GetVisitorId());
         _isSearchPending = _query.Text.Length > 0 && !IsMine && !Search.IsReady;
         _list = QuestionList.Build(
             _isSearchPending ? _query with { Text = "" } : _query,
             bank,
-            query => IsMine ? _own.Find(query) : Search.Find(query, _own),
+            query => IsMine ? _ownSearch.Find(query) : Search.Find(query, _ownSearch),
             id => QuestionStatuses.Compute(skills.GetValueOrDefault(id), due.Contains(id)),
             await Progress.SavedItems);
     }
@@ -48,7 +48,7 @@ public sealed partial class QuestionsPage(QuestionBank bank)
     {
         if (view == BookmarkFilter.Mine)
         {
-            return _own.Count;
+            return _ownSearch.Count;
         }
 
         return IsMine ? null : _list.KeptCounts[view];

@@ -47,8 +47,9 @@ public sealed record QuizItemAnalysis(Question Question, ItemStatistics Statisti
 
             if (Question is OpenQuestion open && open.Rubric.Length > 0)
             {
-                var pointsEach = open.Rubric.Length;
-                return $"{Numbers.Format(facility * count * pointsEach / 100, "0.#")} of {count * pointsEach} points";
+                var pointsPerAnswer = open.Rubric.Length;
+                var earnedPoints = facility * count * pointsPerAnswer / 100;
+                return $"{Numbers.Format(earnedPoints, "0.#")} of {count * pointsPerAnswer} points";
             }
 
             return $"{Numbers.Format(facility * count / 100)} of {count}";

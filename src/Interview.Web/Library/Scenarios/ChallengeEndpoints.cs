@@ -35,6 +35,8 @@ internal static class ChallengeEndpoints
 
         var posted = FrameKey.Parse(entry.Scenario, query ?? "");
         var frame = await ComputeFrame(posted with { Seed = SituationRunCache.Seed });
+
+        // A challenge has a hint until it's solved.
         var solved = story.Challenges
             .Where((_, index) => frame.ChallengeHints[index] is null)
             .Select(challenge => ChallengeProgress.GetItemId(story, challenge))

@@ -53,15 +53,16 @@ internal sealed record GalleryQuery
     {
         var found = Text.Length == 0
             ? all
-            : TermMatches.SelectMany(id => all.Where(entry => SearchEntry.ScenarioPrefix + entry.Scenario.Id == id));
+            : TermMatches.SelectMany(id => all.Where(entry => GetItemId(entry) == id));
         return
         [
             .. found
                 .Where(entry => Module is null || entry.Topic?.Module.Slug == Module)
-                .Where(entry => BookmarkList.Matches(
-                    Kept, savedItems.GetValueOrDefault(SearchEntry.ScenarioPrefix + entry.Scenario.Id))),
+                .Where(entry => BookmarkList.Matches(Kept, savedItems.GetValueOrDefault(GetItemId(entry)))),
         ];
     }
+
+    private static string GetItemId(ScenarioEntry entry) => SearchEntry.ScenarioPrefix + entry.Scenario.Id;
 
     private static ImmutableArray<string> FindTermMatches(BankSearch search, string? text)
     {

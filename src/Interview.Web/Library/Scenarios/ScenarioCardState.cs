@@ -15,7 +15,8 @@ public sealed record ScenarioCardState(bool IsCompact, SavedItem Saved, int Solv
         ScenarioEntry entry, bool isCompact, IReadOnlyDictionary<string, SavedItem> savedItems)
     {
         var item = SearchEntry.ScenarioPrefix + entry.Scenario.Id;
-        var saved = savedItems.GetValueOrDefault(item) ?? new SavedItem(item, false, false, false);
+        var saved = savedItems.GetValueOrDefault(item)
+            ?? new SavedItem(item, IsBookmarked: false, IsRead: false, HasNote: false);
         return new ScenarioCardState(isCompact, saved, ChallengeProgress.ListSolved(entry.Story, savedItems).Count());
     }
 }

@@ -32,7 +32,7 @@ internal sealed partial class AmericanSpellingFilter : TokenFilter
             return false;
         }
 
-        // Few words have these letters, so most need no regex.
+        // Few words contain "is" or "our", so most need no regex.
         Word = _term.ToString();
         if (Word.Contains("is", StringComparison.Ordinal) || Word.Contains("our", StringComparison.Ordinal))
         {

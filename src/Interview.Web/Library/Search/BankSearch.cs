@@ -92,26 +92,31 @@ internal sealed class BankSearch : IContentIndex
     public ImmutableArray<SearchEntry> Find(string text, SearchCategory category) =>
         Find(new SearchQuery { Text = text, Category = category }).Entries;
 
-    private static ILookup<string, string> IndexSynonyms(IEnumerable<string[]> groups) =>
-        (from names in groups
-         let terms = names.Select(SearchAnalyzer.Normalize).Where(term => term.Length > 0).ToList()
-         from term in terms
-         from synonym in terms.Except([term], StringComparer.Ordinal)
-         select (term, synonym)).ToLookup(pair => pair.term, pair => pair.synonym, StringComparer.Ordinal);
+    /// <summary>Maps each normalized term to the other terms in its groups.</summary>
+    private static ILookup<string, string> IndexSynonyms(IEnumerable<string[]> groups)
+    {
+        var pairs =
+            from names in groups
+            let terms = names.Select(SearchAnalyzer.Normalize).Where(term => term.Length > 0).ToList()
+            from term in terms
+            from synonym in terms.Except([term], StringComparer.Ordinal)
+            select (term, synonym);
+        return pairs.ToLookup(pair => pair.term, pair => pair.synonym, StringComparer.Ordinal);
+    }
 
     private (IEnumerable<(SearchEntry Entry, float Score)> Hits, SearchTerms Terms) Score(string text)
     {
         var (pages, passages) = _index.Value;
         var terms = new SearchTerms(text, pages, _synonyms.Value);
         var query = terms.ToQuery();
-        var best = passages.FindBest(query);
+        var bestPassages = passages.FindBest(query);
         var hits = pages.Search(query).Select(hit => AddPassage(hit.Doc, hit.Score));
         return (new SearchRanking(text, terms).Rescore(hits.OrderByDescending(hit => hit.Score)), terms);
 
         (SearchEntry Entry, float Score) AddPassage(int index, float score)
         {
             var entry = Entries[index];
-            if (!best.TryGetValue(index, out var match))
+            if (!bestPassages.TryGetValue(index, out var match))
             {
                 // A typical best passage scores less than its page, so having none mustn't be an advantage.
                 return (entry, float.Lerp(score, score / 2, PassageShare));

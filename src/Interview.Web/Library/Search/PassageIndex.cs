@@ -21,7 +21,8 @@ internal sealed class PassageIndex
                where passage.Text.Length > 0
                select (entry.Index, passage),
         ];
-        _index = new([.. _passages.Select(each => ToEntry(entries[each.Entry], each.Passage))], topic => topic);
+        var passageEntries = _passages.Select(pair => ToEntry(entries[pair.Entry], pair.Passage));
+        _index = new([.. passageEntries], getTopicTitle: topic => topic);
     }
 
     /// <summary>Finds each entry's best passage, keyed by the entry's index.</summary>

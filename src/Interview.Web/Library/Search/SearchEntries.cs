@@ -24,17 +24,7 @@ internal static partial class SearchEntries
         .. bank.Guides.Where(guide => bank.FindTopic(guide.Topic) is not null).Select(guide => FromGuide(guide, bank)),
         .. bank.Scenarios.Select(scenario => FromScenario(scenario, bank)),
         .. bank.Mocks.Select(FromDesign),
-        .. bank.Glossary.Select(term =>
-            new SearchEntry(
-                Id: null,
-                SearchCategory.Glossary,
-                term.Name,
-                GlossaryUrls.GetUrl(term),
-                [term.Topic],
-                () => [term.Says])
-            {
-                Names = term.Also,
-            }),
+        .. bank.Glossary.Select(FromGlossaryTerm),
         .. bank.Lookups.Where(lookup => lookup.Questions.Any(id => bank.Find(id) is not null))
             .Select(lookup => FromLookup(lookup, bank)),
         .. bank.Docs.Select(FromManualPage),
@@ -94,19 +84,19 @@ internal static partial class SearchEntries
         };
     }
 
-    /// <summary>A scenario's lead names its standard terms.</summary>
+    /// <summary>A story's summary contains the scenario's standard terms, so it's indexed as a name.</summary>
     private static SearchEntry FromScenario(ScenarioText scenario, QuestionBank bank)
     {
-        var leads = bank.Stories.Where(story => story.Slug == scenario.Slug).Select(story => story.Summary);
+        var storySummaries = bank.Stories.Where(story => story.Slug == scenario.Slug).Select(story => story.Summary);
         return new(
             SearchEntry.ScenarioPrefix + scenario.Slug,
             SearchCategory.Scenarios,
             scenario.Title,
             $"/scenarios/{scenario.Slug}",
             scenario.Topics,
-            () => [.. leads, scenario.Summary, .. ListTexts(scenario.Setup)])
+            () => [.. storySummaries, scenario.Summary, .. ListTexts(scenario.Setup)])
         {
-            Names = [scenario.Slug, .. leads],
+            Names = [scenario.Slug, .. storySummaries],
             Summaries = () => [scenario.Summary],
         };
     }
@@ -130,6 +120,12 @@ internal static partial class SearchEntries
                 prompt.Levels.Select(level => level.Answer.Plain).Append(prompt.Answer?.Plain ?? "")),
         };
     }
+
+    private static SearchEntry FromGlossaryTerm(GlossaryTerm term) =>
+        new(Id: null, SearchCategory.Glossary, term.Name, GlossaryUrls.GetUrl(term), [term.Topic], () => [term.Says])
+        {
+            Names = term.Also,
+        };
 
     private static SearchEntry FromLookup(Lookup lookup, QuestionBank bank)
     {

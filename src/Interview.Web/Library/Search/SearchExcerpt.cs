@@ -17,8 +17,9 @@ internal static class SearchExcerpt
         var lines = texts.SelectMany(text => text.Split('\n', StringSplitOptions.RemoveEmptyEntries));
         var line = lines.MaxBy(line => forms.Count(form => MayContain(line, form))) ?? "";
         var hits = ListHits(line, forms);
-        var first = hits.Count == 0 ? 0 : hits[0].Start;
-        var from = first > 2 * MaxLeadingLength ? line.IndexOf(' ', first - MaxLeadingLength) + 1 : 0;
+        var firstHitStart = hits.Count == 0 ? 0 : hits[0].Start;
+        var isFarFromStart = firstHitStart > 2 * MaxLeadingLength;
+        var from = isFarFromStart ? line.IndexOf(' ', firstHitStart - MaxLeadingLength) + 1 : 0;
         return Highlight(line, hits, from, MaxLength);
     }
 
@@ -27,12 +28,15 @@ internal static class SearchExcerpt
     public static ImmutableArray<ExcerptSegment> Build(
         SearchPassage passage, string title, ImmutableHashSet<string> forms)
     {
-        var specific = forms.Where(form => !MayContain(title, form)).ToList();
-        var all = passage.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        var prose = Array.FindAll(all, IsProse);
-        var lines = prose.Length > 0 ? prose : all;
-        var best = lines.Prepend(passage.Heading).MaxBy(line => specific.Count(form => MayContain(line, form)));
-        var answer = string.Join(' ', lines.Skip(Array.IndexOf(lines, best)));
+        var formsNotInTitle = forms.Where(form => !MayContain(title, form)).ToList();
+        var allLines = passage.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var proseLines = Array.FindAll(allLines, IsProse);
+        var lines = proseLines.Length > 0 ? proseLines : allLines;
+        var bestLine = lines.Prepend(passage.Heading)
+            .MaxBy(line => formsNotInTitle.Count(form => MayContain(line, form)));
+
+        // If the heading is the best line, its index is -1, and no line is skipped.
+        var answer = string.Join(' ', lines.Skip(Array.IndexOf(lines, bestLine)));
         var hits = ListHits(answer[..Math.Min(answer.Length, MaxAnswerLength)], forms);
         return Highlight(answer, hits, from: 0, MaxAnswerLength);
     }

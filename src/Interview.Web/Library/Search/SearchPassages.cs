@@ -20,14 +20,16 @@ internal static class SearchPassages
 
     public static IEnumerable<SearchPassage> List(Lookup lookup) => lookup.Lists.Concat(lookup.FollowUps)
         .Select(section => new SearchPassage(section.Heading, Anchors.FromHeading(section.Heading), section.Text.Plain))
-        .Prepend(new("", "", $"{lookup.Lead.Plain}\n{JoinTexts(lookup.Picture)}"));
+        .Prepend(new(Heading: "", Anchor: "", $"{lookup.Lead.Plain}\n{JoinTexts(lookup.Picture)}"));
 
-    /// <summary>The first stage only clarifies the task.</summary>
-    public static IEnumerable<SearchPassage> List(MockInterview mock) => mock.Stages.Skip(1).SelectMany(stage =>
-        stage.Prompts.Select(FromPrompt).Prepend(new(stage.Name, StageIds.GetSlug(stage), JoinTexts(stage.Text))));
+    /// <summary>Skips the first stage, which only clarifies the task.</summary>
+    public static IEnumerable<SearchPassage> List(MockInterview mock) => mock.Stages.Skip(1).SelectMany(ListForStage);
 
     public static IEnumerable<SearchPassage> List(Document page) =>
         page.Sections.Select(section => new SearchPassage(section.Heading, section.Anchor, section.Text));
+
+    private static IEnumerable<SearchPassage> ListForStage(MockStage stage) =>
+        stage.Prompts.Select(FromPrompt).Prepend(new(stage.Name, StageIds.GetSlug(stage), JoinTexts(stage.Text)));
 
     private static SearchPassage FromPrompt(MockPrompt prompt) => new(
         prompt.Question,

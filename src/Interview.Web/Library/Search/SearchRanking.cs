@@ -11,6 +11,11 @@ internal sealed partial class SearchRanking(string text, SearchTerms terms)
     /// <summary>A category's later results count for less, down to this, so that no category fills the page.</summary>
     private const float MinRepeatFactor = 0.75f;
 
+    /// <summary>The index in its category at which a result's factor has fallen halfway to the minimum.</summary>
+    private const int HalfwayIndex = 3;
+
+    private const float ExactNameBoost = 3;
+
     private readonly bool _wantsDefinition = DefinitionRegex.IsMatch(text);
     private readonly bool _wantsDesign = DesignRegex.IsMatch(text);
     private readonly bool _wantsHelp = HelpRegex.IsMatch(text);
@@ -40,13 +45,14 @@ internal sealed partial class SearchRanking(string text, SearchTerms terms)
             .Select((hit, index) => (hit.Entry, hit.Score * GetBoost(hit.Entry) * GetRepeatFactor(index)));
     }
 
-    private static float GetRepeatFactor(int index) => MinRepeatFactor + ((1 - MinRepeatFactor) * 3 / (3 + index));
+    private static float GetRepeatFactor(int index) =>
+        MinRepeatFactor + ((1 - MinRepeatFactor) * HalfwayIndex / (HalfwayIndex + index));
 
     private float GetBoost(SearchEntry entry) => entry.Category switch
     {
-        SearchCategory.Glossary when _wantsDefinition && IsNamedExactly(entry) => 3,
-        SearchCategory.Tools or SearchCategory.Plans when IsNamedExactly(entry) => 3,
-        SearchCategory.Quizzes when entry.Names.Any(terms.AreName) => 3,
+        SearchCategory.Glossary when _wantsDefinition && IsNamedExactly(entry) => ExactNameBoost,
+        SearchCategory.Tools or SearchCategory.Plans when IsNamedExactly(entry) => ExactNameBoost,
+        SearchCategory.Quizzes when entry.Names.Any(terms.AreName) => ExactNameBoost,
         SearchCategory.Designs when _wantsDesign => 1.5f,
         SearchCategory.Manual when _wantsHelp => 1.2f,
         SearchCategory.Guides or SearchCategory.Lookups => 1,

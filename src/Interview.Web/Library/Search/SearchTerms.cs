@@ -57,9 +57,9 @@ internal sealed class SearchTerms
     {
         _index = index;
         _synonyms = synonyms;
-        var all = SearchAnalyzer.Tokenize(text);
-        var meaningful = all.FindAll(word => !FillerWords.Contains(word.Written));
-        var words = meaningful.Count > 0 ? meaningful : all;
+        var allWords = SearchAnalyzer.Tokenize(text);
+        var meaningfulWords = allWords.FindAll(word => !FillerWords.Contains(word.Written));
+        var words = meaningfulWords.Count > 0 ? meaningfulWords : allWords;
         _stems = [.. words.Take(MaxWords).Select(word => word.Stem)];
         for (var position = 0; position < _stems.Length; position++)
         {
@@ -101,16 +101,16 @@ internal sealed class SearchTerms
     public Query ToQuery()
     {
         var positions = Enumerable.Range(0, _stems.Length).ToList();
-        var specific = positions.FindAll(position => !GenericStems.Contains(_stems[position]));
-        var required = Math.Min(MaxRequiredWords, (specific.Count + 1) / 2);
-        var words = new BooleanQuery { MinimumNumberShouldMatch = required };
+        var specificPositions = positions.FindAll(position => !GenericStems.Contains(_stems[position]));
+        var requiredCount = Math.Min(MaxRequiredWords, (specificPositions.Count + 1) / 2);
+        var words = new BooleanQuery { MinimumNumberShouldMatch = requiredCount };
         foreach (var position in positions)
         {
             words.Add(CreateWordQuery(position), Occur.SHOULD);
         }
 
         var query = new BooleanQuery(disableCoord: true);
-        if (!IsOffTopic(specific))
+        if (!IsOffTopic(specificPositions))
         {
             query.Add(words, Occur.SHOULD);
         }
@@ -148,7 +148,10 @@ internal sealed class SearchTerms
         return query;
     }
 
-    /// <summary>Among other words, only a term from a title counts, or "weather" would become "whether".</summary>
+    /// <summary>
+    /// Corrects an unknown word, or returns null. In a search with several words, the correction must complete the word
+    /// or occur in a title. Otherwise, "weather" would become "whether".
+    /// </summary>
     private string? Correct(string word)
     {
         var corrected = _index.Correct(word) ?? "";
@@ -172,7 +175,8 @@ internal sealed class SearchTerms
     private DisjunctionMaxQuery CreateWordQuery(int position)
     {
         var synonyms = ListSynonyms(position).Select(synonym => CreateFieldsQuery(synonym.Split(' '), SynonymBoost));
-        return new([CreateFieldsQuery([_stems[position]], 1), .. synonyms], 0) { Boost = _weights[position] };
+        var wordQuery = CreateFieldsQuery([_stems[position]], boost: 1);
+        return new([wordQuery, .. synonyms], 0) { Boost = _weights[position] };
     }
 
     /// <summary>A rare spelling of a common word, such as "DB", weighs as little as that word.</summary>
@@ -191,13 +195,16 @@ internal sealed class SearchTerms
     private float GetSubjectFactor(int position) =>
         _index.IsSubject(_stems[position]) || ListSynonyms(position).Any() ? 1 : IncidentalShare;
 
-    /// <summary>If half of the words occur nowhere, the rest match by accident, unless one is a subject here.</summary>
+    /// <summary>
+    /// If at least half of the words occur nowhere, the rest match by accident, unless one of them is in many titles.
+    /// </summary>
     private bool IsOffTopic(List<int> positions) => positions.Count > 0
         && positions.Count(IsKnown) * 2 <= positions.Count
         && !positions.Exists(position => _index.CountTitles(_stems[position]) >= MinTitlesForSubject);
 
     private bool IsKnown(int position) => _index.CountEntries(_stems[position]) > 0 || ListSynonyms(position).Any();
 
+    /// <summary>Lists every range of one or more consecutive words.</summary>
     private IEnumerable<Range> ListSpans() =>
         from start in Enumerable.Range(0, _stems.Length)
         from end in Enumerable.Range(start + 1, _stems.Length - start)

@@ -44,12 +44,13 @@ internal sealed class SpokenQuestions(QuestionBank bank)
     public IEnumerable<StudyAction> ListActivities(IReadOnlyList<DayAnswer> answers)
     {
         var spokenAnswers = answers.Where(answer => IsSpoken(answer.Question)).ToList();
-        var designs = spokenAnswers.Where(answer => Stages.ContainsKey(answer.Question))
+        var answersByDesign = spokenAnswers.Where(answer => Stages.ContainsKey(answer.Question))
             .DistinctBy(answer => answer.Question, StringComparer.Ordinal)
-            .GroupBy(answer => Stages[answer.Question].Mock)
+            .GroupBy(answer => Stages[answer.Question].Mock);
+        var completedDesigns = answersByDesign
             .Where(design => design.Count() == design.Key.Stages.Length)
             .Select(design => new StudyAction(design.Last().Day, StudyActionKind.Guided, design.Key.Slug));
-        return designs.Concat(spokenAnswers.Select(answer =>
+        return completedDesigns.Concat(spokenAnswers.Select(answer =>
             new StudyAction(
                 answer.Day, StudyActionKind.Said, Topics.GetValueOrDefault(answer.Question, answer.Question))));
     }

@@ -12,7 +12,7 @@ internal sealed partial class LiveContent
     private readonly FrozenSet<Type> _perBank;
     private readonly TimeProvider _time;
     private readonly ILogger<LiveContent> _log;
-    private readonly Lock _refreshing = new();
+    private readonly Lock _refreshLock = new();
     private volatile ContentVersion _current;
     private long _fingerprint;
 
@@ -48,7 +48,7 @@ internal sealed partial class LiveContent
     /// <summary>Reads the folders again if they have changed.</summary>
     public void Refresh()
     {
-        lock (_refreshing)
+        lock (_refreshLock)
         {
             var fingerprint = _source.ComputeFingerprint();
             if (fingerprint == _fingerprint)
@@ -73,13 +73,13 @@ internal sealed partial class LiveContent
         try
         {
             var bank = _source.Read();
-            var known = _current.Bank.AllFaults.Select(fault => (fault.File, fault.Problem));
-            var added = bank.AllFaults.ExceptBy(known, fault => (fault.File, fault.Problem));
-            return (bank, [.. added.Select(WithFullPath)]);
+            var knownFaults = _current.Bank.AllFaults.Select(fault => (fault.File, fault.Problem));
+            var newFaults = bank.AllFaults.ExceptBy(knownFaults, fault => (fault.File, fault.Problem));
+            return (bank, [.. newFaults.Select(WithFullPath)]);
         }
         catch (Exception reason) when (reason is IOException or UnauthorizedAccessException or SettingException)
         {
-            return (null, [new Fault(_source.Folders[^1], 1, reason.Message, "Restore the folder.")]);
+            return (null, [new Fault(_source.Folders[^1], Line: 1, reason.Message, "Restore the folder.")]);
         }
     }
 
@@ -88,9 +88,9 @@ internal sealed partial class LiveContent
         if (bank is not null && faults.IsEmpty)
         {
             var next = new ContentVersion(bank, _perBank, App);
-            foreach (var index in _perBank.Where(type => type.IsAssignableTo(typeof(IContentIndex))))
+            foreach (var indexType in _perBank.Where(type => type.IsAssignableTo(typeof(IContentIndex))))
             {
-                ((IContentIndex)next.GetRequiredService(index)).Build();
+                ((IContentIndex)next.GetRequiredService(indexType)).Build();
             }
 
             _current = next;

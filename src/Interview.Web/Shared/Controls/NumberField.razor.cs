@@ -10,7 +10,7 @@ public sealed partial class NumberField<T>
     /// <summary>
     /// The number of changes that the parent is still handling. Showing its stale value would undo a key press.
     /// </summary>
-    private int _pending;
+    private int _pendingChanges;
 
     private T? _entered;
 
@@ -29,7 +29,7 @@ public sealed partial class NumberField<T>
     /// <summary>The increment between valid values, or null to allow any value.</summary>
     [Parameter] public decimal? Step { get; set; } = 1;
 
-    private T DisplayValue => _pending > 0 ? _entered! : Value;
+    private T DisplayValue => _pendingChanges > 0 ? _entered! : Value;
 
     private static string? Format(object? value) =>
         value is null ? null : Convert.ToString(value, CultureInfo.InvariantCulture);
@@ -37,8 +37,8 @@ public sealed partial class NumberField<T>
     private async Task Set(T value)
     {
         _entered = value;
-        _pending++;
+        _pendingChanges++;
         await ValueChanged.InvokeAsync(value);
-        _pending--;
+        _pendingChanges--;
     }
 }

@@ -11,7 +11,7 @@ namespace Interview.Web.Shared.Controls;
 /// </remarks>
 internal static class VisitorLocale
 {
-    private static readonly AsyncLocal<TimeZoneInfo?> Ambient = new();
+    private static readonly AsyncLocal<TimeZoneInfo?> CurrentTimeZone = new();
 
     /// <summary>The culture that the browser asks for.</summary>
     public static CultureInfo Culture => CultureInfo.CurrentUICulture;
@@ -19,7 +19,7 @@ internal static class VisitorLocale
     /// <summary>The time zone from the user's settings, or else the browser's. Null if neither is known.</summary>
     public static TimeZoneInfo? TimeZone
     {
-        get => Ambient.Value;
-        set => Ambient.Value = value;
+        get => CurrentTimeZone.Value;
+        set => CurrentTimeZone.Value = value;
     }
 }

@@ -53,7 +53,7 @@ internal static class DraftEndpoints
     public static Func<Question, string, string> CreateReader(string text)
     {
         // Normalize here, because the transaction runs without this visitor's culture.
-        var numbers = TypedNumber.Normalize(text);
+        var normalized = TypedNumber.Normalize(text);
         return (question, typed) =>
         {
             if (question is OpenQuestion)
@@ -61,7 +61,8 @@ internal static class DraftEndpoints
                 return OpenQuestion.Submission(found: "", typed);
             }
 
-            return QuestionKinds.Get(question).GetTypedInput(question) is { AcceptsNumbers: true } ? numbers : typed;
+            var acceptsNumbers = QuestionKinds.Get(question).GetTypedInput(question) is { AcceptsNumbers: true };
+            return acceptsNumbers ? normalized : typed;
         };
     }
 
@@ -84,7 +85,7 @@ internal static class DraftEndpoints
             return DraftChange.TooLarge;
         }
 
-        return DraftChange.CreateResponse(text, stored, other => JsonElement.Parse(other.Length == 0 ? "{}" : other));
+        return DraftChange.CreateResponse(text, stored, json => JsonElement.Parse(json.Length == 0 ? "{}" : json));
     }
 
     [DefersCookieCheck]
@@ -124,8 +125,8 @@ internal static class DraftEndpoints
 
         return stored is null ? TypedResults.NotFound() : DraftChange.CreateResponse(text, stored, ToFields);
 
-        object ToFields(string other) =>
-            new { Answer = gaps.Length > 1 ? other.Split(ClozeQuestion.Separator) : [other] };
+        object ToFields(string storedText) =>
+            new { Answer = gaps.Length > 1 ? storedText.Split(ClozeQuestion.Separator) : [storedText] };
     }
 
     private static string JoinGaps(string[] gaps) =>

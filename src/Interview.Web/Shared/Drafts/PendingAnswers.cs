@@ -10,7 +10,7 @@ namespace Interview.Web.Shared.Drafts;
 internal sealed partial class PendingAnswers(SaveMonitor saves, TimeProvider time, ILogger<PendingAnswers> log)
     : PeriodicService(TimeSpan.FromSeconds(2), time)
 {
-    /// <summary>Bounds the memory. Beyond it, only the browser retries.</summary>
+    /// <summary>Limits memory use. Any further answers are retried only by the browser.</summary>
     private const int MaxCount = 2000;
 
     private readonly ConcurrentDictionary<(Guid User, Guid Session, int Place), Entry> _entries = new();
@@ -18,7 +18,7 @@ internal sealed partial class PendingAnswers(SaveMonitor saves, TimeProvider tim
     /// <summary>Saves an answer. In an outage, it throws, and keeps the answer for later.</summary>
     /// <param name="item">The user, session, and question index.</param>
     /// <param name="text">The answer's text.</param>
-    /// <param name="write">Writes it, given when it first arrived. It may run after the request has ended.</param>
+    /// <param name="write">Writes the answer, given its time of arrival. It may run after the request ends.</param>
     public async Task<Draft?> Save(
         (Guid User, Guid Session, int Place) item, string text, Func<DateTimeOffset, Task<Draft?>> write)
     {

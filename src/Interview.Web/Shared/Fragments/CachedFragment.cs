@@ -10,7 +10,7 @@ namespace Interview.Web.Shared.Fragments;
 /// </summary>
 public sealed class CachedFragment : IComponent
 {
-    private RenderHandle _page;
+    private RenderHandle _renderHandle;
 
     /// <summary>The cache key: the bank object or other immutable object that the fragment shows.</summary>
     [Parameter, EditorRequired] public required object Of { get; set; }
@@ -28,7 +28,7 @@ public sealed class CachedFragment : IComponent
     [Inject] private IServiceProvider Services { get; set; } = null!;
 
     /// <inheritdoc/>
-    public void Attach(RenderHandle renderHandle) => _page = renderHandle;
+    public void Attach(RenderHandle renderHandle) => _renderHandle = renderHandle;
 
     /// <inheritdoc/>
     public async Task SetParametersAsync(ParameterView parameters)
@@ -36,25 +36,26 @@ public sealed class CachedFragment : IComponent
         parameters.SetParameterProperties(this);
         if (!IsShared)
         {
-            _page.Render(ChildContent);
+            _renderHandle.Render(ChildContent);
             return;
         }
 
-        var pieces = await Cache.GetOrRender(Of, Part, ChildContent, new FragmentRenderContext(Services, _page.Assets));
-        _page.Render(page => Write(page, pieces));
+        var context = new FragmentRenderContext(Services, _renderHandle.Assets);
+        var pieces = await Cache.GetOrRender(Of, Part, ChildContent, context);
+        _renderHandle.Render(builder => Write(builder, pieces));
     }
 
     /// <summary>Puts the visitor's token between the pieces.</summary>
-    private void Write(RenderTreeBuilder page, string[] pieces)
+    private void Write(RenderTreeBuilder builder, string[] pieces)
     {
-        page.AddMarkupContent(0, pieces[0]);
+        builder.AddMarkupContent(0, pieces[0]);
         if (pieces.Length > 1)
         {
             var token = Services.GetRequiredService<AntiforgeryStateProvider>().GetAntiforgeryToken()?.Value;
             foreach (var piece in pieces.Skip(1))
             {
-                page.AddContent(1, token);
-                page.AddMarkupContent(2, piece);
+                builder.AddContent(1, token);
+                builder.AddMarkupContent(2, piece);
             }
         }
     }

@@ -12,7 +12,7 @@ namespace Interview.Web.Shared.Fragments;
 [SuppressMessage("Design", "CA1001", Justification = "Its cache holds only memory, and goes with its bank.")]
 internal sealed class FragmentCache(ILoggerFactory loggers)
 {
-    /// <summary>The pages use a tenth of this, and feedback can fill the rest. Each language has its own.</summary>
+    /// <summary>Pages use a tenth of this, and feedback can fill the rest. Each language has its own entries.</summary>
     private const int MaxCharacters = 32 * 1024 * 1024;
 
     private readonly MemoryCache _rendered = new(new MemoryCacheOptions { SizeLimit = MaxCharacters });

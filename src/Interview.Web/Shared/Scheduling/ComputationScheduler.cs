@@ -73,15 +73,15 @@ internal sealed class ComputationScheduler(int slowSlots, TimeProvider time) : I
         {
             return (await Run(requester, computation, cancel), null);
         }
-        catch (QueueFullException full)
+        catch (QueueFullException exception)
         {
-            return (null, full.Message);
+            return (null, exception.Message);
         }
     }
 
     public void Dispose() => _results.Dispose();
 
-    /// <summary>Leaves the thread pool free to serve pages.</summary>
+    /// <summary>Uses a dedicated thread, which leaves the thread pool free to serve pages.</summary>
     private static Task<T> RunOnOwnThread<T>(Func<T> work, CancellationToken cancel) => Task.Factory.StartNew(
         work,
         cancel,

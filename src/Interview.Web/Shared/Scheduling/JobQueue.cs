@@ -73,8 +73,8 @@ internal sealed class JobQueue(int slowSlots, TimeProvider time)
     {
         var requester = job.Requester;
         var factor = job.IsPreemptible ? 1 : SmallJobFactor;
-        var peers = _jobs.Where(other => other.IsPreemptible == job.IsPreemptible)
-            .Select(other => other.Requester)
+        var similarJobs = _jobs.Where(other => other.IsPreemptible == job.IsPreemptible);
+        var peers = similarJobs.Select(other => other.Requester)
             .Where(other => other.IsAssessment == requester.IsAssessment && other != Requester.Scoring)
             .ToList();
         var visitorJobCount = peers.Count(other => other.Visitor is not null && other.Visitor == requester.Visitor);
@@ -93,7 +93,8 @@ internal sealed class JobQueue(int slowSlots, TimeProvider time)
     private void Dispatch()
     {
         var running = _jobs.FindAll(job => job.IsRunning);
-        foreach (var job in _jobs.Where(job => !job.IsRunning).OrderByDescending(job => job.Requester.IsAssessment))
+        var waiting = _jobs.Where(job => !job.IsRunning);
+        foreach (var job in waiting.OrderByDescending(job => job.Requester.IsAssessment))
         {
             if (!HasSlot(running, job.Requester, job.IsInSlowLane))
             {

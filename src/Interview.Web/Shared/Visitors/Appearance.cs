@@ -13,6 +13,9 @@ internal sealed record Appearance(Theme Theme, Motion Motion, string? TimeZone, 
 
     private static readonly HostCookie Cookie = new("interview-look");
 
+    /// <summary>The same lifetime as the cookie with the visitor's ID.</summary>
+    private static readonly TimeSpan CookieLifetime = TimeSpan.FromDays(400);
+
     /// <summary>The root element's theme attribute, or null to follow the system.</summary>
     public string? ThemeName => Theme is Theme.System ? null : Theme.ToString().ToLowerInvariant();
 
@@ -42,7 +45,7 @@ internal sealed record Appearance(Theme Theme, Motion Motion, string? TimeZone, 
     public static void WriteCookie(HttpContext context, LearnerSettings settings)
     {
         var options = Cookie.Build(context);
-        options.MaxAge = TimeSpan.FromDays(400);
+        options.MaxAge = CookieLifetime;
         var keys = settings.IgnoresSingleKeys ? KeysOff : "";
         context.Response.Cookies.Append(
             Cookie.Name!, $"{settings.Theme} {settings.Motion} {settings.TimeZone} {keys}", options);

@@ -74,10 +74,10 @@ internal sealed class NewVisitorCachePolicy(
     /// <summary>Combines everything that a cached page depends on besides its URL.</summary>
     private string BuildVaryKey(HttpContext http)
     {
-        var look = Appearance.Read(http);
+        var appearance = Appearance.Read(http);
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"{content.Current.Id} {VisitorLocale.Culture.Name} {look.ThemeName} {look.MotionName} {look.SingleKeys} "
-            + $"{announcements.Announcement?.Text}");
+            $"{content.Current.Id} {VisitorLocale.Culture.Name} {appearance.ThemeName} {appearance.MotionName} "
+            + $"{appearance.SingleKeys} {announcements.Announcement?.Text}");
     }
 }

@@ -13,7 +13,7 @@ internal sealed class NewVisitorLimit(int perHour) : IDisposable
     public static int ReadPerHour(IConfiguration configuration) =>
         configuration.GetLimit("Site:NewVisitorsPerHour", defaultValue: 600);
 
-    /// <summary>Counts a new visitor, and returns false if that's over the limit. Loopback has none.</summary>
+    /// <summary>Counts a new visitor, and returns false if that's over the limit. Loopback isn't limited.</summary>
     public bool Allow(IPAddress? address)
     {
         if (address is { IsIPv4MappedToIPv6: true })

@@ -21,17 +21,15 @@ internal sealed class ScenarioGallery(QuestionBank bank)
         var drills = bank.Questions.OfType<DrillQuestion>()
             .OrderBy(drill => drill.Level)
             .ToLookup(drill => drill.Scenario?.Split('?')[0] ?? "", StringComparer.Ordinal);
-        return
-        [
-            .. ScenarioCatalog.All
-                .Select(scenario =>
-                {
-                    var text = texts.GetValueOrDefault(scenario.Id);
-                    var topic = text is null ? null : bank.FindTopic(text.Topics[0]);
-                    var story = stories.GetValueOrDefault(scenario.Id);
-                    return new ScenarioEntry(scenario, story, text, topic, [.. drills[scenario.Id]]);
-                })
-                .OrderBy(entry => entry.Topic is null ? int.MaxValue : bank.Topics.IndexOf(entry.Topic)),
-        ];
+        var entries = ScenarioCatalog.All.Select(CreateEntry);
+        return [.. entries.OrderBy(entry => entry.Topic is null ? int.MaxValue : bank.Topics.IndexOf(entry.Topic))];
+
+        ScenarioEntry CreateEntry(IScenario scenario)
+        {
+            var text = texts.GetValueOrDefault(scenario.Id);
+            var topic = text is null ? null : bank.FindTopic(text.Topics[0]);
+            var story = stories.GetValueOrDefault(scenario.Id);
+            return new ScenarioEntry(scenario, story, text, topic, [.. drills[scenario.Id]]);
+        }
     }
 }

@@ -12,7 +12,7 @@ internal sealed partial class EmbedCustomization
     public const int MaxNameLength = 16;
     public const int MaxNoteLength = 160;
 
-    private readonly Dictionary<string, string> _words = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _replacements = new(StringComparer.Ordinal);
     private readonly List<string> _notices = [];
 
     /// <summary>Parses the customization. Invalid values are ignored and reported as notices.</summary>
@@ -27,14 +27,14 @@ internal sealed partial class EmbedCustomization
         Names = ReadNames(query, nodes);
         foreach (var node in nodes)
         {
-            _words[node] = Names.GetValueOrDefault(node, node);
+            _replacements[node] = Names.GetValueOrDefault(node, node);
         }
 
-        // Sentences call "Worker A" just "A".
+        // Sentences shorten "Worker A" to "A", so a name's final capital letter is replaced, too.
         foreach (var node in nodes.Where(node => node is [.., ' ', >= 'A' and <= 'Z']))
         {
             var letter = node[^1..];
-            _words.TryAdd(letter, Names.GetValueOrDefault(node, letter));
+            _replacements.TryAdd(letter, Names.GetValueOrDefault(node, letter));
         }
     }
 
@@ -58,8 +58,10 @@ internal sealed partial class EmbedCustomization
     /// <summary>Applies the custom names. Null if there are none.</summary>
     public Func<string, string>? Renamer => Names.IsEmpty ? null : ApplyNames;
 
+    private IEnumerable<string> WordsLongestFirst => _replacements.Keys.OrderByDescending(word => word.Length);
+
     private Regex NameRegex => field ??= new Regex(
-        $@"(?<!\w)({string.Join('|', _words.Keys.OrderByDescending(word => word.Length).Select(Regex.Escape))})(?!\w)",
+        $@"(?<!\w)({string.Join('|', WordsLongestFirst.Select(Regex.Escape))})(?!\w)",
         RegexOptions.ExplicitCapture,
         Regex.InfiniteMatchTimeout);
 
@@ -91,7 +93,7 @@ internal sealed partial class EmbedCustomization
             return text;
         }
 
-        return NameRegex.Replace(text, match => IsArticle(text, match) ? match.Value : _words[match.Value]);
+        return NameRegex.Replace(text, match => IsArticle(text, match) ? match.Value : _replacements[match.Value]);
     }
 
     private static bool IsArticle(string text, Match match) =>

@@ -16,7 +16,7 @@ internal static class EmbedEndpoints
     private const int MinWidth = 280;
     private const int MinHeight = 400;
 
-    private static readonly Type Document = typeof(FramedDocument);
+    private static readonly Type DocumentComponent = typeof(FramedDocument);
 
     private static readonly JsonSerializerOptions SnakeCaseOptions =
         new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
@@ -34,7 +34,7 @@ internal static class EmbedEndpoints
     private static RazorComponentResult RenderFrame(HttpRequest request, QuestionBank bank)
     {
         var embed = Embed.Parse(request.Path + request.QueryString, bank);
-        return new RazorComponentResult(Document, new { Embed = embed })
+        return new RazorComponentResult(DocumentComponent, new { Embed = embed })
         {
             StatusCode = embed is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK,
         };

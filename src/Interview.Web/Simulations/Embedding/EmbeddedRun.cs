@@ -36,8 +36,8 @@ internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Customi
 
         var view = ScenarioView.Parse(scenario, embed.Story, QueryString.Create(embed.RunQuery).Value, runs);
         var staged = view.Staged;
-        var customization =
-            embed.GetCustomization(staged.Situation.Stage.SelectMany(row => row.Nodes).Select(node => node.Name));
+        var nodeNames = staged.Situation.Stage.SelectMany(row => row.Nodes).Select(node => node.Name);
+        var customization = embed.GetCustomization(nodeNames);
         return new EmbeddedRun(
             customization.Names.IsEmpty ? staged : staged.WithRewrittenText(customization.ApplyNames),
             customization,

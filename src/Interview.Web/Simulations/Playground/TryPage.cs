@@ -163,26 +163,27 @@ public abstract class TryPage<TResult> : DeferredComponent
 
         Text = text;
         using var timeout = new CancellationTokenSource(TryLimits.TotalTimeout, Time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, Context.RequestAborted);
+        using var timeoutOrAbort =
+            CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, Context.RequestAborted);
         try
         {
             var check = new Computation<(TResult?, string?)>(cancel => (Check(text, cancel), BuildLink(text)))
             {
                 TimeLimit = TryLimits.CheckTimeout,
             };
-            (Result, Link) = await Scheduler.Run(Requester.From(Context), check, ended.Token);
+            (Result, Link) = await Scheduler.Run(Requester.From(Context), check, timeoutOrAbort.Token);
         }
-        catch (QueueFullException full)
+        catch (QueueFullException exception)
         {
-            Problem = full.Message;
+            Problem = exception.Message;
         }
         catch (OperationCanceledException)
         {
             Problem = "The server is busy. Try again in a moment.";
         }
-        catch (FormatException malformed)
+        catch (FormatException exception)
         {
-            Problem = TryPageText.Truncate(malformed.Message, 400);
+            Problem = TryPageText.Truncate(exception.Message, maxLength: 400);
         }
     }
 
@@ -203,6 +204,7 @@ public abstract class TryPage<TResult> : DeferredComponent
             return Context.Request.Path + query.Add("shared", encodedText);
         }
 
+        // A text that's too long for the query goes into the fragment, which try.js posts.
         return $"{Context.Request.Path}{query}#shared={encodedText}";
     }
 }

@@ -16,7 +16,7 @@ internal sealed class SandboxCheckpoints : IDisposable
 
     private readonly MemoryCache _runs = new(new MemoryCacheOptions { SizeLimit = MaxCacheBytes });
 
-    /// <summary>Returns the caller's own run, at the last checkpoint that isn't after the given time.</summary>
+    /// <summary>Returns a run that the caller may change, at the last checkpoint up to the given time.</summary>
     public SandboxRun Resume(SandboxPlan plan, int atMs, CancellationToken cancel)
     {
         var intervals = atMs / IntervalMs;

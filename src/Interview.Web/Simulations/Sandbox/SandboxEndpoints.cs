@@ -47,12 +47,12 @@ internal static class SandboxEndpoints
 
     private static (int From, int Until)? ReadTimeRange(HttpRequest request)
     {
-        if (SandboxPlan.ParseNumber(request.Query["from"], 0) is not { } from)
+        if (SandboxPlan.ParseNumber(request.Query["from"], fallback: 0) is not { } from)
         {
             return null;
         }
 
-        if (SandboxPlan.ParseNumber(request.Query["until"], from) is not { } until || until < from)
+        if (SandboxPlan.ParseNumber(request.Query["until"], fallback: from) is not { } until || until < from)
         {
             return null;
         }

@@ -58,9 +58,9 @@ internal static class WidgetEndpoints
         {
             return await ListFrames(context, query => Compute(context, () => CreateProgramFrame(program, query)));
         }
-        catch (FormatException invalid)
+        catch (FormatException exception)
         {
-            return TypedResults.BadRequest(invalid.Message);
+            return TypedResults.BadRequest(exception.Message);
         }
     }
 

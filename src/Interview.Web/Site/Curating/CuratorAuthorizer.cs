@@ -22,15 +22,20 @@ internal sealed class CuratorAuthorizer(
     /// <summary>Whether a user is a curator.</summary>
     public async Task<bool> IsCurator(ClaimsPrincipal user)
     {
-        var named = ListEmails(configuration);
-        if (named.Length == 0 || user.GetSignInId() is null)
+        var curatorEmails = ListEmails(configuration);
+        if (curatorEmails.Length == 0)
         {
-            return named.Length == 0 && environment.IsDevelopment();
+            return environment.IsDevelopment();
+        }
+
+        if (user.GetSignInId() is null)
+        {
+            return false;
         }
 
         // If email is configured, only a confirmed address counts.
         return await accounts.FindByIdAsync(user.FindFirstValue(ClaimTypes.NameIdentifier)!) is { } account
             && (account.EmailConfirmed || !outbox.IsConfigured)
-            && named.Contains(account.Email, StringComparer.OrdinalIgnoreCase);
+            && curatorEmails.Contains(account.Email, StringComparer.OrdinalIgnoreCase);
     }
 }

@@ -11,7 +11,7 @@ public sealed partial class ModulePage(QuestionBank bank, SeenQuestions seenQues
 {
     private CoverageQuery _query = null!;
     private ModuleCoverage? _module;
-    private ImmutableHashSet<string> _unasked = [];
+    private ImmutableHashSet<string> _unaskedIds = [];
     private ImmutableArray<Question> _shown = [];
 
     /// <summary>The module's slug.</summary>
@@ -35,7 +35,7 @@ public sealed partial class ModulePage(QuestionBank bank, SeenQuestions seenQues
         if (_module is not null)
         {
             var unseen = await seenQuestions.ListUnseen(_module.Questions);
-            _unasked = [.. unseen.Select(question => question.Id)];
+            _unaskedIds = [.. unseen.Select(question => question.Id)];
             _shown = [.. _module.Questions.Where(IsShown)];
         }
     }
@@ -45,7 +45,7 @@ public sealed partial class ModulePage(QuestionBank bank, SeenQuestions seenQues
     private bool IsInView(CoverageView view, Question question) => _query.Matches(question) && view switch
     {
         CoverageView.Unproved => !Coverage.IsProved(question),
-        CoverageView.Unasked => _unasked.Contains(question.Id),
+        CoverageView.Unasked => _unaskedIds.Contains(question.Id),
         _ => true,
     };
 

@@ -34,7 +34,8 @@ public sealed partial class QuizStatisticsPage(QuestionBank bank, FirstRuns runs
         }
 
         var scores = await runs.ListScores(Slug, [.. _quiz.Questions.Select(question => question.Id)]);
-        _statistics = TestStatistics.Of([.. _quiz.Questions.Select(_ => 1.0)], scores);
+        var maxScores = _quiz.Questions.Select(_ => 1.0);
+        _statistics = TestStatistics.Of([.. maxScores], scores);
         _items = [.. _quiz.Questions.Zip(_statistics.Items, (question, item) => new QuizItemAnalysis(question, item))];
     }
 

@@ -101,16 +101,16 @@ internal static class AppLauncher
             app.Configuration.PrintError(LogLevel.Warning, line);
         }
 
-        var database = Task.Run(() => app.Services.PrepareInterviewDatabase());
+        var databaseTask = Task.Run(() => app.Services.PrepareInterviewDatabase());
         app.UseInterview(); // reads the content meanwhile
 
         // Routing would otherwise build the endpoints only once the database is ready.
-        foreach (var source in ((IEndpointRouteBuilder)app).DataSources.TakeWhile(_ => !database.IsCompleted))
+        foreach (var source in ((IEndpointRouteBuilder)app).DataSources.TakeWhile(_ => !databaseTask.IsCompleted))
         {
             _ = source.Endpoints;
         }
 
-        await database;
+        await databaseTask;
         await app.StartListening();
         await app.WaitForShutdownAsync();
         return 0;

@@ -24,13 +24,13 @@ internal static class DailyBackupFiles
         return [.. files.OrderByDescending(file => file.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>Lists the backups from before a database was created, newest first. They hold another one.</summary>
+    /// <summary>Lists the backups that predate a database, newest first. They belong to an earlier database.</summary>
     public static List<FileInfo> ListBefore(string folder, DateTimeOffset createdAt) =>
         List(folder).FindAll(file => IsBefore(file, createdAt));
 
     private static bool IsBefore(FileInfo file, DateTimeOffset time)
     {
-        // Copying a file can change its timestamp, so that only decides within the day.
+        // Copying a file can change its timestamp, so the timestamp is used only if the name has the same date.
         var order = string.CompareOrdinal(Path.GetFileNameWithoutExtension(file.Name), GetName(time));
         if (order == 0)
         {

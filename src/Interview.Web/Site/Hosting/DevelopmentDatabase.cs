@@ -27,10 +27,10 @@ internal static class DevelopmentDatabase
             return;
         }
 
-        var inBin = settings.GetDatabaseOptions();
+        var binDatabase = settings.GetDatabaseOptions();
         settings[ConnectionKey] = DataFolder.BuildConnectionString(dataFolder, "clone.db");
         var clone = settings.GetDatabaseOptions();
-        if (!File.Exists(inBin.DescribeLocation()))
+        if (!File.Exists(binDatabase.DescribeLocation()))
         {
             return;
         }
@@ -38,14 +38,14 @@ internal static class DevelopmentDatabase
         if (File.Exists(clone.DescribeLocation()))
         {
             await output.WriteLineAsync(
-                $"{inBin.DescribeLocation()} isn't used, because {clone.DescribeLocation()} exists. "
+                $"{binDatabase.DescribeLocation()} isn't used, because {clone.DescribeLocation()} exists. "
                 + $"To use it, rename {clone.DescribeLocation()}.");
             return;
         }
 
-        await DatabaseBackup.MoveFile(clone, inBin);
+        await DatabaseBackup.MoveFile(clone, binDatabase);
         await output.WriteLineAsync(
-            $"Your answers moved from {inBin.DescribeLocation()} to {clone.DescribeLocation()}.");
+            $"Your answers moved from {binDatabase.DescribeLocation()} to {clone.DescribeLocation()}.");
     }
 
     private static bool HasDefaultDatabase(IConfigurationRoot settings) =>

@@ -8,29 +8,31 @@ namespace Interview.Web.Site.Hosting;
 /// <summary>The liveness and readiness endpoints for monitors and load balancers.</summary>
 internal static class HealthEndpoints
 {
-    private const string Store = "store";
-    private const string Saves = "saves";
+    private const string DatabaseCheckName = "store";
+    private const string SavesCheckName = "saves";
+    private const string SearchCheckName = "search";
 
     public static IServiceCollection AddHealth(this IServiceCollection services)
     {
         services.AddSingleton<DatabaseHealthCheck>();
         services.AddHealthChecks()
-            .AddCheck<DatabaseHealthCheck>(Store)
-            .AddCheck<SaveHealthCheck>(Saves)
+            .AddCheck<DatabaseHealthCheck>(DatabaseCheckName)
+            .AddCheck<SaveHealthCheck>(SavesCheckName)
             .AddCheck<DrainHealthCheck>("drain")
-            .AddCheck<SearchHealthCheck>("search");
+            .AddCheck<SearchHealthCheck>(SearchCheckName);
         return services;
     }
 
     public static void MapHealth(this IEndpointRouteBuilder routes)
     {
         // They skip authentication, because checking a cookie needs the database.
-        routes.MapHealthChecks("/healthz", new() { Predicate = check => check.Name == Store }).ShortCircuit();
+        routes.MapHealthChecks("/healthz", new() { Predicate = check => check.Name == DatabaseCheckName })
+            .ShortCircuit();
         routes.MapHealthChecks("/healthz/live", new() { Predicate = _ => false }).ShortCircuit();
         routes.MapHealthChecks("/healthz/ready", CreateReadinessOptions(_ => true)).ShortCircuit();
 
         // Pages ask this before they reload. A candidate's clock is running again, so they can't wait for search.
-        routes.MapHealthChecks("/healthz/pages", CreateReadinessOptions(check => check.Name != "search"))
+        routes.MapHealthChecks("/healthz/pages", CreateReadinessOptions(check => check.Name != SearchCheckName))
             .ShortCircuit();
     }
 
@@ -48,7 +50,7 @@ internal static class HealthEndpoints
         var text = report.Status == HealthStatus.Healthy ? "Healthy" : "Unhealthy";
 
         // Only this check's description is public. Another's can be an exception's message.
-        if (report.Entries[Saves] is { Exception: null, Description: { } reason })
+        if (report.Entries[SavesCheckName] is { Exception: null, Description: { } reason })
         {
             text += $"\n{reason}";
         }

@@ -59,7 +59,7 @@ internal static class InterviewApp
             .AddAntiforgery(antiforgery =>
             {
                 antiforgery.Cookie = new HostCookie("interview-form");
-                antiforgery.SuppressXFrameOptionsHeader = true; // frame-ancestors says it
+                antiforgery.SuppressXFrameOptionsHeader = true; // the CSP's frame-ancestors controls framing
             })
             .AddHsts(ConfigureHsts(builder.Configuration))
             .AddResponseCompression(compression => compression.EnableForHttps = true)
@@ -178,9 +178,9 @@ internal static class InterviewApp
                 services, backups, builder.Configuration.GetDatabaseOptions()));
         }
 
-        var idle = builder.Configuration.GetVisitorRetention();
+        var visitorRetention = builder.Configuration.GetVisitorRetention();
         builder.Services.AddHostedService(services => new VisitorRetentionService(
-            idle,
+            visitorRetention,
             services.GetRequiredService<IdleVisitors>(),
             services.GetRequiredService<SignIns>(),
             services.GetRequiredService<FormDrafts>(),

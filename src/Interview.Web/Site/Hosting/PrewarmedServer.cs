@@ -29,7 +29,7 @@ internal sealed class PrewarmedServer(IServer server, IServiceProvider services)
     public async Task StartAsync<TContext>(IHttpApplication<TContext> application, CancellationToken cancellationToken)
         where TContext : notnull
     {
-        var index = Task.Run(() => services.GetRequiredService<BankSearch>().Build(), cancellationToken);
+        var indexTask = Task.Run(() => services.GetRequiredService<BankSearch>().Build(), cancellationToken);
         var bank = services.GetRequiredService<QuestionBank>();
         string[] pages =
         [
@@ -45,7 +45,7 @@ internal sealed class PrewarmedServer(IServer server, IServiceProvider services)
         // Query a nonexistent learner, to compile the queries that the first requests need.
         await services.GetRequiredService<QuizSessions>().Find(Guid.Empty, Guid.Empty, cancellationToken);
         await services.GetRequiredService<DayReader>().Load(Guid.Empty, cancellationToken);
-        await index;
+        await indexTask;
         await server.StartAsync(application, cancellationToken);
     }
 
@@ -58,13 +58,13 @@ internal sealed class PrewarmedServer(IServer server, IServiceProvider services)
     private static async Task Render<TContext>(IHttpApplication<TContext> application, string path)
         where TContext : notnull
     {
-        var request = new DefaultHttpContext { Request = { Method = "GET", Scheme = "http", Path = path } };
-        request.Request.Host = new HostString("localhost");
-        request.Features.Set(AccountCookieFeature.Present); // a site that requires a sign-in warms its pages, too
-        var context = application.CreateContext(request.Features);
+        var http = new DefaultHttpContext { Request = { Method = "GET", Scheme = "http", Path = path } };
+        http.Request.Host = new HostString("localhost");
+        http.Features.Set(AccountCookieFeature.Present); // a site that requires a sign-in warms its pages, too
+        var context = application.CreateContext(http.Features);
         await application.ProcessRequestAsync(context);
         application.DisposeContext(context, exception: null);
-        if (request.Features.Get<IServiceProvidersFeature>() is IAsyncDisposable scope)
+        if (http.Features.Get<IServiceProvidersFeature>() is IAsyncDisposable scope)
         {
             await scope.DisposeAsync();
         }

@@ -42,8 +42,8 @@ internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
             var context = (HttpContext)state;
             var headers = context.Response.Headers;
             var usesMudBlazor = UsesMudBlazorAttribute.IsAppliedTo(context);
-            var frames = FramePolicyAttribute.FindRole(context);
-            headers.ContentSecurityPolicy = frames switch
+            var frameRole = FramePolicyAttribute.FindRole(context);
+            headers.ContentSecurityPolicy = frameRole switch
             {
                 FrameRole.Framed => EmbedPolicy,
                 FrameRole.Framing => $"{PagePolicy}; frame-src 'self'",
@@ -53,7 +53,7 @@ internal sealed class SecurityHeadersMiddleware(RequestDelegate next)
             headers.XContentTypeOptions = "nosniff";
             headers["Referrer-Policy"] = "no-referrer";
             headers["Permissions-Policy"] = "camera=(), geolocation=(), microphone=(self)";
-            SetEnhancedNavigation(headers, hasOwnPolicy: usesMudBlazor || frames is not null);
+            SetEnhancedNavigation(headers, hasOwnPolicy: usesMudBlazor || frameRole is not null);
             if (context.Request.Path.StartsWithSegments(ApiEndpoints.BasePath, StringComparison.OrdinalIgnoreCase))
             {
                 headers.CacheControl = "no-store"; // names, scores, and personal links

@@ -7,7 +7,7 @@ namespace Interview.Web.Site.Hosting;
 /// <summary>Starts accepting requests.</summary>
 internal static class ServerStartup
 {
-    private const string Server = "Microsoft.AspNetCore.Server.Kestrel.Core";
+    private const string KestrelAssembly = "Microsoft.AspNetCore.Server.Kestrel.Core";
 
     /// <summary>Starts the server and prints the URLs that it listens on.</summary>
     /// <exception cref="SettingException">A URL is in use, not permitted, or invalid.</exception>
@@ -29,9 +29,9 @@ internal static class ServerStartup
         foreach (var url in app.Urls)
         {
             // Browsers can't open a wildcard address.
-            var open = url.Replace("[::]", "localhost", StringComparison.Ordinal)
+            var browserUrl = url.Replace("[::]", "localhost", StringComparison.Ordinal)
                 .Replace("0.0.0.0", "localhost", StringComparison.Ordinal);
-            app.Configuration.PrintLine($"Interview is at {open} (Ctrl+C stops it).");
+            app.Configuration.PrintLine($"Interview is at {browserUrl} (Ctrl+C stops it).");
         }
     }
 
@@ -40,7 +40,7 @@ internal static class ServerStartup
     {
         IOException or SocketException or FormatException => reason.Message,
         ArgumentOutOfRangeException { ParamName: "port" } => "The port must be a number from 0 to 65535",
-        InvalidOperationException { Source: Server } => reason.Message.Split('\n', '\r')[0],
+        InvalidOperationException { Source: KestrelAssembly } => reason.Message.Split('\n', '\r')[0],
         _ => null,
     };
 }

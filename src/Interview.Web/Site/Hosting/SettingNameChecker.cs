@@ -48,9 +48,9 @@ internal static class SettingNameChecker
         {
             if (!Known.TryGetValue(section.Key, out var names))
             {
-                if (FindClosest(section.Key, Known.Keys) is { } meant)
+                if (FindClosest(section.Key, Known.Keys) is { } suggestion)
                 {
-                    yield return FormatWarning(section, meant);
+                    yield return FormatWarning(section, suggestion);
                 }
 
                 continue;
@@ -67,15 +67,15 @@ internal static class SettingNameChecker
         }
     }
 
-    private static string FormatWarning(IConfigurationSection unknown, string? meant)
+    private static string FormatWarning(IConfigurationSection unknown, string? suggestion)
     {
-        if (meant is null)
+        if (suggestion is null)
         {
             return $"There is no setting {unknown.Path}. It has no effect.";
         }
 
         var parent = unknown.Path[..^unknown.Key.Length];
-        return $"There is no setting {unknown.Path}. Did you mean {parent}{meant}?";
+        return $"There is no setting {unknown.Path}. Did you mean {parent}{suggestion}?";
     }
 
     private static string? FindClosest(string name, IEnumerable<string> names) => names

@@ -14,17 +14,17 @@ internal static class Telemetry
 {
     private const string CollectorKey = "OTEL_EXPORTER_OTLP_ENDPOINT";
 
-    /// <summary>The framework counts the circuits that are open.</summary>
-    private const string Circuits = "Microsoft.AspNetCore.Components.Server.Circuits";
+    /// <summary>The framework's meter that counts open circuits.</summary>
+    private const string CircuitMeterName = "Microsoft.AspNetCore.Components.Server.Circuits";
 
     /// <summary>Health checks would drown out everything else.</summary>
     private const string UntracedPath = "/healthz";
 
     public static IServiceCollection AddTelemetry(this IServiceCollection services, IConfiguration configuration)
     {
-        var isPushed = !string.IsNullOrEmpty(configuration[CollectorKey]);
-        var isFetched = configuration.GetMetricsToken() is not null;
-        if (!isPushed && !isFetched)
+        var usesOtlp = !string.IsNullOrEmpty(configuration[CollectorKey]);
+        var usesPrometheus = configuration.GetMetricsToken() is not null;
+        if (!usesOtlp && !usesPrometheus)
         {
             return services;
         }
@@ -34,13 +34,13 @@ internal static class Telemetry
             .WithMetrics(metrics => metrics
                 .AddAspNetCoreInstrumentation()
                 .AddNpgsqlInstrumentation()
-                .AddMeter(Circuits, DataMeter.Name, SiteMeter.Name));
-        if (isFetched)
+                .AddMeter(CircuitMeterName, DataMeter.Name, SiteMeter.Name));
+        if (usesPrometheus)
         {
             telemetry.WithMetrics(metrics => metrics.AddPrometheusExporter(page => page.ScopeInfoEnabled = false));
         }
 
-        if (isPushed)
+        if (usesOtlp)
         {
             telemetry.WithTracing(ConfigureTracing).UseOtlpExporter();
         }

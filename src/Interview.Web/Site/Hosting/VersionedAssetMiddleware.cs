@@ -9,15 +9,15 @@ namespace Interview.Web.Site.Hosting;
 /// </summary>
 internal sealed class VersionedAssetMiddleware(RequestDelegate next)
 {
-    private const string Version = "v";
+    private const string VersionKey = "v";
 
     /// <summary>The URL of a package's file, including the package version.</summary>
     public static string GetUrl(string path, Type ofPackage) =>
-        $"{path}?{Version}={ofPackage.Assembly.GetName().Version}";
+        $"{path}?{VersionKey}={ofPackage.Assembly.GetName().Version}";
 
     public Task InvokeAsync(HttpContext context)
     {
-        if (context.Request.Query.ContainsKey(Version)
+        if (context.Request.Query.ContainsKey(VersionKey)
             && context.GetEndpoint()?.Metadata.GetMetadata<StaticAssetDescriptor>() is not null)
         {
             context.Response.OnStarting(static state =>

@@ -18,7 +18,7 @@ internal sealed partial class VisitorRetentionService(
     ILogger<VisitorRetentionService> log)
     : PeriodicService(TimeSpan.FromDays(1), time)
 {
-    /// <summary>Avoids startup, but is short enough for an app that's restarted daily.</summary>
+    /// <summary>The first run comes after startup, but soon enough for an app that's restarted daily.</summary>
     protected override TimeSpan InitialDelay => TimeSpan.FromMinutes(30);
 
     /// <inheritdoc/>

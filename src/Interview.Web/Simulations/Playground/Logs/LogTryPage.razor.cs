@@ -42,9 +42,9 @@ public sealed partial class LogTryPage
 
     private string Run => $"{RunNumber}";
 
-    private ImmutableArray<SelectOption> Runs =>
+    private ImmutableArray<SelectOption> RunOptions =>
         [.. _runs.Select((run, index) =>
-            new SelectOption($"{index + 1}", $"{index + 1}. {TryPageText.Truncate(run.Name, 60)}"))];
+            new SelectOption($"{index + 1}", $"{index + 1}. {TryPageText.Truncate(run.Name, maxLength: 60)}"))];
 
     /// <inheritdoc/>
     protected override LogReport Check(string text, CancellationToken cancel)

@@ -28,7 +28,7 @@ internal sealed class DrainingHostLifetime(ShutdownDrain drain, IHostApplication
 
     private void Stop(PosixSignalContext signal)
     {
-        signal.Cancel = true; // the process ends by itself, in good order
+        signal.Cancel = true; // prevents the default termination, so that the app can shut down gracefully
         if (drain.HasBegun)
         {
             app.StopApplication();

@@ -30,8 +30,8 @@ internal sealed class ShutdownDrain(PendingWrites writes, TimeProvider time)
     /// <summary>Waits until no writes are in flight. Any live pages will soon write again.</summary>
     public async Task WaitForWrites()
     {
-        var begun = time.GetTimestamp();
-        while (writes.Count > 0 && time.GetElapsedTime(begun) < MaxDuration)
+        var startedAt = time.GetTimestamp();
+        while (writes.Count > 0 && time.GetElapsedTime(startedAt) < MaxDuration)
         {
             await Task.Delay(PollInterval, time);
         }
