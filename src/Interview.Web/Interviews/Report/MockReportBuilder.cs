@@ -45,7 +45,7 @@ internal sealed class MockReportBuilder(
             Analysis = analysis,
             IsInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock),
             MissingParts = [.. ListMissingParts(round)],
-            BoardQuestion = BoardRules.Ask(round) is { } asked ? Cue.Parse(asked.Text).Words : null,
+            BoardQuestion = BoardRules.Ask(round) is { } question ? Cue.Parse(question.Text).Words : null,
             LedByModel = (modelTurnCount, turns.Count),
         };
     }
@@ -63,7 +63,7 @@ internal sealed class MockReportBuilder(
         var session = round.Session;
         var times = MockTimes.Compute(session, time.GetUtcNow());
         var suggestions = RoundGrader.CanGrade(session) ? null : analysis.GetSuggestions(round);
-        var events = GroupByStage(session.Events);
+        var eventsByStage = GroupByStage(session.Events);
         var marks = MockGrades.Of(session.Events);
         return new MockReport(mock, session, times.Total, [.. mock.Stages.Select(BuildStage)], documents);
 
@@ -74,7 +74,7 @@ internal sealed class MockReportBuilder(
             StageDurations.GetPlanned(mock, session, stage),
             [.. stage.Rubric.Select((text, place) => BuildPoint(new MockPlace(number, place), text))],
             [.. ListCurveballs(round, number)],
-            [.. ListBrokenClaims(events[number])]);
+            [.. ListBrokenClaims(eventsByStage[number])]);
 
         ReportedPoint BuildPoint(MockPlace place, RichText text) => new(
             place,
@@ -88,18 +88,18 @@ internal sealed class MockReportBuilder(
     private static ILookup<int, MockEvent> GroupByStage(ImmutableArray<MockEvent> events)
     {
         var stage = 0;
-        List<(int Stage, MockEvent Event)> staged = [];
+        List<(int Stage, MockEvent Event)> eventsWithStage = [];
         foreach (var mockEvent in events)
         {
-            if (mockEvent.Stage is { } entered)
+            if (mockEvent.Stage is { } enteredStage)
             {
-                stage = entered;
+                stage = enteredStage;
             }
 
-            staged.Add((stage, mockEvent));
+            eventsWithStage.Add((stage, mockEvent));
         }
 
-        return staged.ToLookup(entry => entry.Stage, entry => entry.Event);
+        return eventsWithStage.ToLookup(entry => entry.Stage, entry => entry.Event);
     }
 
     /// <summary>A curveball belongs to its own stage even if it's thrown during another.</summary>
@@ -113,15 +113,15 @@ internal sealed class MockReportBuilder(
         foreach (var (index, prompt) in round.Mock.Stages[stage].Prompts.Index())
         {
             var place = new MockPlace(stage, index);
-            var words = string.Join('\n', ListPredictions(round, index));
-            var hasShownPrediction = words.Length > 0 && (round.HasEarlierRules || !round.Session.IsAlone);
+            var prediction = string.Join('\n', ListPredictions(round, index));
+            var hasShownPrediction = prediction.Length > 0 && (round.HasEarlierRules || !round.Session.IsAlone);
             if (!hasShownPrediction && !round.Session.Has(MockEventKind.Answered, place))
             {
                 continue;
             }
 
             var isRepaired = round.IsLegacy ? runs.IsFixed(round.Mock, round.Session, place) : null;
-            yield return new ThrownCurveball(prompt, words, isRepaired)
+            yield return new ThrownCurveball(prompt, prediction, isRepaired)
             {
                 Fix = FixChoice.ListForCurveball(round, index).FirstOrDefault(),
             };
@@ -137,6 +137,7 @@ internal sealed class MockReportBuilder(
         bool IsReply(TranscriptLine line) =>
             line.IsCandidates && line.RepliesTo?.Cue == new Cue(CueKind.Curveball, curveball);
 
+        // A prediction's text starts with its curveball's place and a space.
         bool IsPrediction(TranscriptLine line) =>
             line.Event.Kind == MockEventKind.Predicted
             && MockPlace.Read(line.Event.Text.Split(' ')[0]) == new MockPlace(round.LastStage, curveball);

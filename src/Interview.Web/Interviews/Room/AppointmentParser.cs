@@ -20,7 +20,9 @@ internal static class AppointmentParser
             return null;
         }
 
-        if (local > (now + MaxLeadTime).UtcDateTime || local < now.UtcDateTime.AddDays(-1))
+        var earliest = now.UtcDateTime.AddDays(-1);
+        var latest = (now + MaxLeadTime).UtcDateTime;
+        if (local < earliest || local > latest)
         {
             return null;
         }

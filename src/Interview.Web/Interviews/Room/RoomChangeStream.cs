@@ -29,8 +29,8 @@ internal static class RoomChangeStream
         [EnumeratorCancellation] CancellationToken cancel)
     {
         // End the stream on shutdown, so that the page reconnects to another node.
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, cancel);
-        await foreach (var number in sessions.WatchChanges(user, id, ended.Token))
+        using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(stopping, cancel);
+        await foreach (var number in sessions.WatchChanges(user, id, linkedSource.Token))
         {
             yield return new SseItem<int>(number);
         }

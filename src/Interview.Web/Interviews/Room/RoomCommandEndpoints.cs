@@ -47,7 +47,7 @@ internal static class RoomCommandEndpoints
         var outcome = await sessions.Add(user, id, handler);
         if (outcome != MockOutcome.Succeeded)
         {
-            // Without the page's script, the browser has left the field that held the message.
+            // Without the page's script, the browser has navigated away from the message, so the refusal includes it.
             if (command.Act == "say" && context.Request.Headers["Sec-Fetch-Mode"] == "navigate")
             {
                 return new RefusalResult(MockRefusals.Describe(outcome), command.Text);
@@ -157,11 +157,11 @@ internal static class RoomCommandEndpoints
 
     /// <summary>The handler for a button in a partner's script, or null for any other button.</summary>
     private static Func<Round, NewMockEvent[]>? FindScriptHandler(
-        Round before, RoomCommand command, TimeProvider time) =>
-        (before.Session.Role, command.Act) switch
+        Round loadedRound, RoomCommand command, TimeProvider time) =>
+        (loadedRound.Session.Role, command.Act) switch
         {
             (MockRole.Interviewer, "end") => InterviewerPrompter.Finish,
-            (MockRole.Interviewer, "said" or "skip") when before.Session.IsStarted =>
+            (MockRole.Interviewer, "said" or "skip") when loadedRound.Session.IsStarted =>
                 round => RecordScriptLine(round, command, time),
             _ => null,
         };
@@ -200,9 +200,9 @@ internal static class RoomCommandEndpoints
 
     /// <summary>The handler for a design round's button, or null if there's no such button.</summary>
     private static Func<Round, NewMockEvent[]>? FindDesignHandler(
-        Round before, RoomCommand command, QuestionBank bank, CancellationToken cancel)
+        Round loadedRound, RoomCommand command, QuestionBank bank, CancellationToken cancel)
     {
-        var mock = before.Mock;
+        var mock = loadedRound.Mock;
         var place = MockPlace.Read(command.Place ?? "");
         return command.Act switch
         {
@@ -212,7 +212,7 @@ internal static class RoomCommandEndpoints
             "option" when place is not null => round => CurveballChoice.Choose(round, place, command.Option ?? ""),
             "run-design" => FailedRuns.RecordAndAsk,
             "next" => round => RoundAgenda.AskNextQuestion(round, round.Stage),
-            _ when RemarkButton.List(before).FirstOrDefault(button => button.Act == command.Act) is { } remark =>
+            _ when RemarkButton.List(loadedRound).FirstOrDefault(button => button.Act == command.Act) is { } remark =>
                 round => round.Session.IsAlone ? [new(MockRole.Candidate, MockEventKind.Said, remark.Message)] : [],
             "interrupt" => InterruptDive,
             "stage" when FormText.ParseInt(command.Stage) is { } stage && stage >= 0 && stage < mock.Stages.Length =>

@@ -163,7 +163,7 @@ internal static class RoomEndpoints
         return DraftChange.CreateResponse(
             text,
             new(written.Text, written.Number),
-            other => new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [other] });
+            otherText => new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [otherText] });
     }
 
     private static async Task<IResult> SwapRoles(
@@ -175,14 +175,14 @@ internal static class RoomEndpoints
             return TypedResults.NotFound();
         }
 
-        var next = CodingRound.Of(session, bank) is { } coding
+        var nextSlug = CodingRound.Of(session, bank) is { } coding
             ? CodingRoundEndpoints.GetNextExercise(coding.Exercise, bank)
             : PickNextMock(bank.Mocks, session.Mock);
-        var swap = await sessions.Swap(user, id, next);
+        var swap = await sessions.Swap(user, id, nextSlug);
 
         // If the partner swapped first, follow them to the round that they created.
-        var round = swap.Value ?? (await sessions.Find(user, id))?.NextRound;
-        return TypedResults.LocalRedirect(GetUrl(round ?? id));
+        var nextRoundId = swap.Value ?? (await sessions.Find(user, id))?.NextRound;
+        return TypedResults.LocalRedirect(GetUrl(nextRoundId ?? id));
     }
 
     /// <summary>Picks another mock of the same kind, most frequently asked first.</summary>

@@ -21,11 +21,11 @@ internal sealed record RoomFocus(string Large, string Shown)
         var stage = session.IsEnded ? null : mock.Stages.ElementAtOrDefault(session.Stage)?.Name;
         var focus = stage switch
         {
-            "Clarify" => new RoomFocus("paper", "talk"),
-            "Sizing" => new RoomFocus("sizing", "sizing"),
-            "High-level design" => new RoomFocus("board", "board"),
-            "What if" => new RoomFocus("talk", "talk"),
-            _ => new RoomFocus("board", "talk"),
+            "Clarify" => new RoomFocus(Large: "paper", Shown: "talk"),
+            "Sizing" => new RoomFocus(Large: "sizing", Shown: "sizing"),
+            "High-level design" => new RoomFocus(Large: "board", Shown: "board"),
+            "What if" => new RoomFocus(Large: "talk", Shown: "talk"),
+            _ => new RoomFocus(Large: "board", Shown: "talk"),
         };
         var isRunning = session is { IsStarted: true, IsEnded: false };
         var interviewerPane = isRunning ? "guide" : "talk";

@@ -97,7 +97,7 @@ public sealed partial class RoomPage
             return focus;
         }
 
-        // Only the assistant knows the stage, so the board has the room until a curveball needs it.
+        // Only the assistant knows the stage, so the whiteboard is the largest pane until a curveball runs.
         return focus with
         {
             Large = session.Stage == 0 ? "board" : focus.Large,
@@ -106,5 +106,5 @@ public sealed partial class RoomPage
     }
 
     private DocumentText GetDocument(MockDocument kind) =>
-        _documents.GetValueOrDefault(kind) ?? new DocumentText("", 0);
+        _documents.GetValueOrDefault(kind) ?? new DocumentText("", Number: 0);
 }

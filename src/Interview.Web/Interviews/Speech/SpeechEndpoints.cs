@@ -22,7 +22,7 @@ internal static class SpeechEndpoints
 
     public static void MapSpeech(this IEndpointRouteBuilder routes)
     {
-        // As with drafts, no other site can send a PUT. A form would be buffered on disk.
+        // Audio is sent with PUT, which a page on another site can't send. A posted form would be buffered on disk.
         routes.MapPut("/mock/sessions/{id:guid}/transcription", TranscribeInRound);
         routes.MapPut("/speak/transcription", Transcribe);
         routes.MapPost("/mock/sessions/{id:guid}/speech", Speak);

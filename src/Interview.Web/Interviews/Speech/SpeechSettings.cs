@@ -16,6 +16,9 @@ namespace Interview.Web.Interviews.Speech;
 internal sealed record SpeechSettings(
     Uri Endpoint, string? Key, string? TranscriptionModel, string? VoiceModel, string Voice, TimeSpan Timeout)
 {
+    private const string DefaultTimeoutSeconds = "60";
+    private const string DefaultVoice = "alloy";
+
     /// <summary>After this long, the conversation has moved on.</summary>
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(30);
 
@@ -44,7 +47,7 @@ internal sealed record SpeechSettings(
 
         // The chat model's key never goes to another server.
         var keySetting = hasOwnEndpoint || Read("SpeechKey") is not null ? "SpeechKey" : "Key";
-        var timeout = AiSettings.ParseTimeout(Read("Timeout") ?? "60");
+        var timeout = AiSettings.ParseTimeout(Read("Timeout") ?? DefaultTimeoutSeconds);
         if (Read(endpointSetting) is not { } endpoint)
         {
             throw new SettingException("Interviewer:SpeechEndpoint is empty; set it, or Interviewer:Endpoint.");
@@ -56,7 +59,7 @@ internal sealed record SpeechSettings(
             AiSettings.ParseApiKey(Read(keySetting), $"Interviewer:{keySetting}"),
             transcriptionModel,
             voiceModel,
-            Read("Voice") ?? "alloy",
+            Read("Voice") ?? DefaultVoice,
             timeout < MaxTimeout ? timeout : MaxTimeout);
 
         string? Read(string name) => configuration[$"Interviewer:{name}"] is { Length: > 0 } value ? value : null;

@@ -95,7 +95,7 @@ internal sealed class RoundReviewEditor(
             return false;
         }
 
-        // Leaving the page doesn't stop it: the operator has paid for the answer.
+        // Leaving the page doesn't cancel the request, because the operator has already paid for the answer.
         var review = await model.Review(roundToReview!, visitor, CancellationToken.None);
         if (review is not null)
         {
@@ -107,16 +107,17 @@ internal sealed class RoundReviewEditor(
 
     private async Task<bool> Update(Guid user, Guid id, Func<Round, ReviewLog, NewMockEvent[]?> change)
     {
-        if (await sessions.Find(user, id) is not { IsEnded: true } before)
+        if (await sessions.Find(user, id) is not { IsEnded: true } loadedSession)
         {
             return false;
         }
 
-        var papers = await documents.Load(before);
+        var papers = await documents.Load(loadedSession);
         NewMockEvent[]? changes = null;
         var outcome = await sessions.Add(user, id, session =>
         {
-            changes = Round.Of(bank, session, papers) is { } round ? change(round, new(session.Events)) : null;
+            var round = Round.Of(bank, session, papers);
+            changes = round is null ? null : change(round, new ReviewLog(session.Events));
             return changes ?? [];
         });
         return outcome == MockOutcome.Succeeded && changes is not null;

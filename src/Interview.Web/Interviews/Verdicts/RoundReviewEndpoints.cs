@@ -52,7 +52,7 @@ internal static class RoundReviewEndpoints
         var mark = about ?? "";
         var isDone = await (act switch
         {
-            "save" => Save([.. form["item"].Distinct(StringComparer.Ordinal).Select(item => (item!, form[item!]))]),
+            "save" => Save(ReadAnswers(form)),
             "pick" => Save(($"dive-{mark}", value)),
             "claim" => Save((mark, value)),
             "remove" => Save((mark, StringValues.Empty)),
@@ -72,6 +72,10 @@ internal static class RoundReviewEndpoints
         Task<bool> Save(params (string Id, StringValues Values)[] answers) =>
             reviews.Save(user, id, answers.ToDictionary(answer => answer.Id, ReadValues, StringComparer.Ordinal));
     }
+
+    /// <summary>Each <c>item</c> value is the ID of a point, flag, or dive, and names its answer's field.</summary>
+    private static (string Id, StringValues Values)[] ReadAnswers(IFormCollection form) =>
+        [.. form["item"].Distinct(StringComparer.Ordinal).Select(item => (item!, form[item!]))];
 
     private static string[] ReadValues((string Id, StringValues Values) answer) =>
         [.. answer.Values.Select(FormText.NormalizeLines).Where(text => text.Length > 0)];

@@ -75,7 +75,7 @@ public sealed partial class AnswerInput
 
     private EventCallback CreateHandler(MarkedOption marked, int place)
     {
-        // After the last try, the options are only tabs, so the server doesn't need to hear of them.
+        // After the last try, the options only switch tabs, which the browser does without the server.
         if (IsRevealed)
         {
             return default;

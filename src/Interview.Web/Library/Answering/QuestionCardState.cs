@@ -100,7 +100,15 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
 
     /// <summary>Creates the item for a question outside a session.</summary>
     public static SessionItem CreateItem(Question question) =>
-        new(0, "", "", question, PracticeOrder.Compute(question), IsFlagged: false, Answer: null, IsSettled: false);
+        new(
+            Index: 0,
+            Section: "",
+            SectionTitle: "",
+            question,
+            PracticeOrder.Compute(question),
+            IsFlagged: false,
+            Answer: null,
+            IsSettled: false);
 
     /// <summary>Creates the state of a finished session's item, whether it was practice or an exam.</summary>
     public static QuestionCardState ForReview(SessionItem item) =>

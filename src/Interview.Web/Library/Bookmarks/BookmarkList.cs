@@ -17,19 +17,19 @@ internal sealed record BookmarkList(
     int Page)
 {
     /// <summary>A list with no bookmarks or notes.</summary>
-    public static BookmarkList Empty { get; } = new([], BookmarkFilter.All, [], 1);
+    public static BookmarkList Empty { get; } = new(Items: [], BookmarkFilter.All, Rows: [], Page: 1);
 
     /// <summary>Loads a page of the list.</summary>
     public static async Task<BookmarkList> Load(
         SavedItemStore store, Func<string, SearchEntry?> findEntry, Guid user, string? show, int page)
     {
         var all = (await store.ListForUser(user)).Where(item => item.IsBookmarked || item.HasNote).ToImmutableArray();
-        var view = ParseFilter(null, show);
+        var view = ParseFilter(category: null, show);
         var shown = all.Where(item => Matches(view, item)).ToList();
         page = Math.Min(page, Pager.CountPages(shown.Count, Pager.Size));
-        var items = shown.Skip((page - 1) * Pager.Size).Take(Pager.Size).Select(item => item.Item).ToList();
-        var notes = await store.GetNotes(user, items);
-        var rows = items.Select(item => (item, findEntry(item), notes.GetValueOrDefault(item)));
+        var pageIds = shown.Skip((page - 1) * Pager.Size).Take(Pager.Size).Select(saved => saved.Item).ToList();
+        var notes = await store.GetNotes(user, pageIds);
+        var rows = pageIds.Select(id => (id, findEntry(id), notes.GetValueOrDefault(id)));
         return new BookmarkList(all, view, [.. rows], page);
     }
 

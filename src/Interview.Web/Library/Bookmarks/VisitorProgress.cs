@@ -11,26 +11,27 @@ namespace Interview.Web.Library.Bookmarks;
 /// </summary>
 internal sealed class VisitorProgress(SavedItemStore items, KnownSkills skills, CurrentLearner learner)
 {
-    private Task<IReadOnlyDictionary<string, SavedItem>>? _all;
+    private Task<IReadOnlyDictionary<string, SavedItem>>? _savedItems;
     private Task<IReadOnlyDictionary<string, SkillRecord>>? _skills;
 
     /// <summary>The visitor's record for each answered question, keyed by question ID.</summary>
     public Task<IReadOnlyDictionary<string, SkillRecord>> Skills => _skills ??= LoadSkills();
 
     /// <summary>The visitor's bookmarks, notes, and read status, keyed by item.</summary>
-    public Task<IReadOnlyDictionary<string, SavedItem>> SavedItems => _all ??= LoadBookmarks();
+    public Task<IReadOnlyDictionary<string, SavedItem>> SavedItems => _savedItems ??= LoadSavedItems();
 
     /// <summary>Determines whether the visitor has no answers and no saved items.</summary>
     public async Task<bool> IsEmpty() => (await SavedItems).Count == 0 && (await Skills).Count == 0;
 
     /// <summary>Gets an item's bookmark state.</summary>
     public async Task<SavedItem> GetBookmark(string item) =>
-        (await SavedItems).GetValueOrDefault(item) ?? new SavedItem(item, false, false, false);
+        (await SavedItems).GetValueOrDefault(item)
+            ?? new SavedItem(item, IsBookmarked: false, IsRead: false, HasNote: false);
 
     private async Task<IReadOnlyDictionary<string, SkillRecord>> LoadSkills() =>
         await skills.GetForUser(await learner.GetState());
 
-    private async Task<IReadOnlyDictionary<string, SavedItem>> LoadBookmarks()
+    private async Task<IReadOnlyDictionary<string, SavedItem>> LoadSavedItems()
     {
         if (await learner.GetState() is not { } state)
         {

@@ -33,5 +33,6 @@ internal sealed class CodeDrafts(FormDrafts drafts)
         await drafts.Write(user, name, draft with { Text = text });
     }
 
+    /// <summary>Matches the key of an unnamed <c>FormDraft</c>: the page's path and a <c>#</c>.</summary>
     private static string GetDraftName(CodeQuestion exercise) => $"{QuestionUrls.Get(exercise)}#";
 }

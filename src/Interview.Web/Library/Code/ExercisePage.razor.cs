@@ -26,7 +26,7 @@ public sealed partial class ExercisePage
     /// <summary>The shared or earlier code that the URL refers to.</summary>
     private JudgedCode? _earlier;
 
-    /// <summary>Why that code can't be shown.</summary>
+    /// <summary>Why the shared or earlier code can't be shown.</summary>
     private string? _earlierError;
 
     [Parameter]
@@ -162,7 +162,7 @@ public sealed partial class ExercisePage
             return;
         }
 
-        // Running the code of "Find the bug" as it is neither counts as an attempt nor gives the bug away.
+        // Running the unchanged "Find the bug" code doesn't count as an attempt, and doesn't reveal the bug's name.
         var buggyCode = exercise.Mistakes is [var bug, ..] ? exercise.Read(bug.Code).Response : null;
         if (_judged.Code == buggyCode)
         {

@@ -53,6 +53,8 @@ internal sealed partial class ExerciseProgress(
     }
 
     [GeneratedRegex(
-        """^def check\(\):\s*"{3}(?<text>.+?)"{3}""", RegexOptions.Multiline | RegexOptions.Singleline, 1000)]
+        """^def check\(\):\s*"{3}(?<text>.+?)"{3}""",
+        RegexOptions.Multiline | RegexOptions.Singleline,
+        matchTimeoutMilliseconds: 1000)]
     private static partial Regex DocstringRegex();
 }

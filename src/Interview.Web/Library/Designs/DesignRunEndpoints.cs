@@ -35,7 +35,7 @@ internal static class DesignRunEndpoints
         return new RazorComponentResult(component, new { View = view });
     }
 
-    /// <summary>The run's URL leads to the worked design, also for a mock that no longer has a run.</summary>
+    /// <summary>Redirects a run's URL to the worked design, even if the mock no longer has a run.</summary>
     private static IResult RedirectToDesign(string slug, QuestionBank bank) =>
         bank.Mocks.FirstOrDefault(mock => mock.Slug == slug) is { } found
             ? TypedResults.LocalRedirect(DesignUrls.GetPageUrl(found))

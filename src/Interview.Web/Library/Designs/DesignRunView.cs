@@ -121,9 +121,9 @@ public sealed class DesignRunView
             yield return $"due within {LoadText.FormatWait(deadline)}";
         }
 
-        if (flow.HitRate is { } hits)
+        if (flow.HitRate is { } hitRate)
         {
-            yield return $"{100 * hits.Worst:0} to {Prose.FormatPercent(hits.Best)} cacheable";
+            yield return $"{100 * hitRate.Worst:0} to {Prose.FormatPercent(hitRate.Best)} cacheable";
         }
 
         if (flow.MayPause)

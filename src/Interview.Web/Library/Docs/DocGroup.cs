@@ -24,10 +24,13 @@ internal sealed record DocGroup(string Title, ImmutableArray<Document> Documents
     /// <summary>Groups documents by audience. Custom documents come last.</summary>
     public static IEnumerable<DocGroup> GroupByAudience(ImmutableArray<Document> all)
     {
-        var known = Audiences
-            .Select(audience => new DocGroup(
-                audience.Title, [.. audience.Slugs.SelectMany(slug => all.Where(document => document.Slug == slug))]))
-            .ToList();
+        var documentsBySlug = all.ToLookup(document => document.Slug, StringComparer.Ordinal);
+        var known = new List<DocGroup>();
+        foreach (var (title, slugs) in Audiences)
+        {
+            known.Add(new DocGroup(title, [.. slugs.SelectMany(slug => documentsBySlug[slug])]));
+        }
+
         var others = new DocGroup("More", [.. all.Except(known.SelectMany(group => group.Documents))]);
         return known.Append(others).Where(group => !group.Documents.IsEmpty);
     }

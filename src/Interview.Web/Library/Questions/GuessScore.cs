@@ -20,7 +20,7 @@ internal static class GuessScore
     /// <summary>Computes a guess's average score, from 0 to 1. Returns null if guessing doesn't help.</summary>
     public static double? Compute(Question question) => question switch
     {
-        TrueFalseQuestion => RandomGuess.OfOne([1, 0]),
+        TrueFalseQuestion => RandomGuess.OfOne(scores: [1, 0]),
         MultipleChoiceQuestion multipleChoice => RandomGuess.OfMany(
             multipleChoice.Options.Count(option => option.IsRight),
             multipleChoice.Options.Count(option => !option.IsRight),

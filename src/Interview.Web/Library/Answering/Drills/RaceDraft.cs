@@ -28,14 +28,14 @@ internal sealed class RaceDraft(RaceNarrator narrator)
     }
 
     public string RenderBoard(ImmutableArray<ushort> choices) =>
-        Html.Render([new RaceBoardWriter(Run(choices)).Write()]);
+        Html.Render([new RaceBoardWriter(BuildBoard(choices)).Write()]);
 
     /// <summary>Names a choice by the statements that it sends, without their results.</summary>
     public string DescribeChoice(ImmutableArray<ushort> choices, ushort next)
     {
         var client = narrator.ListTurns(choices.Add(next)).Last().Client;
-        var before = Run(choices);
-        var card = Run(choices.Add(next)).Cards.Skip(before.Cards.Count).FirstOrDefault();
+        var before = BuildBoard(choices);
+        var card = BuildBoard(choices.Add(next)).Cards.Skip(before.Cards.Count).FirstOrDefault();
         var clientName = before.Run.Program.GetName(client);
         if (card is null)
         {
@@ -50,5 +50,5 @@ internal sealed class RaceDraft(RaceNarrator narrator)
         return $"{clientName}: {string.Join(' ', statements)}";
     }
 
-    private RaceBoard Run(ImmutableArray<ushort> choices) => new(narrator.Replay(choices)!);
+    private RaceBoard BuildBoard(ImmutableArray<ushort> choices) => new(narrator.Replay(choices)!);
 }

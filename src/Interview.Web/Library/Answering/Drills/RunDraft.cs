@@ -21,7 +21,7 @@ public sealed class RunDraft
         CanBelieve = canBelieve;
         Settings = drill.Settings;
         Playback = (drill as RunDrill)?.Start();
-        Race = RaceDraft.Create(drill, question.Run is { } run ? new(run.Slots, HidesFix: false) : null);
+        Race = RaceDraft.Create(drill, wording: question.Run is { } run ? new(run.Slots, HidesFix: false) : null);
     }
 
     /// <summary>The drill whose invariant the learner tries to violate.</summary>

@@ -14,7 +14,10 @@ internal sealed class FeedbackTabs(QuestionCardState card)
 {
     private Question Question => card.Question;
 
-    /// <summary>Lists a tab for each option that has one, or else for each try that runs, or else just one.</summary>
+    /// <summary>
+    /// Lists one tab per option that has feedback. A question without options gets one tab per answer that has its own
+    /// run, or else a single tab.
+    /// </summary>
     public List<FeedbackTab> ListAll()
     {
         var options = MarkedOption.ListAll(card);
@@ -56,11 +59,12 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         var grade = Question.Mark(option.Option.Response);
         var run = runs.Find(run => run.Response is null || run.Response == option.Option.Response);
         var hasOwnReason = grade.Remarks.Any(remark => remark.Feedback.Plain.Length > 0);
-        var isMiss = option is { Try: >= 0, IsRight: false };
-        var hasRoomForWhy = option.Try >= 0 && run is null;
+        var wasChosen = option.Try >= 0;
+        var isMiss = wasChosen && !option.IsRight;
+        var hasRoomForWhy = wasChosen && run is null;
         return new FeedbackTab(option.Tab!.Value, GetVerdict(option))
         {
-            // After the last try, an option is always selected, and that one opens.
+            // After the last try, an option is always selected and opens its own tab, so no tab is the default.
             IsDefault = option.IsDefault && !card.IsRevealed,
             Run = run,
             Findings = grade.Findings,
@@ -110,7 +114,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
 
         // The findings for a partly right answer would hint at the solution.
         var showsFindings = card.IsRevealed || (run.Run is not null && grade.Score == 0);
-        return new FeedbackTab(run.Try + 1, GetVerdict(run.Try))
+        return new FeedbackTab(Id: run.Try + 1, GetVerdict(run.Try))
         {
             IsDefault = card.OpensOnAnswer ? run.IsCorrect : run.Try == card.OpenTry,
             Run = run,

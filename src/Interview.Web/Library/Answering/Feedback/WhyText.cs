@@ -59,6 +59,8 @@ internal sealed partial record WhyText(string StartHtml, string RestHtml)
     private static int CountWords(string html) =>
         TagRegex().Replace(html, "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length;
 
+    // A sentence ends at the space after a period, question mark, or exclamation point, unless an abbreviation such as
+    // "e.g." precedes it. A self-closing tag matches no group, so it leaves the depth unchanged.
     [GeneratedRegex(
         """
         <[^>]*/> | (?<close></[^>]*>|\)) | (?<open><[^>]*>|\() | (?<quote>&quot;|["“”])

@@ -24,10 +24,10 @@ public sealed class GappedText : ComponentBase
     {
         var text = XElement.Parse($"<div>{Html}</div>", LoadOptions.PreserveWhitespace);
         var gaps = text.Descendants().Where(IsGap).ToList();
-        Add(text, gaps, builder);
+        RenderChildren(text, gaps, builder);
     }
 
-    private void Add(XElement parent, List<XElement> gaps, RenderTreeBuilder builder)
+    private void RenderChildren(XElement parent, List<XElement> gaps, RenderTreeBuilder builder)
     {
         foreach (var node in parent.Nodes())
         {
@@ -47,7 +47,7 @@ public sealed class GappedText : ComponentBase
                     builder.AddAttribute(3, attribute.Name.LocalName, attribute.Value);
                 }
 
-                Add(element, gaps, builder);
+                RenderChildren(element, gaps, builder);
                 builder.CloseElement();
             }
         }

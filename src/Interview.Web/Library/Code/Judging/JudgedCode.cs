@@ -15,6 +15,8 @@ public sealed record JudgedCode(string Code, Judgment Judgment, CodeMistake? Mis
         new(cancel => Judge(exercise, code, cancel))
         {
             CacheKey = (exercise?.Id, exercise?.ContentHash, code),
+
+            // A null estimate keeps a judgment with an internal error out of the cache.
             EstimateBytes = judged => judged.Judgment.Fault is null
                 ? sizeof(char) * (code.Length + JsonSerializer.Serialize(judged.Judgment).Length)
                 : null,

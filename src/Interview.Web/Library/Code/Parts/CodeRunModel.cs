@@ -26,6 +26,9 @@ internal sealed record CodeRunModel(
     private const int MaxColumns = 5;
     private const int ColorCount = 5;
 
+    /// <summary>The index of the check's own thread. All other threads are workers.</summary>
+    private const int CheckThread = 0;
+
     /// <summary>Creates the display model for a judgment that has a failing run.</summary>
     public static CodeRunModel Build(Judgment judgment, string code, string? check)
     {
@@ -67,11 +70,11 @@ internal sealed record CodeRunModel(
         var rows = ImmutableArray.CreateBuilder<CodeRunStep>();
         foreach (var (index, step) in steps.Index())
         {
-            var row = rows.Count;
-            var earlierDetails = row - index;
-            var fold = FindCollapsedStart(steps, index) + earlierDetails;
+            var rowIndex = rows.Count;
+            var earlierDetailCount = rowIndex - index;
+            var fold = FindCollapsedStart(steps, index) + earlierDetailCount;
             rows.Add(CreateStep(step, numbers[index], fold, hidesCheck));
-            rows.AddRange(step.Details.Select(detail => CreateStep(detail, numbers[index], row, hidesCheck)));
+            rows.AddRange(step.Details.Select(detail => CreateStep(detail, numbers[index], rowIndex, hidesCheck)));
         }
 
         return rows.ToImmutable();
@@ -117,10 +120,10 @@ internal sealed record CodeRunModel(
     /// <summary>Threads get columns in the order they first become relevant. The others use the full width.</summary>
     private static ImmutableArray<CodeRunThread> LayOutThreads(ImmutableArray<string> names, List<RunStep> steps)
     {
-        var acting = steps.Where(step => step is { Matters: true, IsEvent: false })
+        var activeThreads = steps.Where(step => step is { Matters: true, IsEvent: false })
             .Select(step => step.Thread).Distinct().ToList();
-        var workers = acting.Where(thread => thread > 0).ToList();
-        var columns = ChooseColumns(acting, workers);
+        var workers = activeThreads.Where(thread => thread > CheckThread).ToList();
+        var columns = ChooseColumns(activeThreads, workers);
         var abbreviations = names.Select(Abbreviate).ToList();
         return
         [
@@ -132,15 +135,15 @@ internal sealed record CodeRunModel(
         ];
     }
 
-    /// <summary>The first thread gets a column only if no other thread acts.</summary>
-    private static List<int> ChooseColumns(List<int> acting, List<int> workers)
+    /// <summary>The check's thread gets a column only if no other thread acts.</summary>
+    private static List<int> ChooseColumns(List<int> activeThreads, List<int> workers)
     {
         if (workers.Count > MaxColumns)
         {
             return [];
         }
 
-        return workers.Count > 0 ? workers : acting;
+        return workers.Count > 0 ? workers : activeThreads;
     }
 
     private static string GetBadge(List<string> abbreviations, int thread)

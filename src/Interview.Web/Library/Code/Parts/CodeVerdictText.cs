@@ -65,9 +65,9 @@ internal static partial class CodeVerdictText
         return judgment.Message;
     }
 
-    [GeneratedRegex(@"(?<=\.)(?<!e\.g\.|i\.e\.)\s+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"(?<=\.)(?<!e\.g\.|i\.e\.)\s+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex SentenceBreakRegex();
 
-    [GeneratedRegex("`(?<code>[^`]*)`", RegexOptions.None, 1000)]
+    [GeneratedRegex("`(?<code>[^`]*)`", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex InlineCodeRegex();
 }

@@ -72,6 +72,6 @@ internal static partial class PythonHighlighter
         |(?<number>\b\d[\w.]*)
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.Multiline | RegexOptions.ExplicitCapture,
-        5000)]
+        matchTimeoutMilliseconds: 5000)]
     private static partial Regex TokenRegex();
 }

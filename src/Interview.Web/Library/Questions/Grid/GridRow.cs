@@ -32,7 +32,7 @@ public sealed class GridRow(Question question)
     /// <summary>The team's question that importing this row updates, if any.</summary>
     internal Question? Existing { get; set; }
 
-    /// <summary>The ID that the imported file gives the question. Only an export has one that a team has.</summary>
+    /// <summary>The question's ID in the imported file. It matches a team's ID only if the file is an export.</summary>
     internal string? IdInFile { get; init; }
 
     /// <summary>The team's question that's the same or similar, whether or not this row updates it.</summary>

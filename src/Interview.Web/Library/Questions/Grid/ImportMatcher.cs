@@ -17,7 +17,7 @@ namespace Interview.Web.Library.Questions.Grid;
 internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> items, IReadOnlySet<string> columnParts)
 {
     private readonly List<TeamItem> _items = [.. items];
-    private readonly HashSet<string> _matched = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _matchedIds = new(StringComparer.Ordinal);
     private readonly Dictionary<GridRow, Question?[]> _conversions = [];
 
     public void Match(IReadOnlyList<GridRow> rows, CancellationToken cancel)
@@ -35,6 +35,7 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
     private static string GetAnswers(Question question) =>
         question is OpenQuestion open ? open.ModelAnswer.Plain : string.Join('\n', ListOptions(question));
 
+    /// <summary>Whether the title is only the start of the prompt.</summary>
     private static bool IsUntitled(Question question)
     {
         var words = question.Prompt.Plain.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
@@ -42,7 +43,7 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
     }
 
     /// <summary>Tells apart questions with a generic prompt, such as "Which of these is true?"</summary>
-    private static bool ShareOptions(Question a, Question b)
+    private static bool ShareAtLeastHalfOfOptions(Question a, Question b)
     {
         var first = ListOptions(a);
         var second = ListOptions(b);
@@ -51,8 +52,8 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
             return true;
         }
 
-        var shared = first.Count(second.ToHashSet(StringComparer.OrdinalIgnoreCase).Contains);
-        return 2 * shared >= Math.Max(first.Length, second.Length);
+        var sharedCount = first.Count(second.ToHashSet(StringComparer.OrdinalIgnoreCase).Contains);
+        return 2 * sharedCount >= Math.Max(first.Length, second.Length);
     }
 
     private void MatchSame(
@@ -63,7 +64,7 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
         MatchBy(question => question.Prompt.Html + GetAnswers(question), (_, _) => true);
         var byId = existing.ToLookup(question => question.Id, StringComparer.Ordinal);
         MatchEach(row => byId[row.IdInFile ?? ""]);
-        MatchBy(question => question.Prompt.Html, ShareOptions);
+        MatchBy(question => question.Prompt.Html, ShareAtLeastHalfOfOptions);
 
         void MatchBy(Func<Question, string> key, Func<Question, Question, bool> isSame)
         {
@@ -78,7 +79,7 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
 
         void MatchEach(Func<GridRow, IEnumerable<Question>> listCandidates)
         {
-            var unmatchedCount = existing.Count(question => !_matched.Contains(question.Id));
+            var unmatchedCount = existing.Count(question => !_matchedIds.Contains(question.Id));
             foreach (var row in rows.Where(row => row.Match is null))
             {
                 if (unmatchedCount == 0)
@@ -87,9 +88,9 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
                 }
 
                 cancel.ThrowIfCancellationRequested();
-                if (listCandidates(row).FirstOrDefault(other => !_matched.Contains(other.Id)) is { } match)
+                if (listCandidates(row).FirstOrDefault(other => !_matchedIds.Contains(other.Id)) is { } match)
                 {
-                    _matched.Add(match.Id);
+                    _matchedIds.Add(match.Id);
                     unmatchedCount--;
                     pair(row, match);
                 }
@@ -99,7 +100,7 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
 
     private void SuggestSimilar(IReadOnlyList<GridRow> rows, List<Question> existing, CancellationToken cancel)
     {
-        var finder = new SimilarQuestionFinder(existing.Where(question => !_matched.Contains(question.Id)));
+        var finder = new SimilarQuestionFinder(existing.Where(question => !_matchedIds.Contains(question.Id)));
         foreach (var row in rows.Where(row => row.Match is null))
         {
             cancel.ThrowIfCancellationRequested();
@@ -148,16 +149,16 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
             }
         }
 
-        var decided = columnParts.ToHashSet(StringComparer.Ordinal);
+        var clearableParts = columnParts.ToHashSet(StringComparer.Ordinal);
 
-        // A question with a key has its rubric in its explanation.
-        if (imported is not OpenQuestion && decided.Contains(ColumnParts.Heading(Sections.Rubric)))
+        // Only an open question has a rubric section. Any other kind keeps its rubric in its explanation.
+        if (imported is not OpenQuestion && clearableParts.Contains(ColumnParts.Heading(Sections.Rubric)))
         {
-            decided.Add(ColumnParts.Heading(Sections.Why));
+            clearableParts.Add(ColumnParts.Heading(Sections.Why));
         }
 
         var ignored = ListDefaultedKeys(imported, match).ToHashSet(StringComparer.Ordinal);
-        var merged = new SourceMerge(ignored, decided).Merge(match, imported);
+        var merged = new SourceMerge(ignored, clearableParts).Merge(match, imported);
         return parser.Parse(match.Id, merged).Question
             ?? parser.Parse(match.Id, QuestionSource.SetField(imported.Source, "id", match.Id)).Question!;
     }
@@ -176,9 +177,11 @@ internal sealed class ImportMatcher(OwnQuestions parser, IEnumerable<TeamItem> i
             yield return Label.Level;
         }
 
-        // Up to data format 5, a shortened title had no ellipsis.
         var keepsOwnTitle = IsUntitled(imported) && !IsUntitled(match) && !columnParts.Contains(ColumnParts.Title);
-        if (keepsOwnTitle || imported.Title == $"{match.Title}…")
+
+        // Up to data format 5, a shortened title had no ellipsis.
+        var onlyAddsEllipsis = imported.Title == $"{match.Title}…";
+        if (keepsOwnTitle || onlyAddsEllipsis)
         {
             yield return ColumnParts.Title;
         }

@@ -15,6 +15,7 @@ public sealed partial class QuestionGrid(
     OwnQuestions parser, QuestionBank bank, NavigationManager navigation, IJSRuntime js)
 {
     private const int MaxTopicLength = 80;
+    private const int MaxPointsLength = 7;
 
     private string _search = navigation.GetQueryValue("q") ?? "";
     private string _status = navigation.GetQueryValue("state") ?? "";

@@ -44,7 +44,7 @@ internal sealed class SimilarQuestionFinder
         var candidates = Enumerable.Range(0, _questions.Length)
             .Where(index => !_isTaken[index] && GetSimilarity(index) >= MinSimilarity)
             .Where(index => sharedCounts[index] >= MinSharedWordCount || HaveSameAnswer(imported, _questions[index]))
-            .Where(index => !HaveDifferentKeys(imported, _questions[index]))
+            .Where(index => !HaveDifferentCorrectOptions(imported, _questions[index]))
             .ToList();
         if (candidates.Count == 0)
         {
@@ -66,6 +66,6 @@ internal sealed class SimilarQuestionFinder
     private static bool HaveSameAnswer(Question a, Question b) =>
         a is not OpenQuestion { HasAnswer: false } && a.RightAnswer.Plain == b.RightAnswer.Plain;
 
-    private static bool HaveDifferentKeys(Question a, Question b) =>
+    private static bool HaveDifferentCorrectOptions(Question a, Question b) =>
         a is ChoiceQuestion && b is ChoiceQuestion && a.RightAnswer.Plain != b.RightAnswer.Plain;
 }

@@ -15,7 +15,7 @@ internal sealed partial class SourceMerge(IReadOnlySet<string> ignoredParts, IRe
         ["answer:", "tolerance:", "mistakes:", "before:", "words:", "keep-order:", "## Model answer", "## Rubric"];
 
     [GeneratedRegex("^[a-z-]+:", RegexOptions.Multiline | RegexOptions.NonBacktracking)]
-    private static partial Regex Key { get; }
+    private static partial Regex KeyRegex { get; }
 
     /// <summary>Returns the merged source, which is the existing one if the file changes nothing.</summary>
     public string Merge(Question existing, Question imported)
@@ -26,13 +26,13 @@ internal sealed partial class SourceMerge(IReadOnlySet<string> ignoredParts, IRe
             return imported.Source.Replace(imported.Id, existing.Id, StringComparison.Ordinal);
         }
 
-        var keys = MergeText(oldKeys, newKeys, Key, separator: "\n", ending: "");
+        var keys = MergeText(oldKeys, newKeys, KeyRegex, separator: "\n", ending: "");
         var body = MergeText(oldBody, newBody, QuestionSource.SectionHeading, separator: "\n\n", ending: "\n");
         return keys + Fence + body;
 
-        string MergeText(string before, string after, Regex start, string separator, string ending)
+        string MergeText(string before, string after, Regex partNameRegex, string separator, string ending)
         {
-            var parts = Split(before, start);
+            var parts = Split(before, partNameRegex);
             if (existing.Kind != imported.Kind)
             {
                 foreach (var name in KindSpecificParts)
@@ -41,8 +41,8 @@ internal sealed partial class SourceMerge(IReadOnlySet<string> ignoredParts, IRe
                 }
             }
 
-            Update(parts, Split(after, start));
-            if (parts.SequenceEqual(Split(before, start)))
+            Update(parts, Split(after, partNameRegex));
+            if (parts.SequenceEqual(Split(before, partNameRegex)))
             {
                 return before;
             }
@@ -54,11 +54,11 @@ internal sealed partial class SourceMerge(IReadOnlySet<string> ignoredParts, IRe
     private static bool IsEmpty(string? text) => text?.Trim() is null or "" or "[]";
 
     /// <summary>Splits a text into named parts. What precedes the first has an empty name.</summary>
-    private static OrderedDictionary<string, string> Split(string text, Regex start)
+    private static OrderedDictionary<string, string> Split(string text, Regex partNameRegex)
     {
         var parts = new OrderedDictionary<string, string>(StringComparer.Ordinal);
-        var names = start.Matches(text).Select(match => match.Value).Prepend("");
-        foreach (var (name, part) in names.Zip(start.Split(text)))
+        var names = partNameRegex.Matches(text).Select(match => match.Value).Prepend("");
+        foreach (var (name, part) in names.Zip(partNameRegex.Split(text)))
         {
             // A code block can repeat a heading.
             var wholePart = parts.TryGetValue(name, out var earlier) ? $"{earlier}\n\n{name}{part}" : part;

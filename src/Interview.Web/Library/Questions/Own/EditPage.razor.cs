@@ -18,7 +18,7 @@ public sealed partial class EditPage
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     private Question? _question;
-    private EditableQuestion _text = new("", null, "");
+    private EditableQuestion _text = new(Title: "", Answer: null, Body: "");
     private string? _problem;
 
     private string AnswerHint =>
@@ -37,10 +37,10 @@ public sealed partial class EditPage
     private async Task Save()
     {
         _text = EditableQuestion.Of(_question!, Title, Answer, Body);
-        var read = Own.Parse(_question!.Id, _text.ApplyTo(_question.Source));
-        if (read.Question is not { } changed)
+        var parsed = Own.Parse(_question!.Id, _text.ApplyTo(_question.Source));
+        if (parsed.Question is not { } changed)
         {
-            _problem = $"Not saved. {read.Problem} {read.Advice}";
+            _problem = $"Not saved. {parsed.Problem} {parsed.Advice}";
             return;
         }
 

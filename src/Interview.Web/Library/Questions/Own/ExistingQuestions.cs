@@ -21,7 +21,7 @@ internal sealed partial record ExistingQuestions(
     }
 
     /// <summary>Lists the questions that came from an earlier version of the file, and aren't in this one.</summary>
-    /// <remarks>That's a file of the same name, or one that was imported with a question that this one has.</remarks>
+    /// <remarks>An earlier version has the same name, or its import added a question that this file has.</remarks>
     public List<Question> ListMissing(ImportPreview preview)
     {
         // A row that was skipped or hidden is still in the file.
@@ -31,11 +31,14 @@ internal sealed partial record ExistingQuestions(
             .ToHashSet(StringComparer.Ordinal);
         var importTimes = idsInFile.Select(id => Origins.GetValueOrDefault(id)?.AddedAt).ToHashSet();
         var name = RemoveCopyNumber(preview.File.Name);
-        return [.. Items
-            .Where(item => item.State != ItemState.Retired && !idsInFile.Contains(item.Question.Id))
-            .Select(item => item.Question)
-            .Where(question => !unusedLines.Contains(question.Prompt.Plain.Split('\n')[0]))
-            .Where(question => Origins.GetValueOrDefault(question.Id) is { } origin && IsSameFile(origin))];
+        var activeQuestions = Items.Where(item => item.State != ItemState.Retired).Select(item => item.Question);
+        return [.. activeQuestions.Where(question => !IsInFile(question) && IsFromEarlierVersion(question))];
+
+        bool IsInFile(Question question) =>
+            idsInFile.Contains(question.Id) || unusedLines.Contains(question.Prompt.Plain.Split('\n')[0]);
+
+        bool IsFromEarlierVersion(Question question) =>
+            Origins.GetValueOrDefault(question.Id) is { } origin && IsSameFile(origin);
 
         bool IsSameFile(ItemOrigin origin) =>
             importTimes.Contains(origin.AddedAt) || (origin.FileName is { } other && RemoveCopyNumber(other) == name);

@@ -67,11 +67,12 @@ internal sealed record ImportPreview(ImportFile File, ImmutableArray<Note> Notes
     public ImmutableArray<ItemEdit> ListEdits(OwnQuestions parser)
     {
         var edits = SelectedRows.Select(row => new ItemEdit(row.Question, row.Existing?.ContentHash)).ToArray();
-        var added = Enumerable.Range(0, edits.Length).Where(index => edits[index].Basis is null).ToList();
+        var addedIndexes = Enumerable.Range(0, edits.Length).Where(index => edits[index].Basis is null).ToList();
 
         // Questions are listed by ID, and one that was made from unused text has a later ID than those below it.
-        var ids = added.Select(index => edits[index].Question.Id).Order(StringComparer.Ordinal).ToList();
-        foreach (var (index, id) in added.Zip(ids))
+        // Reassigning the new IDs in sorted order keeps the order of the file.
+        var sortedIds = addedIndexes.Select(index => edits[index].Question.Id).Order(StringComparer.Ordinal).ToList();
+        foreach (var (index, id) in addedIndexes.Zip(sortedIds))
         {
             var question = edits[index].Question;
             if (question.Id != id)

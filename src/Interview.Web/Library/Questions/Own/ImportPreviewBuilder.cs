@@ -10,13 +10,13 @@ using Interview.Web.Library.Questions.Grid;
 
 namespace Interview.Web.Library.Questions.Own;
 
-/// <summary>Parses an import's question files. The text of one that can't be kept is unused.</summary>
+/// <summary>Parses an import's question files. A question that can't be imported becomes unused text.</summary>
 internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file, Import import)
 {
     private readonly List<GridRow> _rows = [];
     private readonly List<UnusedRow> _unused = [];
     private readonly List<Note> _notes = [.. import.Notes];
-    private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _seenHashes = new(StringComparer.Ordinal);
 
     private int NextPosition => _rows.Count + _unused.Count;
 
@@ -49,6 +49,8 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
     private string? DescribeProblem()
     {
         var note = import.Problem ?? _notes.LastOrDefault();
+
+        // Notes about the whole file have line 1, so that number isn't shown.
         return note is { Line: > 1 } ? $"Line {note.Line}: {note.What}" : note?.What;
     }
 
@@ -62,15 +64,15 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
 
     private void AddQuestion(ImportedFile imported, string id)
     {
-        var read = parser.Parse(id, imported.WithId(id).Text);
+        var parsed = parser.Parse(id, imported.WithId(id).Text);
         if (file.Team is null)
         {
-            read = AdaptForLearner(read, id);
+            parsed = AdaptForLearner(parsed, id);
         }
 
-        if (read.Question is { } question)
+        if (parsed.Question is { } question)
         {
-            var isFirstCopy = _seen.Add(ComputeHash(question));
+            var isFirstCopy = _seenHashes.Add(ComputeHash(question));
             if (isFirstCopy)
             {
                 var idInFile = $"{OwnQuestions.Module}/{imported.Name}";
@@ -79,7 +81,7 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
             }
         }
 
-        AddSkipped(imported, read.Problem ?? "It repeats an earlier question.");
+        AddSkipped(imported, parsed.Problem ?? "It repeats an earlier question.");
     }
 
     private void AddSkipped(ImportedFile imported, string reason)
@@ -90,19 +92,19 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
         AddUnused([new UnusedText(source, UnusedReason.ForSkipped(reason), _rows.Count) { Note = note }]);
     }
 
-    private QuestionParseResult AdaptForLearner(QuestionParseResult read, string id)
+    private QuestionParseResult AdaptForLearner(QuestionParseResult parsed, string id)
     {
-        if (read.Variant is { } variant)
+        if (parsed.Variant is { } variant)
         {
-            read = parser.Parse(id, ImportedFile.OfVariant(variant).Text);
-            _notes.Add(new Note(1, $"The numbers of “{variant.Title}” varied. Now they stay the same."));
+            parsed = parser.Parse(id, ImportedFile.OfVariant(variant).Text);
+            _notes.Add(new Note(Line: 1, $"The numbers of “{variant.Title}” varied. Now they stay the same."));
         }
 
-        return read.Question switch
+        return parsed.Question switch
         {
             DrillQuestion => new QuestionParseResult(null, "Your own questions can't run a simulation."),
             CodeQuestion => new QuestionParseResult(null, "Your own questions can't be coding exercises."),
-            _ => read,
+            _ => parsed,
         };
     }
 }

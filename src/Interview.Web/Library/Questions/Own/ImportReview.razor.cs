@@ -16,6 +16,7 @@ public sealed partial class ImportReview
 {
     private const int PageSize = 50;
     private const int MaxOpenNotes = 10;
+    private const int NoHeaderRow = 0;
     private const string Add = "Add";
     private const string Replace = "Replace";
 
@@ -129,6 +130,7 @@ public sealed partial class ImportReview
         yield return "Nothing is saved yet.";
     }
 
+    // Notes about the whole file have line 1, so that number isn't shown.
     private string Describe(Note note) => note.Line > 1 ? $"{LineName} {note.Line}: {note.What}" : note.What;
 
     private Task ChooseMatch(GridRow row, ChangeEventArgs change) => _grid.Run(() =>
@@ -160,7 +162,7 @@ public sealed partial class ImportReview
     private async Task Submit() => await Js.InvokeVoidAsync("document.forms.save-import.requestSubmit");
 
     private Task SetHeader(SheetLayout layout, int index) =>
-        Reread(Options with { HeaderRow = layout.FirstRows.ElementAtOrDefault(index)?.Number ?? 0 });
+        Reread(Options with { HeaderRow = layout.FirstRows.ElementAtOrDefault(index)?.Number ?? NoHeaderRow });
 
     private Task SetRole(SheetLayout layout, int column, string value)
     {

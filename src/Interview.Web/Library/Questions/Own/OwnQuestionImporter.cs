@@ -44,7 +44,8 @@ internal sealed class OwnQuestionImporter(
         RemovePreview(owner, id);
         while (_previews.Count > 0 && _previews.GetCurrentStatistics()?.CurrentEstimatedSize + size > MaxCacheSize)
         {
-            _previews.Compact(_previews.Count > 1 ? 0.5 : 1);
+            // Evict half of the previews, or the only one, because half of one would round down to none.
+            _previews.Compact(percentage: _previews.Count > 1 ? 0.5 : 1);
         }
 
         _previews.Set((owner, id), preview, new MemoryCacheEntryOptions
@@ -68,17 +69,17 @@ internal sealed class OwnQuestionImporter(
     public async Task<ImportPreview> QueueRead(string visitor, ImportFile file, CancellationToken cancel)
     {
         using var timeout = new CancellationTokenSource(TotalTimeout, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
+        using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
         try
         {
-            var existing = await LoadExisting(file, ended.Token);
-            var read = new Computation<ImportPreview>(stop => Read(file, existing, stop)) { TimeLimit = ParseTimeout };
-            if (await scanner.Scan(file.Bytes, ended.Token) is { } refusal)
+            var existing = await LoadExisting(file, linkedSource.Token);
+            var job = new Computation<ImportPreview>(token => Read(file, existing, token)) { TimeLimit = ParseTimeout };
+            if (await scanner.Scan(file.Bytes, linkedSource.Token) is { } refusal)
             {
                 return ImportPreview.CreateFailed(file, refusal);
             }
 
-            return await scheduler.Run(new Requester(visitor), read, ended.Token);
+            return await scheduler.Run(new Requester(visitor), job, linkedSource.Token);
         }
         catch (QueueFullException full)
         {
@@ -105,8 +106,8 @@ internal sealed class OwnQuestionImporter(
 
     private ImportPreview Read(ImportFile file, ExistingQuestions existing, CancellationToken cancel)
     {
-        var count = new CountLimit(cancel);
-        var reader = new ImportReader(OwnQuestions.Module, Defaults, count) { SheetOptions = file.SheetOptions };
+        var countLimit = new CountLimit(cancel);
+        var reader = new ImportReader(OwnQuestions.Module, Defaults, countLimit) { SheetOptions = file.SheetOptions };
         try
         {
             var validateImage = file.Team is null
@@ -117,7 +118,7 @@ internal sealed class OwnQuestionImporter(
             new ImportMatcher(own, existing.Items, import.ColumnParts).Match(preview.Rows, cancel);
             return preview with { Existing = existing };
         }
-        catch (OperationCanceledException) when (count.IsExceeded)
+        catch (OperationCanceledException) when (countLimit.IsExceeded)
         {
             return ImportPreview.CreateFailed(
                 file,

@@ -6,10 +6,10 @@ internal static class OwnQuestionServices
     public static IServiceCollection AddQuestionImportExport(
         this IServiceCollection services, IConfiguration configuration)
     {
-        var scanner = VirusScanner.ReadEndpoint(configuration);
+        var scannerEndpoint = VirusScanner.ReadEndpoint(configuration);
         return services
             .AddSingleton(provider => new VirusScanner(
-                scanner,
+                scannerEndpoint,
                 provider.GetRequiredService<TimeProvider>(),
                 provider.GetRequiredService<ILogger<VirusScanner>>()))
             .AddSingleton<OwnQuestionImporter>()

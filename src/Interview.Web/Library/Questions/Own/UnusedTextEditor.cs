@@ -34,19 +34,19 @@ internal sealed class UnusedTextEditor(OwnQuestions parser, ImportPreview previe
         }
 
         var before = new Snapshot(preview);
-        var made = new Dictionary<UnusedRow, GridRow>();
+        var newRows = new Dictionary<UnusedRow, GridRow>();
         foreach (var (unused, id) in texts.Intersect(preview.Unused).Zip(parser.NewIds()))
         {
             if (CreateQuestion(unused.Text.Source, id) is { } question)
             {
-                made[unused] = new GridRow(question) { IsSelected = true, Position = unused.Position };
+                newRows[unused] = new GridRow(question) { IsSelected = true, Position = unused.Position };
             }
         }
 
         new ImportMatcher(parser, preview.Existing.ListUnmatched(preview.Rows), ImmutableHashSet<string>.Empty)
-            .Match([.. made.Values], CancellationToken.None);
-        preview.Rows = [.. preview.Rows.Concat(made.Values).OrderBy(row => row.Position)];
-        return Finish(before, [.. made.Keys], $"Made {Numbers.Pluralize(made.Count, "question")}.");
+            .Match([.. newRows.Values], CancellationToken.None);
+        preview.Rows = [.. preview.Rows.Concat(newRows.Values).OrderBy(row => row.Position)];
+        return Finish(before, [.. newRows.Keys], $"Made {Numbers.Pluralize(newRows.Count, "question")}.");
     }
 
     public GridResult AddToAnswers(IReadOnlyList<UnusedRow> texts)

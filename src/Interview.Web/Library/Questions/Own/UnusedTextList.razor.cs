@@ -37,7 +37,7 @@ public sealed partial class UnusedTextList(OwnQuestions parser)
     {
         await Grid().Run(() => Task.FromResult(command(new UnusedTextEditor(parser, Preview))));
 
-        // The button is gone, and the focus would be lost with it.
+        // The command removes the button that was clicked, so the focus moves to the heading.
         await _heading.FocusAsync(preventScroll: true);
     }
 }

@@ -49,14 +49,14 @@ internal sealed partial class VirusScanner(EndPoint? server, TimeProvider time, 
         }
 
         using var timeout = new CancellationTokenSource(ScanTimeout, time);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
+        using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
         string answer;
         try
         {
-            answer = await SendScanRequest(server, file, ended.Token);
+            answer = await SendScanRequest(server, file, linkedSource.Token);
         }
-        catch (Exception failure) when (
-            failure is SocketException or IOException or OperationCanceledException && !cancel.IsCancellationRequested)
+        catch (Exception failure) when (!cancel.IsCancellationRequested
+            && failure is SocketException or IOException or OperationCanceledException)
         {
             answer = failure.Message;
         }
@@ -93,8 +93,8 @@ internal sealed partial class VirusScanner(EndPoint? server, TimeProvider time, 
         await stream.WriteAsync(new byte[sizeof(int)], cancel);
 
         var answer = new byte[MaxResponseBytes];
-        var read = await stream.ReadAtLeastAsync(answer, answer.Length, throwOnEndOfStream: false, cancel);
-        return Encoding.UTF8.GetString(answer, 0, read).TrimEnd('\0');
+        var bytesRead = await stream.ReadAtLeastAsync(answer, answer.Length, throwOnEndOfStream: false, cancel);
+        return Encoding.UTF8.GetString(answer, 0, bytesRead).TrimEnd('\0');
     }
 
     [LoggerMessage(LogLevel.Warning, "The virus scanner rejected an uploaded file: {Answer}")]
