@@ -64,7 +64,7 @@ internal sealed class OperatingReport(
             new("Failed webhooks", Numbers.FormatCount(figures.LostDeliveries)),
         ]);
 
-    /// <summary>The app can't see where PostgreSQL stores its files.</summary>
+    /// <summary>Returns null for PostgreSQL, because the app can't see where it stores its files.</summary>
     private static long? GetFreeDiskSpace(DatabaseOptions options)
     {
         if (options.Provider != DatabaseProvider.Sqlite)

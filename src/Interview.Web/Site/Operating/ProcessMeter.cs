@@ -5,7 +5,7 @@ namespace Interview.Web.Site.Operating;
 /// <summary>Collects request durations and circuit counts from ASP.NET Core's meters.</summary>
 internal sealed class ProcessMeter : IHostedService, IDisposable
 {
-    private const string Requests = "http.server.request.duration";
+    private const string RequestDuration = "http.server.request.duration";
     private const string ActiveCircuits = "aspnetcore.components.circuit.active";
 
     /// <summary>These stay open as long as a page does, so their duration says nothing about the server.</summary>
@@ -23,11 +23,14 @@ internal sealed class ProcessMeter : IHostedService, IDisposable
         _listener.InstrumentPublished = (instrument, listener) =>
         {
             // Another app in the same process has meters with the same names.
-            if (ReferenceEquals(instrument.Meter.Scope, meters) && instrument.Name is (Requests or ActiveCircuits))
+            var belongsToThisApp = ReferenceEquals(instrument.Meter.Scope, meters);
+            if (belongsToThisApp && instrument.Name is (RequestDuration or ActiveCircuits))
             {
                 listener.EnableMeasurementEvents(instrument);
             }
         };
+
+        // The measurement's type tells the two instruments apart: circuits are a long, and durations are a double.
         _listener.SetMeasurementEventCallback<long>((_, change, _, _) => Interlocked.Add(ref _circuits, change));
         _listener.SetMeasurementEventCallback<double>((_, seconds, tags, _) =>
         {

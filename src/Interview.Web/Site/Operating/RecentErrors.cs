@@ -18,7 +18,7 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
     /// <summary>The label used instead of a route for errors caused by the database's disk being full.</summary>
     public const string FullDisk = "full disk";
 
-    /// <summary>Beyond this, the count only shows that something is very wrong.</summary>
+    /// <summary>The most recent errors to keep. A higher count would only show that something is very wrong.</summary>
     private const int MaxErrors = 10_000;
 
     private const string Background = "background work";

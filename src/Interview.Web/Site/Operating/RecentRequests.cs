@@ -41,6 +41,7 @@ internal sealed class RecentRequests(TimeProvider time)
             return (0, null);
         }
 
+        // If the window had more requests than fit, the rate is measured over the time that the kept ones cover.
         var span = durations.Length == Capacity ? time.GetElapsedTime(all[0].At) : Window;
         var p99 = durations[(int)Math.Ceiling(0.99 * durations.Length) - 1];
         return (durations.Length / span.TotalSeconds, TimeSpan.FromSeconds(p99));

@@ -52,14 +52,14 @@ internal static class DataExportEndpoints
             WriteZip(GetTables(context.RequestServices, id, context.RequestAborted), stream));
 
     private static IResult Send(
-        HttpContext context, Guid? learner, string type, string file, Func<Guid, Stream, Task> write)
+        HttpContext context, Guid? learner, string contentType, string fileName, Func<Guid, Stream, Task> write)
     {
         context.Response.Headers.CacheControl = "no-store";
 
         // A ZIP archive writes the end of each of its files synchronously.
         context.Features.Get<IHttpBodyControlFeature>()!.AllowSynchronousIO = true;
         return learner is { } id
-            ? TypedResults.Stream(stream => write(id, stream), type, file)
+            ? TypedResults.Stream(stream => write(id, stream), contentType, fileName)
             : TypedResults.NotFound();
     }
 

@@ -62,8 +62,10 @@ internal sealed class ChapterCatalog(QuestionBank bank)
 
         ChapterSection CreateSection(Topic topic)
         {
-            var all = covered[topic.Slug].Prepend(topic).SelectMany(each => questions[each.Slug]);
-            return new(topic, guides.GetValueOrDefault(topic.Slug), [.. all.OrderBy(question => question.Level)])
+            var easiestFirst = covered[topic.Slug].Prepend(topic)
+                .SelectMany(sectionTopic => questions[sectionTopic.Slug])
+                .OrderBy(question => question.Level);
+            return new(topic, guides.GetValueOrDefault(topic.Slug), [.. easiestFirst])
             {
                 Covered = [.. covered[topic.Slug].Select(CreateSection)],
                 HeldBack = heldBack.Pick([.. questions[topic.Slug]]),

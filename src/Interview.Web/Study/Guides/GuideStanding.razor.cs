@@ -13,7 +13,7 @@ public sealed partial class GuideStanding(QuestionBank bank)
 {
     private TopicStatus? _status;
     private ScenarioText? _scenario;
-    private int _answered;
+    private int _answeredCount;
     private bool _isScenarioDone;
 
     [Parameter, EditorRequired] public required ChapterSection Section { get; set; }
@@ -27,9 +27,9 @@ public sealed partial class GuideStanding(QuestionBank bank)
     [Inject] private VisitorDay VisitorDay { get; set; } = null!;
     [Inject] private VisitorProgress Progress { get; set; } = null!;
 
-    private string QuestionsText => _answered == 0
+    private string QuestionsText => _answeredCount == 0
         ? Numbers.Pluralize(Section.Questions.Length, "question")
-        : $"{_answered} of {Section.Questions.Length} answered";
+        : $"{_answeredCount} of {Section.Questions.Length} answered";
 
     private string ScenarioState => _isScenarioDone ? "Done" : "Run it";
 
@@ -37,12 +37,14 @@ public sealed partial class GuideStanding(QuestionBank bank)
     protected override async Task OnInitializedAsync()
     {
         var topic = Section.Topic.Slug;
+
+        // Prefer the scenario that lists this topic earliest among its topics.
         _scenario = bank.Scenarios
             .Where(scenario => scenario.Topics.Contains(topic, StringComparer.Ordinal))
             .MinBy(scenario => scenario.Topics.IndexOf(topic, 0, StringComparer.Ordinal));
         _status = (await VisitorDay.Summary).Topics.GetValueOrDefault(topic);
         var skills = await Progress.Skills;
-        _answered = Section.Questions.Count(question => skills.ContainsKey(question.Id));
+        _answeredCount = Section.Questions.Count(question => skills.ContainsKey(question.Id));
         var saved = await Progress.SavedItems;
         _isScenarioDone = saved.GetValueOrDefault(SearchEntry.ScenarioPrefix + _scenario?.Slug) is { IsRead: true };
     }

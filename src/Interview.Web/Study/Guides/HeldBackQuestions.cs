@@ -40,7 +40,7 @@ internal sealed class HeldBackQuestions(QuestionBank bank)
         return [.. Enumerable.Range(0, Count).Select(index => candidates[index * candidates.Count / Count])];
     }
 
-    /// <summary>A family has new numbers each time, so saving it would gain nothing.</summary>
+    /// <summary>A question family draws new numbers each time, so holding it back would gain nothing.</summary>
     private bool IsSuitable(Question question) =>
         question is ChoiceQuestion or NumericQuestion or TrueFalseQuestion
         && question is { Family: null, IsBackground: false }

@@ -33,10 +33,10 @@ internal sealed record NextGuide(ChapterSection Section, string Why)
 
         var sectionsByTopic = sections.ToLookup(section => section.Topic.Slug, StringComparer.Ordinal);
         var setAside = day.SetAside.Select(action => action.Subject);
-        var next = syllabus.Topics.Select(topic => topic.Slug)
+        var topicsInOrder = syllabus.Topics.Select(topic => topic.Slug)
             .Union(sections.Select(section => section.Topic.Slug), StringComparer.Ordinal)
-            .Except(setAside, StringComparer.Ordinal)
-            .SelectMany(slug => sectionsByTopic[slug])
+            .Except(setAside, StringComparer.Ordinal);
+        var next = topicsInOrder.SelectMany(slug => sectionsByTopic[slug])
             .FirstOrDefault(section => !reader.HasRead(section));
         if (next is null)
         {

@@ -65,12 +65,12 @@ internal sealed class PassageFinder(QuestionBank bank)
             return null;
         }
 
-        var wanted = Weigh(ListWords($"{question.Prompt.Plain}\n{question.Explanation.Plain}"));
+        var questionVector = ComputeTfIdf(ListWords($"{question.Prompt.Plain}\n{question.Explanation.Plain}"));
 
         // The short answer and the reason to care mention everything, but explain nothing.
         var ranked = ListSections(guide).Skip(1)
             .Where(section => section.Heading != GuideHeadings.WhyItMatters)
-            .Select(section => (Section: section, Similarity: GetSimilarity(wanted, section)))
+            .Select(section => (Section: section, Similarity: GetSimilarity(questionVector, section)))
             .OrderByDescending(entry => entry.Similarity)
             .ToList();
         if (ranked is not [var best, var runnerUp, ..])
@@ -81,15 +81,16 @@ internal sealed class PassageFinder(QuestionBank bank)
         return best.Similarity >= Math.Max(MinSimilarity, MinLead * runnerUp.Similarity) ? best.Section : null;
     }
 
-    private double GetSimilarity(Dictionary<string, double> wanted, GuidePassage section) => section.Parts
+    /// <summary>Returns the similarity of the section's best-matching paragraph.</summary>
+    private double GetSimilarity(Dictionary<string, double> questionVector, GuidePassage section) => section.Parts
         .SelectMany(part => part.Plain.Split('\n'))
         .Select(paragraph => ListWords(paragraph).ToList())
         .Where(words => words.Count >= MinParagraphWords)
-        .Select(words => ComputeCosine(wanted, Weigh(words)))
+        .Select(words => ComputeCosine(questionVector, ComputeTfIdf(words)))
         .DefaultIfEmpty()
         .Max();
 
-    private Dictionary<string, double> Weigh(IEnumerable<string> words) => words
+    private Dictionary<string, double> ComputeTfIdf(IEnumerable<string> words) => words
         .CountBy(word => word, StringComparer.Ordinal)
         .ToDictionary(
             word => word.Key,

@@ -11,6 +11,9 @@ internal static class RunHistoryText
     /// <summary>Two points aren't enough to show a trend.</summary>
     private const int MinRunsForTrend = 3;
 
+    /// <summary>The least number of days between the oldest and the newest run of a trend.</summary>
+    private const int MinDaysForTrend = 1;
+
     /// <summary>What the list shows, such as <c>3 timed sessions of “Consensus”</c>.</summary>
     /// <param name="count">How many runs it has.</param>
     /// <param name="mode">The only mode that is shown; null for all.</param>
@@ -47,8 +50,8 @@ internal static class RunHistoryText
     /// <param name="runs">Whole runs, the newest first.</param>
     public static Plot? BuildTrendPlot(IReadOnlyList<HistoryEntry> runs, DateTimeOffset now)
     {
-        var days = runs.Select(run => Math.Round((now - run.StartedAt).TotalDays, 1)).Reverse().ToImmutableArray();
-        if (days.Length < MinRunsForTrend || days[0] - days[^1] < 1)
+        var daysAgo = runs.Select(run => Math.Round((now - run.StartedAt).TotalDays, 1)).Reverse().ToImmutableArray();
+        if (daysAgo.Length < MinRunsForTrend || daysAgo[0] - daysAgo[^1] < MinDaysForTrend)
         {
             return null;
         }
@@ -58,7 +61,7 @@ internal static class RunHistoryText
             "Your scores over time",
             "Days ago",
             "Score (%)",
-            [.. days.Select(day => $"{(int)day}").Zip(percents)],
+            [.. daysAgo.Select(days => $"{(int)days}").Zip(percents)],
             $"{runs.Count} full runs: {FormatPercent(runs[^1])} in the first, "
                 + $"{FormatPercent(runs[0])} in the latest, "
                 + $"{FormatPercent(runs.MaxBy(GetShare)!)} in the best.");

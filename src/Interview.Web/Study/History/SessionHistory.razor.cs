@@ -51,6 +51,7 @@ public sealed partial class SessionHistory(QuizSessions sessions, QuestionBank b
         (_runs, _total) = await sessions.GetHistory(user, _filter, _page, Pager.Size);
         if (_runs.Count == 0 && _total > 0)
         {
+            // The requested page is past the end, so show the last one.
             _page = Pager.CountPages(_total, Pager.Size);
             (_runs, _total) = await sessions.GetHistory(user, _filter, _page, Pager.Size);
         }

@@ -35,6 +35,7 @@ internal sealed record CheatSheet(
             return new CheatSheet(talkingPoints, [], []);
         }
 
+        // Mistakes and open items share MaxMistakes lines, and at least one of them is left for an open item.
         var mistakes = day.Coached.Misconceptions
             .SelectMany(name => bank.Misconceptions.Where(entry => entry.Name == name).Take(1))
             .Take(MaxMistakes - 1)
@@ -52,10 +53,11 @@ internal sealed record CheatSheet(
     {
         var readTopics = day is null ? [] : ListReadTopics(day);
         var rankedTopics = bank.Ranking.Select(entry => entry.Topic);
-        var quotes = readTopics.Union([BankSyllabus.AnswerShapeTopic, .. rankedTopics], StringComparer.Ordinal)
+        var guideTopics = readTopics.Union([BankSyllabus.AnswerShapeTopic, .. rankedTopics], StringComparer.Ordinal)
             .Where(guides.ContainsKey)
             .Select(topic => guides[topic].CoveredBy?.Topic ?? topic)
-            .Distinct(StringComparer.Ordinal)
+            .Distinct(StringComparer.Ordinal);
+        var quotes = guideTopics
             .SelectMany(topic => guides[topic].Say.Take(1), (topic, quote) => (bank.FindTopic(topic)!.Title, quote));
         return [.. quotes.Take(MaxTalkingPoints)];
     }

@@ -36,34 +36,35 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
     /// </summary>
     public async Task<List<string>?> Save(Guid user, List<string> lines)
     {
-        var known = (await own.ListForUser(user)).ToLookup(question => question.Prompt.Plain, StringComparer.Ordinal);
+        var saved = await own.ListForUser(user);
+        var savedByPrompt = saved.ToLookup(question => question.Prompt.Plain, StringComparer.Ordinal);
         var questions = lines.Zip(own.NewIds(), (line, id) => own.Parse(id, BuildQuestionSource(id, line)).Question)
             .OfType<Question>()
             .ToList();
-        var added = questions.FindAll(question => !known.Contains(question.Prompt.Plain));
+        var added = questions.FindAll(question => !savedByPrompt.Contains(question.Prompt.Plain));
         var outcome = await own.Add(user, [.. added]);
         if (outcome != OwnQuestionOutcome.Succeeded)
         {
             return null;
         }
 
-        var existing = questions.Where(question => known.Contains(question.Prompt.Plain))
-            .Select(question => known[question.Prompt.Plain].First());
+        var existing = questions.Where(question => savedByPrompt.Contains(question.Prompt.Plain))
+            .Select(question => savedByPrompt[question.Prompt.Plain].First());
         return [.. added.Concat(existing).Select(question => question.Id)];
     }
 
     private static string CleanLine(string line)
     {
-        var printable = string.Concat(line.Where(letter => !char.IsControl(letter)));
+        var printable = string.Concat(line.Where(character => !char.IsControl(character)));
         return printable.TrimStart('-', '*', '•', ' ').Trim();
     }
 
     /// <summary>In Markdown, a backslash makes any ASCII punctuation literal.</summary>
     private static string EscapeMarkdown(string text) =>
-        string.Concat(text.Select(letter => NeedsEscape(letter) ? $"\\{letter}" : $"{letter}"));
+        string.Concat(text.Select(character => NeedsEscape(character) ? $"\\{character}" : $"{character}"));
 
-    private static bool NeedsEscape(char letter) =>
-        char.IsAscii(letter) && !char.IsLetterOrDigit(letter) && letter is not (' ' or ',' or '?' or '\'');
+    private static bool NeedsEscape(char character) =>
+        char.IsAscii(character) && !char.IsLetterOrDigit(character) && character is not (' ' or ',' or '?' or '\'');
 
     private static string DescribeReading(SearchEntry? nearest, Topic? topic)
     {
@@ -88,8 +89,8 @@ internal sealed class DebriefQuestions(QuestionBank bank, BankSearch search, Own
         var topic = nearest is null ? null : bank.FindTopic(nearest.Topics[0]);
         var guide = bank.Guides.FirstOrDefault(item => item.Topic == topic?.Slug);
         var guideSummary = nearest?.Category == SearchCategory.Guides ? guide?.Summary : null;
-        var letters = line.EnumerateRunes().ToList();
-        var title = letters.Count > MaxTitleLength ? string.Concat(letters.Take(MaxTitleLength - 1)) + "…" : line;
+        var runes = line.EnumerateRunes().ToList();
+        var title = runes.Count > MaxTitleLength ? string.Concat(runes.Take(MaxTitleLength - 1)) + "…" : line;
         return $"""
             ---
             id: {id}

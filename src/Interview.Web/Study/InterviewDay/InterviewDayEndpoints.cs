@@ -122,12 +122,14 @@ internal static class InterviewDayEndpoints
     }
 
     private static string[] ListLogEntries(
-        DateOnly today, DateOnly? interviewDate, string? went, string? then, List<string> questionIds)
+        DateOnly today, DateOnly? interviewDate, string? outcome, string? nextAction, List<string> questionIds)
     {
-        var verdict = Verdicts.FirstOrDefault(entry => entry.Value == went)?.Value ?? "";
+        var verdict = Verdicts.FirstOrDefault(entry => entry.Value == outcome)?.Value ?? "";
         List<string> entries = [PlanLog.FormatEntry(PlanLog.InterviewOutcome, interviewDate ?? today, verdict)];
+
+        // The coach plans a day from what happened before it, so yesterday's date puts the questions on today's list.
         entries.AddRange(questionIds.Select(id => PlanLog.FormatEntry(PlanLog.QuestionAsked, today.AddDays(-1), id)));
-        if (then == "pause")
+        if (nextAction == "pause")
         {
             entries.Add(PlanLog.FormatEntry(PlanLog.Paused, today));
         }

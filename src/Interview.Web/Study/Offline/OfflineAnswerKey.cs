@@ -11,10 +11,13 @@ namespace Interview.Web.Study.Offline;
 /// </summary>
 internal sealed class OfflineAnswerKey(SessionItem item)
 {
+    private const int MaxHints = 2;
+
     /// <summary>The values of the options' inputs. It's empty if only the server can grade the question.</summary>
     public string[] Options { get; } = [.. OptionPositions.ListOptions(item).Select(option => option.Value)];
 
-    public int HintCount { get; } = Enumerable.Range(0, 2).Count(used => QuizHints.HasMore(item with { Hints = used }));
+    public int HintCount { get; } =
+        Enumerable.Range(0, MaxHints).Count(used => QuizHints.HasMore(item with { Hints = used }));
 
     public string ToJson() => JsonSerializer.Serialize(
         new

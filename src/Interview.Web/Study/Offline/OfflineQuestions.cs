@@ -38,15 +38,17 @@ internal static class OfflineQuestions
 
         // The topics take turns: each one's first unanswered question, then each one's second, and so on.
         var next = topics
-            .SelectMany(topic => topic.QuestionsFor(level).Select(question => question.Id).Where(IsUnanswered).Index())
+            .Select(topic => topic.QuestionsFor(level).Select(question => question.Id))
+            .SelectMany(ids => ids.Where(IsUnanswered).Index())
             .OrderBy(question => question.Index)
             .Select(question => question.Item);
+        var seed = (ulong)(day?.Date.DayNumber ?? 0);
         return listed.Union(next, StringComparer.Ordinal)
             .Select(id => bank.Find(id) ?? day?.Own.FirstOrDefault(own => own.Id == id))
             .OfType<Question>()
             .Where(question => question is not (DrillQuestion or OpenQuestion or CodeQuestion))
             .Take(Math.Clamp(listed.Count, MinQuestions, MaxQuestions))
-            .Select(question => question.Draw((ulong)(day?.Date.DayNumber ?? 0)));
+            .Select(question => question.Draw(seed));
 
         bool IsUnanswered(string id) => day is null || !day.Learner.Answers.Skills.ContainsKey(id);
     }

@@ -214,10 +214,10 @@ internal sealed class InterviewPlanEndpoints(
     }
 
     /// <summary>Marks topics as done or not done, using the names from the form of data format 2.</summary>
-    private async Task<string?> SetTopicsDone(DailyPlan day, FormValue[] sent, bool isDone)
+    private async Task<string?> SetTopicsDone(DailyPlan day, FormValue[] postedEntries, bool isDone)
     {
         var entries = day.Syllabus.Topics.Select(topic => PlanLog.TopicDone + topic.Slug)
-            .Intersect(sent.Select(formValue => formValue.Text), StringComparer.Ordinal).ToList();
+            .Intersect(postedEntries.Select(formValue => formValue.Text), StringComparer.Ordinal).ToList();
         await plans.UpdateCompleted(day.User, isDone ? entries : [], entries.Contains);
         return Url;
     }

@@ -14,6 +14,9 @@ internal static class PlanCalendar
 {
     public const string RenewUrl = InterviewPlanEndpoints.Url + "/calendar";
 
+    /// <summary>Six hours, as an ISO 8601 duration.</summary>
+    private const string RefreshInterval = "PT6H";
+
     public static void MapPlanCalendar(this IEndpointRouteBuilder routes)
     {
         routes.MapGet("/plans/calendar/{key}.ics", GetCalendar);
@@ -48,8 +51,8 @@ internal static class PlanCalendar
     {
         var calendar = new Calendar { ProductId = "-//Interview//Study plan//EN", Method = "PUBLISH" };
         calendar.AddProperty("X-WR-CALNAME", title);
-        calendar.AddProperty("REFRESH-INTERVAL;VALUE=DURATION", "PT6H");
-        calendar.AddProperty("X-PUBLISHED-TTL", "PT6H");
+        calendar.AddProperty("REFRESH-INTERVAL;VALUE=DURATION", RefreshInterval);
+        calendar.AddProperty("X-PUBLISHED-TTL", RefreshInterval);
         calendar.Events.AddRange(entries);
         return new CalendarSerializer().SerializeToString(calendar)!;
     }

@@ -272,14 +272,14 @@ internal sealed class QuestionPicker(
     {
         var learner = day.Learner;
         var due = day.Reviews;
-        var hardest = DifficultyLevels.GetMax(learner.Settings.Level);
-        var elsewhere = await practice.ListOpenElsewhere(user, session);
+        var maxLevel = DifficultyLevels.GetMax(learner.Settings.Level);
+        var openInOtherSessions = await practice.ListOpenElsewhere(user, session);
         var questions = await ListQuestions(user);
         return
         [
             .. questions.Where(question => Matches(options, question))
-                .Where(question => !elsewhere.Contains(question.Id))
-                .Where(question => question.Level <= hardest || IsAskedAtAnyLevel(question)),
+                .Where(question => !openInOtherSessions.Contains(question.Id))
+                .Where(question => question.Level <= maxLevel || IsAskedAtAnyLevel(question)),
         ];
 
         bool IsAskedAtAnyLevel(Question question) =>
@@ -301,9 +301,9 @@ internal sealed class QuestionPicker(
 
         var pastSeeds = await log.ListSeeds(user, question.Id);
         var timesSeen = pastSeeds.CountBy(family.IndexOf).ToDictionary();
-        var first = (ulong)Random.Shared.NextInt64();
-        var seeds = Enumerable.Range(0, VariantsToTry).Select(step => first + (ulong)step);
-        return Pool.Draw(seeds, count: 1, CountTimesSeen, seed: first)[0];
+        var firstSeed = (ulong)Random.Shared.NextInt64();
+        var seeds = Enumerable.Range(0, VariantsToTry).Select(offset => firstSeed + (ulong)offset);
+        return Pool.Draw(seeds, count: 1, CountTimesSeen, seed: firstSeed)[0];
 
         int CountTimesSeen(ulong seed) => timesSeen.GetValueOrDefault(family.IndexOf(seed));
     }

@@ -45,14 +45,14 @@ internal static class ProgressText
             return $"You were very sure of only {Numbers.Pluralize(verySure.Count, "answer")} so far.";
         }
 
-        var sure = $"Of {Numbers.FormatCount(verySure.Count)} answers you were very sure of,";
+        var opening = $"Of {Numbers.FormatCount(verySure.Count)} answers you were very sure of,";
         var wrong = Numbers.FormatCount(verySure.Count - verySure.Sum);
         var calibration = CalibrationLevel.Of(Certainty.High, verySure.Count, verySure.Share!.Value);
         if (calibration.Verdict == CalibrationVerdict.Calibrated)
         {
-            return $"{sure} {Numbers.FormatCount(verySure.Sum)} were correct. You can rely on it.";
+            return $"{opening} {Numbers.FormatCount(verySure.Sum)} were correct. You can rely on it.";
         }
 
-        return $"{sure} you missed {wrong}. In the interview, say how you'd check.";
+        return $"{opening} you missed {wrong}. In the interview, say how you'd check.";
     }
 }

@@ -44,8 +44,8 @@ internal sealed record ScoreChart(IReadOnlyList<ScoreColumn> Columns, int? Goal)
         }
 
         var shown = columns.TakeLast(MaxColumns).ToList();
-        var hasGoal = shown.Exists(column => column.Sitting is not { Quiz: MainQuiz.Slug });
-        return new ScoreChart(shown, hasGoal ? ExamGenerator.GetTargetScore(day.Level) : null);
+        var hasExamOrForecast = shown.Exists(column => column.Sitting is not { Quiz: MainQuiz.Slug });
+        return new ScoreChart(shown, hasExamOrForecast ? ExamGenerator.GetTargetScore(day.Level) : null);
     }
 
     /// <summary>Lists the pairs of columns that a line joins: exams that follow each other on one round.</summary>

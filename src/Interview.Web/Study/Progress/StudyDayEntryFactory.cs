@@ -85,8 +85,9 @@ internal sealed class StudyDayEntryFactory(QuestionBank bank, DailyPlan day)
             .Select(history => history.First)
             .Where(answer => answer.Quiz is null && bank.Find(answer.Question) is not (null or CodeQuestion))
             .ToLookup(answer => (Date: GetDay(answer.At), bank.Find(answer.Question)!.Topic));
-        return _guidesRead.SelectMany(guides => guides, (guides, topic) => (Date: guides.Key, Topic: topic))
-            .Union(answers.Select(group => group.Key))
+        var topicsRead = _guidesRead.SelectMany(guides => guides, (guides, topic) => (Date: guides.Key, Topic: topic));
+        var topicsAnswered = answers.Select(group => group.Key);
+        return topicsRead.Union(topicsAnswered)
             .Where(key => key.Date >= start && key.Date < end)
             .Select(key => CreateForTopic(key.Date, bank.FindTopic(key.Topic)!, [.. answers[key]]));
     }
@@ -114,8 +115,9 @@ internal sealed class StudyDayEntryFactory(QuestionBank bank, DailyPlan day)
         {
             case StudyActionKind.ReadDesign or StudyActionKind.Guided
                 when bank.Mocks.FirstOrDefault(mock => mock.Slug == slug) is { } design:
-                var how = action.Kind == StudyActionKind.Guided ? "Guided" : "Read";
-                return new(action.Day, design.Title, DesignUrls.GetPageUrl(design), how) { Highlight = design.Title };
+                var result = action.Kind == StudyActionKind.Guided ? "Guided" : "Read";
+                var url = DesignUrls.GetPageUrl(design);
+                return new(action.Day, design.Title, url, result) { Highlight = design.Title };
             case StudyActionKind.ReadLookup when bank.Lookups.FirstOrDefault(page => page.Slug == slug) is { } lookup:
                 return new(action.Day, lookup.Title, $"/lookup/{slug}", "Read");
             case StudyActionKind.Ran when bank.Scenarios.FirstOrDefault(text => text.Slug == slug) is { } scenario:

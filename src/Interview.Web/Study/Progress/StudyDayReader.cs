@@ -46,12 +46,12 @@ internal sealed class StudyDayReader(QuestionBank bank, QuizSessions sessions, S
         return new StudyDays([.. days], hasEarlier);
     }
 
-    private static StudyDay CreateDay(DailyPlan day, DateOnly date, List<StudyDayEntry> entries, int guides)
+    private static StudyDay CreateDay(DailyPlan day, DateOnly date, List<StudyDayEntry> entries, int guideCount)
     {
         var highlights = entries.Select(entry => entry.Highlight).OfType<string>().TakeLast(MaxHighlights).ToList();
-        if (guides > 0)
+        if (guideCount > 0)
         {
-            highlights.Add(Numbers.Pluralize(guides, "guide"));
+            highlights.Add(Numbers.Pluralize(guideCount, "guide"));
         }
 
         return new StudyDay(date, FormatScore(day, date), string.Join(" · ", highlights), entries);
@@ -67,7 +67,7 @@ internal sealed class StudyDayReader(QuestionBank bank, QuizSessions sessions, S
         return $"{Numbers.FormatCount(answers.Sum)} correct, {Numbers.FormatCount(answers.Count - answers.Sum)} missed";
     }
 
-    /// <summary>Returns null for a date so far out that it's no limit.</summary>
+    /// <summary>Converts a date to a query bound. Years 1 and 9999 mean "unbounded", and return null.</summary>
     private static DateTimeOffset? ToLimit(DateOnly date, int marginDays)
     {
         if (date.Year is 1 or 9999)

@@ -53,7 +53,7 @@ internal sealed class ExamGenerator(QuestionBank bank, DayReader days)
     }
 
     /// <summary>Draws unseen questions while any are left, spread evenly over the topics, and near the level.</summary>
-    /// <param name="topics">The round's topics. Others fill in only if these have too few questions in all.</param>
+    /// <param name="topics">The round's topics. Other topics are used only if these have too few questions.</param>
     /// <param name="timesSeen">How often the learner has answered a question, by its id.</param>
     internal static List<Question> Draw(
         QuestionBank bank, IEnumerable<string> topics, InterviewLevel level, Func<string, int> timesSeen, ulong seed)

@@ -4,7 +4,7 @@ using Interview.Web.Library.Answering;
 
 namespace Interview.Web.Study.Quizzes;
 
-/// <content>What only practice has: questions that come one by one, hints and further tries.</content>
+/// <content>The features of practice mode: questions chosen one at a time, hints, and further tries.</content>
 public sealed partial class QuizRun
 {
     private bool _isComparing;

@@ -3,7 +3,7 @@ namespace Interview.Web.Study.Quizzes;
 /// <content>Runs events one at a time, because they can arrive while an earlier one waits for the database.</content>
 public sealed partial class QuizRun
 {
-    /// <summary>A save that takes this long gets its time back, which moves the deadline.</summary>
+    /// <summary>If a save takes this long, the learner gets the time back, which moves the deadline.</summary>
     private static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(10);
 
     private Task _lastEnqueued = Task.CompletedTask;

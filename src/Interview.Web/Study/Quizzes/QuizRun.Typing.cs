@@ -35,7 +35,10 @@ public sealed partial class QuizRun
         return Session.Items[index].Draft?.Text;
     }
 
-    /// <summary>Counts text that arrived late, if the session is running again: its field shows it as saved.</summary>
+    /// <summary>
+    /// If the session is running again, submits text that arrived late as an answer, because its field shows it as
+    /// saved.
+    /// </summary>
     public Task CountLateText() => Enqueue(async () =>
     {
         foreach (var item in Session.Items.Where(item => item.Uncounted?.Late is not null))

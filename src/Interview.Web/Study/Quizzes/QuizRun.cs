@@ -54,7 +54,7 @@ public sealed partial class QuizRun(
 
     public bool IsFinished => Session.FinishedAt is not null;
 
-    /// <summary>Whether the session now belongs to somebody else: an attempt can move to another device.</summary>
+    /// <summary>Whether the session now belongs to another user, as when an attempt moves to another device.</summary>
     public bool IsGone { get; private set; }
 
     public bool IsLast => Index == Length + Session.RetryCount - 1;

@@ -162,7 +162,7 @@ public sealed partial class QuizRunner : IDisposable
         _scheduledDeadline = deadline;
         _deadlineTimer?.Dispose();
 
-        // A second later than the deadline, so that the session is surely read as finished.
+        // Fire one second after the deadline, so that the session is certain to load as finished.
         var untilDeadline = left > TimeSpan.Zero ? left : TimeSpan.Zero;
         var wait = untilDeadline + TimeSpan.FromSeconds(1);
         _deadlineTimer = Time.CreateTimer(_ => _ = InvokeAsync(HandleDeadline), null, wait, Timeout.InfiniteTimeSpan);

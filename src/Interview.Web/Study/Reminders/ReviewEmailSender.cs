@@ -72,24 +72,24 @@ internal sealed partial class ReviewEmailSender(
     private Email CreateEmail(Reminder reminder, int due)
     {
         var subject = due == 1 ? "1 review is due" : $"{due} reviews are due";
-        var start = new Uri(site.Address!, "/practice");
-        var stop = new Uri(site.Address!, unsubscribe.GetUrl(reminder.User));
+        var practiceUrl = new Uri(site.Address!, "/practice");
+        var unsubscribeUrl = new Uri(site.Address!, unsubscribe.GetUrl(reminder.User));
         return new Email(
             reminder.Email,
             $"{subject} ({EmailLayout.SiteName})",
             $"""
             A few minutes today, and you won't have to learn it again.
 
-            {start}
+            {practiceUrl}
 
             You get this email once a day at most. You can turn it off anytime:
 
-            {stop}
+            {unsubscribeUrl}
 
             """,
-            Unsubscribe: new Uri(stop + UnsubscribeEndpoints.OneClickSuffix))
+            Unsubscribe: new Uri(unsubscribeUrl + UnsubscribeEndpoints.OneClickSuffix))
         {
-            Links = [new("Start reviewing", $"{start}"), new("Turn off these emails", $"{stop}")],
+            Links = [new("Start reviewing", $"{practiceUrl}"), new("Turn off these emails", $"{unsubscribeUrl}")],
         };
     }
 

@@ -9,7 +9,7 @@ namespace Interview.Web.Study.Results;
 /// <summary>Where a finished session leads, after its mistakes are reviewed.</summary>
 internal sealed record NextStep(string Url, string Text)
 {
-    /// <summary>A quiz or an exam leads to studying what it found. Other sessions lead back to their start.</summary>
+    /// <summary>A quiz or an exam leads to the study plan. Other sessions lead back to where they started.</summary>
     public static NextStep Find(Session session, DailyPlan? day)
     {
         if (session.Wishes is not null || TrialRuns.IsTrial(session.Quiz))

@@ -14,10 +14,10 @@ public sealed partial class TopicsToStudy(QuestionBank bank)
     private List<string> _missed = [];
 
     /// <summary>The missed topics that are in the plan.</summary>
-    private List<string> _open = [];
+    private List<string> _inPlan = [];
 
     /// <summary>The missed topics that the learner took out of the plan.</summary>
-    private List<string> _closed = [];
+    private List<string> _removedFromPlan = [];
 
     [Parameter, EditorRequired] public required SessionResult Result { get; set; }
 
@@ -28,10 +28,10 @@ public sealed partial class TopicsToStudy(QuestionBank bank)
 
     private Session Session => Result.Session;
 
-    private bool IsRemoved => _open.Count == 0 && _closed.Count > 0;
+    private bool IsRemoved => _inPlan.Count == 0 && _removedFromPlan.Count > 0;
 
     /// <summary>The topics that the button adds to the plan again, or takes out of it.</summary>
-    private List<string> TopicsToChange => IsRemoved ? _closed : _open;
+    private List<string> TopicsToChange => IsRemoved ? _removedFromPlan : _inPlan;
 
     private bool CanChangePlan => Day is { HasSchedule: true } && TopicsToChange.Count > 0;
 
@@ -45,15 +45,15 @@ public sealed partial class TopicsToStudy(QuestionBank bank)
         _missed = [.. missedTopics.Distinct(StringComparer.Ordinal)];
         if (Day is null)
         {
-            _open = [];
-            _closed = [];
+            _inPlan = [];
+            _removedFromPlan = [];
             return;
         }
 
         var closedTopics = Day.History.Deeds.Where(action => action.Kind == StudyActionKind.Closed)
             .Select(action => action.Subject);
-        _open = [.. Day.Coached.TestMisses.Intersect(_missed, StringComparer.Ordinal)];
-        _closed = [.. closedTopics.Intersect(_missed, StringComparer.Ordinal)];
+        _inPlan = [.. Day.Coached.TestMisses.Intersect(_missed, StringComparer.Ordinal)];
+        _removedFromPlan = [.. closedTopics.Intersect(_missed, StringComparer.Ordinal)];
     }
 
     private string DescribeMissedTopics()

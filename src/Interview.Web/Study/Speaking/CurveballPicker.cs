@@ -32,10 +32,11 @@ internal sealed class CurveballPicker(QuestionBank bank, MockSummaries summaries
         }
 
         var sessions = await summaries.ListForUser(day.User);
-        var upcoming = day.Days.SelectMany(list => list.Items)
+        var plannedMocks = day.Days.SelectMany(list => list.Items)
             .Where(item => item.Activity is Activity.GuidedDesign or Activity.TimedDesign)
-            .SelectMany(item => item.Subjects)
-            .Concat(sessions.Where(session => !session.IsEnded).Select(session => session.Mock))
+            .SelectMany(item => item.Subjects);
+        var unfinishedMocks = sessions.Where(session => !session.IsEnded).Select(session => session.Mock);
+        var upcoming = plannedMocks.Concat(unfinishedMocks)
             .Append(day.Coached.NextDesign)
             .ToHashSet(StringComparer.Ordinal);
 
@@ -45,9 +46,12 @@ internal sealed class CurveballPicker(QuestionBank bank, MockSummaries summaries
             .ToHashSet(StringComparer.Ordinal);
         var hasRounds = sessions.Any(session => session.Mock == mock);
         var rounds = hasRounds ? await interviews.ListRounds(day.User, mock) : [];
-        return All.Where(curveball => curveball.Mock.Slug == mock)
+        var candidates = All.Where(curveball => curveball.Mock.Slug == mock)
             .Where(curveball => titles.Contains(curveball.Title, StringComparer.Ordinal))
-            .Where(curveball => !reservedRuns.Contains(curveball.Script.Run))
+            .Where(curveball => !reservedRuns.Contains(curveball.Script.Run));
+
+        // Each time a curveball is seen, it moves on to its next prediction. The least seen one is picked.
+        return candidates
             .Select(curveball => curveball with
             {
                 Variant = RoundHistory.CountTimesSeen(bank, mock, curveball.Prompt, rounds, seen),

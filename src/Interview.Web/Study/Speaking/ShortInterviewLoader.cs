@@ -64,7 +64,10 @@ internal sealed class ShortInterviewLoader(
     private static int CountAnswers(DailyPlan? day, Question question) =>
         day?.Learner.Answers.Questions.GetValueOrDefault(question.Id) is { } history ? history.Reviews + 1 : 0;
 
-    /// <summary>An open question that the guide doesn't name has its own system, which no other part fits.</summary>
+    /// <summary>
+    /// An opening question that the guide doesn't name describes its own system, so the guide's checks and follow-ups
+    /// don't fit it.
+    /// </summary>
     private static bool StandsAlone(Guide guide, OpenQuestion? opening) =>
         opening is not null && guide.Interview is null;
 

@@ -41,6 +41,7 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
 
     public bool IsMiss(string option) => Step switch
     {
+        // A prediction lists its correct option first.
         ShortInterviewStep.Prediction => option != Curveball!.Prediction.Options[0],
         ShortInterviewStep.Fix => Curveball!.GetFix(option).Option is not { Holds: true },
         _ => option == MissedLabel,

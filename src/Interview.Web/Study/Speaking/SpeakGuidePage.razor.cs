@@ -110,9 +110,10 @@ public sealed partial class SpeakGuidePage(
         if (question.Read(submission).Response is { } response)
         {
             await cards.Answer(_state.Day!.User, question, submission, certainty: null);
-            var made = question.Found(response).Length;
-            var rating = FormattableString.Invariant($"I made {made} of {question.Rubric.Length} points");
-            await SaveAnswer(rating, isMissed: made * 2 < question.Rubric.Length);
+            var pointsMade = question.Found(response).Length;
+            var rating = FormattableString.Invariant($"I made {pointsMade} of {question.Rubric.Length} points");
+            var isUnderHalf = pointsMade * 2 < question.Rubric.Length;
+            await SaveAnswer(rating, isMissed: isUnderHalf);
         }
     }
 

@@ -117,11 +117,11 @@ internal sealed class BankSyllabus(QuestionBank bank)
 
     private ILookup<string, SyllabusQuestion> GroupQuestions(Func<Question, bool> isIncluded)
     {
-        var quizzes = bank.Quizzes
+        var quizCounts = bank.Quizzes
             .SelectMany(quiz => quiz.Questions).CountBy(question => question.Id).ToDictionary(StringComparer.Ordinal);
         return bank.Questions.Where(question => !question.IsBackground && isIncluded(question)).ToLookup(
             question => question.Topic,
-            question => new SyllabusQuestion(question.Id, question.Level, quizzes.GetValueOrDefault(question.Id))
+            question => new SyllabusQuestion(question.Id, question.Level, quizCounts.GetValueOrDefault(question.Id))
             {
                 Misconceptions = [.. bank.MisconceptionsByQuestion[question.Id]],
             },

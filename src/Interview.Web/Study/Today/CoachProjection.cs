@@ -11,8 +11,10 @@ using Interview.Web.Library.Speaking;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Projects a learner's answers for the coach. New content gets a new instance, which rebuilds.</summary>
-[SuppressMessage("Design", "CA1001", Justification = "Its cache holds only memory, and goes with its bank.")]
+/// <summary>
+/// Projects a learner's answers for the coach. A content update creates a new instance, which rebuilds the projections.
+/// </summary>
+[SuppressMessage("Design", "CA1001", Justification = "The cache holds only memory, and is collected with its bank.")]
 internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken, AnswerLog log, TimeProvider time)
 {
     private readonly AnswerProjection<State> _projection =
@@ -95,7 +97,10 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         return [.. firstPerQuestion.Union(latestPerQuestion).Union(onePerPlanDay)];
     }
 
-    /// <summary>A response has its meaning only for the text and the numbers that it answered.</summary>
+    /// <summary>
+    /// Finds the misconception behind a missed answer. Returns null if the question's text or numbers may have changed,
+    /// because the stored response would then mean something else.
+    /// </summary>
     private string? FindMisconception(PastAnswer answer)
     {
         if (answer.WasKnown || answer.Miss is not { } miss)

@@ -10,7 +10,7 @@ namespace Interview.Web.Study.Today;
 /// Caches each learner's day, and its summary, which every page needs. The day reflects each change immediately. So
 /// does the summary for answers and completed items; others, such as the end of a mock interview, take up to a minute.
 /// </summary>
-[SuppressMessage("Design", "CA1001", Justification = "Its cache holds only memory, and goes with its bank.")]
+[SuppressMessage("Design", "CA1001", Justification = "The caches hold only memory, and are collected with their bank.")]
 internal sealed class DayCache(
     DayReader days,
     DayText words,

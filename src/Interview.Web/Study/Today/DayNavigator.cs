@@ -35,6 +35,7 @@ internal sealed class DayNavigator(
 
         if (urls.FindNextUrl(day, item) is { } page)
         {
+            // Even an empty write starts the plan if the learner has none yet.
             await planLog.Write(day, []);
             return page;
         }
@@ -49,8 +50,8 @@ internal sealed class DayNavigator(
             return HomeUrl;
         }
 
-        var started = PlanLog.FormatEntry(PlanLog.ItemStarted, day.Date, item.Key);
-        await planLog.Write(day, [$"{started} {address}"], entry => PlanLog.HasPrefix(entry, started));
+        var entryPrefix = PlanLog.FormatEntry(PlanLog.ItemStarted, day.Date, item.Key);
+        await planLog.Write(day, [$"{entryPrefix} {address}"], entry => PlanLog.HasPrefix(entry, entryPrefix));
         if (isMock && await mocks.Find(day.User, previousId) is { IsEnded: true })
         {
             return $"{address}/report";

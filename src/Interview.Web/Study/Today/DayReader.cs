@@ -65,7 +65,7 @@ internal sealed class DayReader(
         var goal = BuildGoal(plan, planLog, settings, today) with { Schedule = emptySummary.Schedule };
         var start = new StudyProgress(ownSyllabus, goal);
         var (answers, history) = await projection.Read(user, emptySummary, start, planLog.MadeAt, own, cancel);
-        var marks = await ListMarks(user, emptySummary.GetDay, cancel);
+        var marks = await ListReadMarks(user, emptySummary.GetDay, cancel);
         history = history with
         {
             Deeds = [.. history.Deeds, .. ListActivities(planLog, timed, rounds, emptySummary.GetDay), .. marks],
@@ -104,7 +104,7 @@ internal sealed class DayReader(
     }
 
     /// <summary>Lists the guides and scenarios that the learner has marked as read.</summary>
-    private async Task<List<StudyAction>> ListMarks(
+    private async Task<List<StudyAction>> ListReadMarks(
         Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
         var marks = new List<StudyAction>();
@@ -133,6 +133,8 @@ internal sealed class DayReader(
         }
 
         var preset = bank.FindPreset(plan?.Plan);
+
+        // Days are short, unless an interview is still ahead or the learner follows a preset without a date.
         var hasFullDays = interviews.IsEmpty ? preset is not null : interviews.Any(date => date >= today);
         var minutes = Goal.ShortDay;
         if (hasFullDays)

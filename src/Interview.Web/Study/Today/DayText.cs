@@ -60,12 +60,13 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
     /// <summary>What a day is about, in a few words.</summary>
     public string GetTitle(DailyPlan day, DayList list)
     {
-        var large = list[Activity.TimedDesign] ?? list[Activity.GuidedDesign] ?? list[Activity.Exam];
-        if (large is not null)
+        var designOrExam = list[Activity.TimedDesign] ?? list[Activity.GuidedDesign] ?? list[Activity.Exam];
+        if (designOrExam is not null)
         {
-            return GetTitle(day, large);
+            return GetTitle(day, designOrExam);
         }
 
+        // Catching up names the day only if it takes more than half of the day's minutes.
         if (list[Activity.CatchUp] is { } catchUp && catchUp.Minutes * 2 > list.Minutes)
         {
             return GetTitle(day, catchUp);

@@ -33,18 +33,20 @@ internal static class PlanPresets
     public static ImmutableArray<SyllabusTopic> Arrange(
         this StudyPlan preset, ImmutableArray<SyllabusTopic> topics, QuestionBank bank)
     {
-        var order = preset.Days.SelectMany(day => day.Read).ToList();
+        var topicOrder = preset.Days.SelectMany(day => day.Read).ToList();
         var questions = preset.Days.SelectMany(day => day.Answer).ToHashSet(StringComparer.Ordinal);
-        var runs = preset.Days.SelectMany(day => day.Run, (_, link) => link.Split('?')[0]);
-        var scenarios = bank.Scenarios.IntersectBy(runs, scenario => scenario.Slug, StringComparer.Ordinal).ToList();
-        var listed = topics.Where(topic => order.Contains(topic.Slug)).Select(topic => topic with
+        var scenarioSlugs = preset.Days.SelectMany(day => day.Run, (_, link) => link.Split('?')[0]);
+        var scenarios = bank.Scenarios
+            .IntersectBy(scenarioSlugs, scenario => scenario.Slug, StringComparer.Ordinal)
+            .ToList();
+        var presetTopics = topics.Where(topic => topicOrder.Contains(topic.Slug)).Select(topic => topic with
         {
             Questions = [.. topic.Questions.Select(item => item with { IsInPreset = questions.Contains(item.Id) })],
             Run = scenarios.Find(item => item.Topics.Contains(topic.Slug, StringComparer.Ordinal))?.Slug ?? topic.Run,
         });
         return
         [
-            .. listed.OrderBy(topic => order.IndexOf(topic.Slug))
+            .. presetTopics.OrderBy(topic => topicOrder.IndexOf(topic.Slug))
                 .UnionBy(topics, topic => topic.Slug, StringComparer.Ordinal),
         ];
     }

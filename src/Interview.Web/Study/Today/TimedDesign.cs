@@ -18,11 +18,12 @@ internal sealed record TimedDesign(MockInterview Mock, DateOnly Day, ImmutableAr
     public Tally Points { get; private init; } = new(Stages.Sum(stage => stage.Count), Stages.Sum(stage => stage.Sum));
 
     /// <summary>The weakest stages, to practice aloud again, by question ID.</summary>
-    public IEnumerable<(string Question, Tally Points)> Weakest => Mock.Stages.Zip(Stages)
-        .Where(stage => stage.Second.Share < 1)
-        .OrderBy(stage => stage.Second.Share)
+    public IEnumerable<(string Question, Tally Points)> Weakest => Mock.Stages
+        .Zip(Stages, (stage, points) => (Stage: stage, Points: points))
+        .Where(graded => graded.Points.Share < 1)
+        .OrderBy(graded => graded.Points.Share)
         .Take(MaxWeakestStages)
-        .Select(stage => (StageIds.GetQuestionId(Mock, stage.First), stage.Second));
+        .Select(graded => (StageIds.GetQuestionId(Mock, graded.Stage), graded.Points));
 
     /// <summary>Builds the result from a round's review or grades, or returns null if it has neither.</summary>
     public static TimedDesign? Of(

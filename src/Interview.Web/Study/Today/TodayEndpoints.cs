@@ -121,6 +121,7 @@ internal static class TodayEndpoints
             _ => Undo(StudyActionKind.Closed),
         };
 
+        // A log entry starts with the action's kind and ends with its topic.
         Task Undo(params StudyActionKind[] kinds) => planLog.Write(day, [], entry =>
             kinds.Any(kind => PlanLog.HasPrefix(entry, $"{kind}")) && topics.Contains(entry.Split(' ')[^1]));
     }

@@ -40,19 +40,19 @@ internal sealed record NodeMetrics
     /// <summary>The first error in the latest content change if it was rejected, or else null.</summary>
     public string? RefusedContent { get; init; }
 
-    /// <summary>Its latest failed sign-in with an identity provider, if any.</summary>
+    /// <summary>The node's latest failed sign-in with an identity provider, if any.</summary>
     public ProviderFailure? SignInFailure { get; init; }
 
     /// <summary>The maximum number of PostgreSQL connections that the node can open.</summary>
     public int MaxConnections { get; init; }
 
-    /// <summary>The temp folder that it can't write to, if any.</summary>
+    /// <summary>The temp folder that the node can't write to, if any.</summary>
     public string? UnwritableTempFolder { get; init; }
 
-    /// <summary>Why its AI model can't lead a round, if anything is wrong.</summary>
+    /// <summary>Why the node's AI model can't lead a round, if anything is wrong.</summary>
     public string? AiProblem { get; init; }
 
-    /// <summary>Why it can't save answers, or null if it can.</summary>
+    /// <summary>Why the node can't save answers, or null if it can.</summary>
     public SaveFailure? SaveFailure { get; init; }
 
     /// <summary>Deserializes the metrics that a node stored.</summary>

@@ -25,8 +25,8 @@ internal sealed class SiteMeter(
     /// <inheritdoc/>
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    private static Measurement<long> CreateMeasurement(long value, string label, string text) =>
-        new(value, new KeyValuePair<string, object?>(label, text));
+    private static Measurement<long> CreateMeasurement(long value, string tagName, string tagValue) =>
+        new(value, new KeyValuePair<string, object?>(tagName, tagValue));
 
     private void RegisterNodeMetrics(Meter meter)
     {

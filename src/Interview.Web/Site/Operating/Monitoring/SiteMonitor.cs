@@ -64,7 +64,7 @@ internal sealed partial class SiteMonitor(
         await base.StopAsync(cancellationToken);
         if (_snapshot is { State: not null, Failure: null })
         {
-            // If it fails, the others report this node as silent.
+            // If deregistering fails, the other nodes report this one as silent.
             await states.Leave(node.Id, cancellationToken).WaitAsync(ShutdownTimeout, cancellationToken)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
@@ -87,10 +87,10 @@ internal sealed partial class SiteMonitor(
     {
         using var readTimeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         readTimeout.CancelAfter(Timeout);
-        var view = before with { IsUnreachable = true };
+        var snapshot = before with { IsUnreachable = true };
         try
         {
-            view = new SiteSnapshot
+            snapshot = new SiteSnapshot
             {
                 OperatorSignIns = await states.ListOperatorSignIns(_operatorEmails, readTimeout.Token),
                 State = await states.Read(readTimeout.Token),
@@ -99,36 +99,41 @@ internal sealed partial class SiteMonitor(
 
             // Shutdown waits for this write, because a report after the node deregisters would look like a crash.
             using var writeTimeout = new CancellationTokenSource(Timeout);
-            var metrics = node.CollectMetrics(view.ClockAhead);
+            var metrics = node.CollectMetrics(snapshot.ClockAhead);
             await states.Report(node.Id, node.Name, metrics.ToJson(), writeTimeout.Token);
-            return view;
+            return snapshot;
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return view with { Failure = "No response within ten seconds.", IsOverloaded = !database.WasRecentlyDown };
+            return snapshot with
+            {
+                Failure = "No response within ten seconds.",
+                IsOverloaded = !database.WasRecentlyDown,
+            };
         }
         catch (Exception reason) when (DatabaseUnavailableException.IsCauseOf(reason))
         {
             var failure = reason.GetBaseException().Message;
-            return view with { Failure = failure, IsOverloaded = database.IsOverload(reason) };
+            return snapshot with { Failure = failure, IsOverloaded = database.IsOverload(reason) };
         }
     }
 
     /// <summary>Logs only state transitions, not every poll.</summary>
-    private void LogChanges(SiteSnapshot before, SiteSnapshot now)
+    private void LogChanges(SiteSnapshot before, SiteSnapshot after)
     {
-        if (before.Failure is null && now.Failure is { } failure)
+        if (before.Failure is null && after.Failure is { } failure)
         {
-            DatabaseFails(now.IsOverloaded ? $"The site is overloaded. {failure}" : failure);
+            DatabaseFails(after.IsOverloaded ? $"The site is overloaded. {failure}" : failure);
         }
-        else if (before.Failure is not null && now.Failure is null)
+        else if (before.Failure is not null && after.Failure is null)
         {
             DatabaseIsBack();
         }
 
-        if (!SiteProblemDetector.IsClockSkewed(before.ClockAhead) && SiteProblemDetector.IsClockSkewed(now.ClockAhead))
+        var wasClockSkewed = SiteProblemDetector.IsClockSkewed(before.ClockAhead);
+        if (!wasClockSkewed && SiteProblemDetector.IsClockSkewed(after.ClockAhead))
         {
-            ClockDiffers((long)now.ClockAhead.TotalSeconds);
+            ClockDiffers((long)after.ClockAhead.TotalSeconds);
         }
     }
 

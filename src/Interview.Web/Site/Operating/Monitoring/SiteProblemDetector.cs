@@ -35,7 +35,8 @@ internal static class SiteProblemDetector
 
         if (view.State is { } state)
         {
-            problems.AddRange(CheckSite(state, now - state.ClockAhead));
+            var databaseNow = now - state.ClockAhead;
+            problems.AddRange(CheckSite(state, databaseNow));
         }
 
         problems.AddRange(InstallationChecks.CheckNodes(nodes, view.State?.ConnectionLimit));
@@ -112,12 +113,21 @@ internal static class SiteProblemDetector
         .Select(nodeNames => new SiteProblem(
             $"{string.Join(", ", nodeNames)} rejected a content update", nodeNames.Key, "Content was refused"));
 
-    private static IEnumerable<SiteProblem> CheckPages(IReadOnlyList<SiteNodeStatus> nodes) => nodes
-        .SelectMany(node => node.Metrics.Errors.Select(page => (Page: page.Key, Count: page.Value, node.Name)))
-        .GroupBy(errors => errors.Page, StringComparer.Ordinal)
-        .OrderByDescending(page => page.Sum(errors => errors.Count))
-        .Take(MaxPagesShown)
-        .Select(page => DescribeErrors(page.Key, page.Sum(errors => errors.Count), page.Select(errors => errors.Name)));
+    private static IEnumerable<SiteProblem> CheckPages(IReadOnlyList<SiteNodeStatus> nodes)
+    {
+        var errorCounts = nodes.SelectMany(
+            node => node.Metrics.Errors, (node, page) => (Page: page.Key, Count: page.Value, node.Name));
+        var worstPages = errorCounts
+            .GroupBy(errors => errors.Page, StringComparer.Ordinal)
+            .OrderByDescending(page => page.Sum(errors => errors.Count))
+            .Take(MaxPagesShown);
+        foreach (var page in worstPages)
+        {
+            var total = page.Sum(errors => errors.Count);
+            var nodeNames = page.Select(errors => errors.Name);
+            yield return DescribeErrors(page.Key, total, nodeNames);
+        }
+    }
 
     private static SiteProblem DescribeErrors(string page, int count, IEnumerable<string> nodes)
     {

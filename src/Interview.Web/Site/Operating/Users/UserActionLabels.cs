@@ -37,7 +37,7 @@ internal static class UserActionLabels
         return "a command on the server";
     }
 
-    /// <summary>The confirmation for whoever just took the action.</summary>
+    /// <summary>The confirmation for the operator who just took the action.</summary>
     public static string DescribeOutcome(UserAct act, string name) => act switch
     {
         UserAct.MakeOperator => $"{name} is an operator now.",

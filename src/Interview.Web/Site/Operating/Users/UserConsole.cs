@@ -46,13 +46,13 @@ internal sealed class UserConsole(
             return await Fail($"\"{address}\" isn't an email address.");
         }
 
-        var page = await operations.Add(email, by: null);
-        if (page is null)
+        var passwordUrl = await operations.Add(email, by: null);
+        if (passwordUrl is null)
         {
             return await Fail($"{email} already has an account.");
         }
 
-        return await PrintLink(page);
+        return await PrintLink(passwordUrl);
     }
 
     /// <summary>Applies an action to the account with the given email address or ID.</summary>
@@ -115,11 +115,11 @@ internal sealed class UserConsole(
         await accounts.ResetAuthenticatorKeyAsync(account);
     }
 
-    private async Task<int> PrintLink(string page)
+    private async Task<int> PrintLink(string relativeUrl)
     {
         var site = services.GetRequiredService<SiteUrl>().Address;
         await Print("Give this link to the account's owner. It works once, within three hours.");
-        await Print(site is null ? page : new Uri(site, page).AbsoluteUri);
+        await Print(site is null ? relativeUrl : new Uri(site, relativeUrl).AbsoluteUri);
         return 0;
     }
 

@@ -55,7 +55,7 @@ internal static class UserEndpoints
             return TypedResults.LocalRedirect(GetUrl(id));
         }
 
-        // The page says if the user was deleted, and offers operators no way to lock themselves out.
+        // A failure needs no message: the user's page shows a deletion, and has no button to lock yourself out.
         var outcome = await users.Apply(act, id, context.User.GetVisitorId());
         if (outcome != AccountOutcome.Succeeded)
         {
