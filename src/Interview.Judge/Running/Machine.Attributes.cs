@@ -36,7 +36,7 @@ internal sealed partial class Machine
             return Push(attribute);
         }
 
-        var self = Heap.GetKind(of) == Kind.Super ? Heap[of, SuperSelfField] : of;
+        var self = Heap.GetKind(of) == Kind.Super ? Heap[of, Fields.Super.Self] : of;
         var owner = this.AsOwner(self);
         if (owner.Author == Author.Check && (isComputed || _code.Author == Author.Learner))
         {
@@ -52,7 +52,7 @@ internal sealed partial class Machine
         var own = this.GetOwn(of, name);
 
         // A lookup through super() starts after the class that it names.
-        var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, SuperClassField]]) + 1;
+        var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, Fields.Super.Class]]) + 1;
         var value = own.IsSet ? own : Find(owner, name, skip);
         if (!value.IsSet)
         {
@@ -84,11 +84,12 @@ internal sealed partial class Machine
         var isOnClass = self == owner.Value;
         return Heap.GetKind(member) switch
         {
-            Kind.StaticMethod => Push(Heap[member, WrappedFunctionField]),
-            Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, WrappedFunctionField], owner.Value)),
+            Kind.StaticMethod => Push(Heap[member, Fields.Wrapper.Function]),
+            Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, Fields.Wrapper.Function], owner.Value)),
             Kind.Instance when this.FindHook(member, "__get__") is { IsSet: true } hook =>
                 Call(hook, new(member, [isOnClass ? Value.None : self, owner.Value]), ReturnAction.Push),
-            Kind.Property when !isOnClass => Call(Heap[member, GetterField], new(self, []), ReturnAction.Push),
+            Kind.Property when !isOnClass =>
+                Call(Heap[member, Fields.Property.Getter], new(self, []), ReturnAction.Push),
             _ when !isOnClass && BindsAsMethod(member) => Push(Heap.New(Kind.Method, member, self)),
             _ => Push(member),
         };
@@ -266,9 +267,9 @@ internal sealed partial class Machine
 
         if (Heap.GetKind(member) == Kind.Property)
         {
-            if (Heap[member, SetterField].IsGiven && value.IsSet)
+            if (Heap[member, Fields.Property.Setter].IsGiven && value.IsSet)
             {
-                return Call(Heap[member, SetterField], new(of, [value]), ReturnAction.Drop);
+                return Call(Heap[member, Fields.Property.Setter], new(of, [value]), ReturnAction.Drop);
             }
 
             throw this.Error("AttributeError", $"property '{this.ToText(name)}' has no setter");

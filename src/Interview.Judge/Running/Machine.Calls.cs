@@ -84,7 +84,7 @@ internal sealed partial class Machine
 
     /// <summary>The code of a function that is written in Python, or null.</summary>
     public Code? FindFunctionCode(Value function) =>
-        Pool.FindDefinition(Heap.GetKind(function) == Kind.Function ? Heap[function, FunctionCodeField] : function)
+        Pool.FindDefinition(Heap.GetKind(function) == Kind.Function ? Heap[function, Fields.Function.Code] : function)
             as Code;
 
     private bool Call(Value function, in Arguments arguments, ReturnAction then, Value result = default)
@@ -92,12 +92,15 @@ internal sealed partial class Machine
         var kind = Heap.GetKind(function);
         if (kind == Kind.Method)
         {
-            Observer?.OnUse(Heap[function, MethodSelfField]);
+            Observer?.OnUse(Heap[function, Fields.Method.Self]);
             return CallNested(
-                Heap[function, MethodFunctionField], arguments.Prepend(Heap[function, MethodSelfField]), then, result);
+                Heap[function, Fields.Method.Function],
+                arguments.Prepend(Heap[function, Fields.Method.Self]),
+                then,
+                result);
         }
 
-        return Pool.FindDefinition(kind == Kind.Function ? Heap[function, FunctionCodeField] : function) switch
+        return Pool.FindDefinition(kind == Kind.Function ? Heap[function, Fields.Function.Code] : function) switch
         {
             Code code => CallCode(function, code, arguments, then, result),
             Native native => CallNative(native, arguments, then, result),

@@ -165,7 +165,7 @@ internal sealed partial class Machine
         if (then == ReturnAction.EndLoop)
         {
             // The result is the generator, which has now ended.
-            Heap[result, GeneratorFrameField] = Value.Unset;
+            Heap[result, Fields.Generator.Frame] = Value.Unset;
         }
 
         if (_code.IsAtomic)
@@ -222,8 +222,8 @@ internal sealed partial class Machine
     /// <summary>Runs a generator up to its next item.</summary>
     private bool Continue(Value generator, int end)
     {
-        var frame = Heap[generator, GeneratorFrameField];
-        var error = Heap[generator, GeneratorErrorField];
+        var frame = Heap[generator, Fields.Generator.Frame];
+        var error = Heap[generator, Fields.Generator.Error];
         if (!frame.IsSet)
         {
             return JumpTo(end);
@@ -235,7 +235,7 @@ internal sealed partial class Machine
         }
 
         Enter(frame, ReturnAction.EndLoop, generator);
-        Heap[generator, GeneratorErrorField] = Value.Unset;
+        Heap[generator, Fields.Generator.Error] = Value.Unset;
         if (error.IsSet)
         {
             return Unwind(error);

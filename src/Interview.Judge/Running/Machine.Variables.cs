@@ -10,11 +10,6 @@ namespace Interview.Judge.Running;
 // Locals, cells, globals, and the members of classes; and the statements that make functions and classes.
 internal sealed partial class Machine
 {
-    /// <summary>A member in a memory block takes three cells: its owner, its name, and its value.</summary>
-    private const int CellsPerMember = 3;
-    private const int MemberNameOffset = 1;
-    private const int MemberValueOffset = 2;
-
     private readonly Dictionary<(Definition Body, int Number, string Name), Class> _classes = [];
 
     /// <summary>A member of a module or a class, or unset.</summary>
@@ -26,7 +21,7 @@ internal sealed partial class Machine
             var at = IndexIn(memory, owner, name);
             if (at >= 0)
             {
-                return Heap[memory, at + MemberValueOffset];
+                return Heap[memory, at + Fields.MemberEntry.Value];
             }
         }
 
@@ -57,7 +52,7 @@ internal sealed partial class Machine
         }
         else
         {
-            Heap.Splice(ref memory, Math.Max(at, 0), at < 0 ? 0 : CellsPerMember, owner.Value, name, value);
+            Heap.Splice(ref memory, Math.Max(at, 0), at < 0 ? 0 : Fields.MemberEntry.Count, owner.Value, name, value);
             owner.HasState = true;
         }
 
@@ -93,9 +88,9 @@ internal sealed partial class Machine
     {
         var entries = Heap.GetFields(memory);
         Budget.Spend(entries.Length / 16);
-        for (var at = 0; at < entries.Length; at += CellsPerMember)
+        for (var at = 0; at < entries.Length; at += Fields.MemberEntry.Count)
         {
-            if (entries[at + MemberNameOffset] == name && entries[at] == owner.Value)
+            if (entries[at + Fields.MemberEntry.Name] == name && entries[at + Fields.MemberEntry.Owner] == owner.Value)
             {
                 return at;
             }
@@ -139,7 +134,7 @@ internal sealed partial class Machine
     {
         var cell = _cells[_variables + variable];
         var name = _code.Variables[variable];
-        var value = Heap[cell, CellValueField];
+        var value = Heap[cell, Fields.Cell.Value];
         if (!Reads(cell, name, value))
         {
             return false;
@@ -157,12 +152,12 @@ internal sealed partial class Machine
     {
         var cell = _cells[_variables + variable];
         var value = Pop();
-        if (!Writes(cell, _code.Variables[variable], isAgain: Heap[cell, CellValueField].IsSet))
+        if (!Writes(cell, _code.Variables[variable], isAgain: Heap[cell, Fields.Cell.Value].IsSet))
         {
             return false;
         }
 
-        Heap[cell, CellValueField] = value;
+        Heap[cell, Fields.Cell.Value] = value;
         return HasWritten(cell, value);
     }
 

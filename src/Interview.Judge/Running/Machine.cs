@@ -17,19 +17,6 @@ internal sealed partial class Machine
 {
     public const int MaxThreads = 50;
 
-    // The field indexes of the heap objects that Kind describes.
-    private const int FunctionCodeField = 0;
-    private const int MethodFunctionField = 0;
-    private const int MethodSelfField = 1;
-    private const int WrappedFunctionField = 0;
-    private const int GetterField = 0;
-    private const int SetterField = 1;
-    private const int SuperClassField = 0;
-    private const int SuperSelfField = 1;
-    private const int GeneratorFrameField = 0;
-    private const int GeneratorErrorField = 1;
-    private const int CellValueField = 0;
-
     private readonly Value[] _cells;
     private readonly List<Value> _started = [];
     private Value _world;

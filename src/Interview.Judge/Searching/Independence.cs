@@ -14,10 +14,6 @@ namespace Interview.Judge.Searching;
 /// </remarks>
 internal sealed class Independence(Machine machine)
 {
-    // The fields of a Kind.Method object.
-    private const int MethodFunction = 0;
-    private const int MethodReceiver = 1;
-
     private readonly Heap _heap = machine.Heap;
     private readonly EscapeAnalysis _escapes = new(machine);
 
@@ -57,8 +53,8 @@ internal sealed class Independence(Machine machine)
         receiver = Value.Unset;
         if (_heap.GetKind(function) == Kind.Method)
         {
-            receiver = _heap[function, MethodReceiver];
-            function = _heap[function, MethodFunction];
+            receiver = _heap[function, Fields.Method.Self];
+            function = _heap[function, Fields.Method.Function];
         }
 
         return machine.FindFunctionCode(function) ?? machine.Pool.FindDefinition(function);

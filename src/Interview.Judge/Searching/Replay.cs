@@ -12,9 +12,6 @@ internal sealed class Replay(Machine machine, Sources sources)
 
     private const int MainThread = 0;
 
-    /// <summary>The field of a <see cref="Kind.Generator"/> that holds its frame.</summary>
-    private const int GeneratorFrame = 0;
-
     private readonly ThreadRoster _roster = new(machine);
 
     public Judgment Judge(State start, IReadOnlyList<Move> moves)
@@ -126,6 +123,7 @@ internal sealed class Replay(Machine machine, Sources sources)
     }
 
     private int CountGeneratorsWithCleanup() => machine.Heap.FindAll(Kind.Generator)
-        .Select(generator => machine.GetCallStack(machine.Heap[generator, GeneratorFrame], lag: 1).FirstOrDefault())
+        .Select(generator => machine.Heap[generator, Fields.Generator.Frame])
+        .Select(frame => machine.GetCallStack(frame, lag: 1).FirstOrDefault())
         .Count(paused => paused.Code?.Author == Author.Learner && paused.Code.Instructions[paused.Index].Handler >= 0);
 }

@@ -17,9 +17,6 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
     private const int MaxFieldsPerAuthor = 8;
     private const int MaxLocals = 12;
 
-    /// <summary>A memory's block has three cells for each member: its owner, its name, and its value.</summary>
-    private const int CellsPerMember = 3;
-
     private readonly WatchList _watched = new(machine);
     private readonly bool _checkListsState = sources.Check.Split('\n').Any(DeclaresShown);
 
@@ -161,7 +158,7 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
             : [];
 
     private IEnumerable<(string Name, Value Value)> GetGlobals(Value memory, Namespace module) =>
-        machine.Heap.GetFields(machine.Heap[memory, 0]).ToArray().Chunk(CellsPerMember)
+        machine.Heap.GetFields(machine.Heap[memory, 0]).ToArray().Chunk(Fields.MemberEntry.Count)
             .Where(entry => entry[0] == module.Value)
             .Select(entry => (machine.ToText(entry[1]), entry[2]));
 

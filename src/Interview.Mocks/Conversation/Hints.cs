@@ -6,8 +6,6 @@ namespace Interview.Mocks.Conversation;
 /// <summary>Gives hints. For estimates and curveballs, which are tested, a hint only describes a method.</summary>
 internal static class Hints
 {
-    private const int ClarifyStage = 0;
-
     public static NewMockEvent[] Give(Round round, Cue cue)
     {
         var easierQuestion = round.Open?.Cue switch
@@ -32,7 +30,7 @@ internal static class Hints
     /// </summary>
     public static NewMockEvent? SuggestQuestion(Round round)
     {
-        if (round.Stage != ClarifyStage)
+        if (round.Stage != Round.ClarifyStage)
         {
             return null;
         }
@@ -45,7 +43,7 @@ internal static class Hints
             return null;
         }
 
-        var question = round.Mock.Stages[ClarifyStage].Prompts[next.Prompt!.Value].Question;
+        var question = round.Mock.Stages[Round.ClarifyStage].Prompts[next.Prompt!.Value].Question;
         return new Cue(CueKind.Hint, next.Id).Say($"You could ask: {question}");
     }
 
@@ -53,7 +51,8 @@ internal static class Hints
         round.GetLines(CueKind.Answer, CueKind.Hint).Any(line => line.Cue!.Subjects.Contains(intentId));
 
     private static bool IsEstimating(Round round) =>
-        round.Open?.Cue!.Move == CueKind.Number || (round.Stage > ClarifyStage && round.Stage < round.DesignStage);
+        round.Open?.Cue!.Move == CueKind.Number
+        || (round.Stage > Round.ClarifyStage && round.Stage < round.DesignStage);
 
     private static string DescribeMethod(Round round) => round.Open?.Cue!.Move switch
     {

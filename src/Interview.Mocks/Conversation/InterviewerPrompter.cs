@@ -91,7 +91,7 @@ internal static class InterviewerPrompter
     private static ScriptLine? GetOpeningLine(Round round)
     {
         var cue = new Cue(CueKind.Talk, "task");
-        if (round.Stage != 0 || round.HasCue(cue))
+        if (round.Stage != Round.ClarifyStage || round.HasCue(cue))
         {
             return null;
         }

@@ -14,7 +14,6 @@ internal static partial class QuestionResponder
     private const int MaxKeywordQueryWords = 8;
 
     private const int MaxFollowUpWords = 4;
-    private const int ClarifyStage = 0;
 
     /// <summary>Phrases that identify a spoken question, which has no question mark.</summary>
     private static readonly Phrases QuestionPhrases =
@@ -50,12 +49,12 @@ internal static partial class QuestionResponder
             return null;
         }
 
-        if (round.Stage > ClarifyStage && match.Answers.IsEmpty && MessagePatterns.AsksForDefinition(message))
+        if (round.Stage > Round.ClarifyStage && match.Answers.IsEmpty && MessagePatterns.AsksForDefinition(message))
         {
             return [new Cue(CueKind.Remark).Say("I don't explain terms during the interview. Go with what you know.")];
         }
 
-        if (round.Stage > ClarifyStage && match.Answers is [{ Id: "hint" }])
+        if (round.Stage > Round.ClarifyStage && match.Answers is [{ Id: "hint" }])
         {
             return Hints.Give(round, new Cue(CueKind.Remark, nameof(RemarkKind.Hint)));
         }
@@ -121,7 +120,7 @@ internal static partial class QuestionResponder
         }
 
         var previousQuestion = round.Lines.LastOrDefault(line => line.IsQuestion)?.Words ?? "";
-        if (round.Stage == ClarifyStage && round.Open is null)
+        if (round.Stage == Round.ClarifyStage && round.Open is null)
         {
             return InterpretInClarify(round, message, previousQuestion);
         }

@@ -12,6 +12,9 @@ namespace Interview.Mocks.Conversation;
 /// <summary>The interviewer's view of a design round: the script, the conversation so far, and the documents.</summary>
 internal sealed class Round
 {
+    /// <summary>The first stage, in which the candidate asks about the task.</summary>
+    public const int ClarifyStage = 0;
+
     private readonly IReadOnlyDictionary<MockDocument, DocumentText> _documents;
 
     private Round(

@@ -56,7 +56,7 @@ internal static class StatementResponder
     /// <summary>Asks about the first estimate that's far off, once per estimate.</summary>
     public static NewMockEvent[]? ChallengeEstimate(Round round, Utterance message)
     {
-        if (round.Stage == 0)
+        if (round.Stage == Round.ClarifyStage)
         {
             return null;
         }
@@ -75,7 +75,7 @@ internal static class StatementResponder
 
     public static NewMockEvent[]? ChallengeRedFlag(Round round, Utterance message)
     {
-        if (round.Stage <= 0)
+        if (round.Stage == Round.ClarifyStage)
         {
             return null;
         }

@@ -6,10 +6,6 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Equality, order, and membership.</summary>
 internal static class Comparisons
 {
-    // The field indexes of a range.
-    private const int RangeStart = 0;
-    private const int RangeStep = 2;
-
     /// <summary>For two different values, whether their tags alone show that they aren't equal.</summary>
     public static bool DifferByTag(Value left, Value right)
     {
@@ -123,8 +119,8 @@ internal static class Comparisons
             case Kind.Dict or Kind.Set:
                 return m.Has(container, item);
             case Kind.Range when item.IsInt:
-                var offset = m.ToIndex(item) - m.ToIndex(m.Heap[container, RangeStart]);
-                var step = m.ToIndex(m.Heap[container, RangeStep]);
+                var offset = m.ToIndex(item) - m.ToIndex(m.Heap[container, Fields.Range.Start]);
+                var step = m.ToIndex(m.Heap[container, Fields.Range.Step]);
                 return offset % step == 0 && offset / step >= 0 && offset / step < m.GetLength(container);
             case Kind.Immediate when container.Tag == Tag.Text:
                 return m.Search(m.ToText(container), m.ToText(item)) >= 0;

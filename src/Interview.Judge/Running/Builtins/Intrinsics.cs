@@ -11,9 +11,6 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>The intrinsic functions that give the library and compiled code access to the machine.</summary>
 internal static class Intrinsics
 {
-    /// <summary>The index of the field that holds the error to raise in a generator.</summary>
-    private const int GeneratorErrorField = 1;
-
     public static void Define(Machine machine)
     {
         var intrinsics = new Natives(machine, machine.Modules.IntrinsicModule);
@@ -137,7 +134,7 @@ internal static class Intrinsics
             throw m.TypeError("a context manager's function has to yield");
         }
 
-        m.Heap[generator, GeneratorErrorField] = error;
+        m.Heap[generator, Fields.Generator.Error] = error;
         return error;
     }
 

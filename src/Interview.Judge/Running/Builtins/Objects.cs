@@ -61,7 +61,7 @@ internal static class Objects
     /// <summary>An attribute that no class stores, such as <c>__name__</c>, or unset.</summary>
     public static Value GetBuiltInAttribute(this Machine m, Value of, Value name)
     {
-        var unbound = m.Heap.GetKind(of) == Kind.Method ? m.Heap[of, 0] : of;
+        var unbound = m.Heap.GetKind(of) == Kind.Method ? m.Heap[of, Fields.Method.Function] : of;
         var definition = m.FindFunctionCode(unbound) ?? m.Pool.FindDefinition(of);
         return m.ToText(name) switch
         {

@@ -189,8 +189,8 @@ internal static class Printing
 
     private static string FormatRange(this Machine m, Value range, Func<Value, string> write)
     {
-        var bounds = $"{write(m.Heap[range, 0])}, {write(m.Heap[range, 1])}";
-        var step = m.Heap[range, 2];
+        var bounds = $"{write(m.Heap[range, Fields.Range.Start])}, {write(m.Heap[range, Fields.Range.Stop])}";
+        var step = m.Heap[range, Fields.Range.Step];
         return step == Value.Small(1) ? $"range({bounds})" : $"range({bounds}, {write(step)})";
     }
 

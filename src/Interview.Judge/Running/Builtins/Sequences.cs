@@ -6,11 +6,6 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Creates containers, and iterates over those that don't require running Python.</summary>
 internal static class Sequences
 {
-    // The field indexes of a range.
-    private const int RangeStart = 0;
-    private const int RangeStop = 1;
-    private const int RangeStep = 2;
-
     /// <summary>Returns a container's items without copying. A dict's keys and values alternate.</summary>
     public static ReadOnlySpan<Value> GetItems(this Machine m, Value of) =>
         m.Heap.GetFields(m.Heap.GetKind(of) == Kind.Tuple ? of : m.Heap[of, Fields.Items]);
@@ -61,7 +56,9 @@ internal static class Sequences
         Kind.List or Kind.Deque or Kind.Set or Kind.Tuple => m.GetItems(of).Length,
         Kind.View => m.GetLength(m.Heap[of, Fields.View.Dict]),
         Kind.Range => Slices.Count(
-            m.ToIndex(m.Heap[of, RangeStart]), m.ToIndex(m.Heap[of, RangeStop]), m.ToIndex(m.Heap[of, RangeStep])),
+            m.ToIndex(m.Heap[of, Fields.Range.Start]),
+            m.ToIndex(m.Heap[of, Fields.Range.Stop]),
+            m.ToIndex(m.Heap[of, Fields.Range.Step])),
         _ when of.Tag == Tag.Text => m.SplitWideCharacters(of)?.Length ?? m.ToText(of).Length,
         _ => throw m.NoOperator(of, "__len__", $"object of type '{m.GetClass(of).Name}' has no len()"),
     };
@@ -71,7 +68,8 @@ internal static class Sequences
     {
         Kind.Dict => m.GetItems(of)[2 * (int)index],
         Kind.View => m.ViewItemAt(of, (int)index),
-        Kind.Range => m.Pool.Int(m.ToIndex(m.Heap[of, RangeStart]) + (index * m.ToIndex(m.Heap[of, RangeStep]))),
+        Kind.Range => m.Pool.Int(
+            m.ToIndex(m.Heap[of, Fields.Range.Start]) + (index * m.ToIndex(m.Heap[of, Fields.Range.Step]))),
         Kind.Immediate => m.Pool.Text(m.SplitWideCharacters(of)?[index] ?? m.ToText(of)[(int)index].ToString()),
         _ => m.GetItems(of)[(int)index],
     };

@@ -6,11 +6,6 @@ namespace Interview.Judge.Running.Builtins;
 /// <summary>Implements indexing and slicing for built-in containers.</summary>
 internal static class Slices
 {
-    // The field indexes of a slice or a range.
-    private const int StartField = 0;
-    private const int StopField = 1;
-    private const int StepField = 2;
-
     /// <summary>How many numbers a range has.</summary>
     public static long Count(long start, long stop, long step) =>
         Math.Max(0, (stop - start + step - Math.Sign(step)) / step);
@@ -88,7 +83,7 @@ internal static class Slices
         if (m.Heap.GetKind(of) == Kind.Range && count > 0)
         {
             var first = m.ToIndex(m.ItemAt(of, start));
-            var stride = step * m.ToIndex(m.Heap[of, StepField]);
+            var stride = step * m.ToIndex(m.Heap[of, Fields.Range.Step]);
             return m.Heap.New(Kind.Range, m.Pool.Int(first), m.Pool.Int(first + (count * stride)), m.Pool.Int(stride));
         }
 
@@ -126,7 +121,7 @@ internal static class Slices
     private static (long Start, long Count, long Step) GetBounds(this Machine m, Value of, Value slice)
     {
         var length = m.GetLength(of);
-        var step = m.Heap[slice, StepField].IsGiven ? m.ToIndex(m.Heap[slice, StepField]) : 1;
+        var step = m.Heap[slice, Fields.Range.Step].IsGiven ? m.ToIndex(m.Heap[slice, Fields.Range.Step]) : 1;
         if (step == 0)
         {
             throw m.ValueError("slice step cannot be zero");
@@ -145,8 +140,8 @@ internal static class Slices
             return Math.Clamp(index < 0 ? index + length : index, lowest, highest);
         }
 
-        var start = ResolveBound(m.Heap[slice, StartField], step > 0 ? lowest : highest);
-        var stop = ResolveBound(m.Heap[slice, StopField], step > 0 ? highest : lowest);
+        var start = ResolveBound(m.Heap[slice, Fields.Range.Start], step > 0 ? lowest : highest);
+        var stop = ResolveBound(m.Heap[slice, Fields.Range.Stop], step > 0 ? highest : lowest);
         return (start, Count(start, stop, step), step);
     }
 }

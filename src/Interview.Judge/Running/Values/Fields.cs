@@ -99,4 +99,66 @@ internal static class Fields
         public const int Values = 1;
         public const int Pairs = 2;
     }
+
+    /// <summary>A range or a slice.</summary>
+    public static class Range
+    {
+        public const int Start = 0;
+        public const int Stop = 1;
+        public const int Step = 2;
+    }
+
+    /// <summary>A function with defaults or captured variables, which follow its code.</summary>
+    public static class Function
+    {
+        public const int Code = 0;
+    }
+
+    /// <summary>A function that is bound to an object.</summary>
+    public static class Method
+    {
+        public const int Function = 0;
+        public const int Self = 1;
+    }
+
+    /// <summary>A static method or a class method.</summary>
+    public static class Wrapper
+    {
+        public const int Function = 0;
+    }
+
+    public static class Property
+    {
+        public const int Getter = 0;
+        public const int Setter = 1;
+    }
+
+    /// <summary>The result of <c>super()</c>.</summary>
+    public static class Super
+    {
+        public const int Class = 0;
+        public const int Self = 1;
+    }
+
+    /// <summary>A generator, and the error to raise in it when it resumes.</summary>
+    public static class Generator
+    {
+        public const int Frame = 0;
+        public const int Error = 1;
+    }
+
+    /// <summary>A variable that an inner function captures.</summary>
+    public static class Cell
+    {
+        public const int Value = 0;
+    }
+
+    /// <summary>The cells of one global or class attribute in a memory block.</summary>
+    public static class MemberEntry
+    {
+        public const int Owner = 0;
+        public const int Name = 1;
+        public const int Value = 2;
+        public const int Count = 3;
+    }
 }
