@@ -50,7 +50,7 @@ public sealed class FirstRuns
             var scores = run.ToDictionary(mark => mark.QuestionId, mark => mark.Score, StringComparer.Ordinal);
             if (questions.All(scores.ContainsKey))
             {
-                scoresByRun.Add(questions.Select(question => scores[question]).ToList());
+                scoresByRun.Add([.. questions.Select(question => scores[question])]);
             }
         }
 
