@@ -62,16 +62,21 @@ internal sealed class ExamGenerator(QuestionBank bank, DayReader days)
         var eligible = bank.Questions.Where(question => IsQuick(question) && !question.IsBackground).ToList();
 
         // Drawing all of them as equally unseen shuffles them, so the seed breaks the ties below.
-        var remaining = Pool.Draw(eligible, eligible.Count, _ => 0, seed).ToList();
+        var shuffled = Pool.Draw(eligible, eligible.Count, _ => 0, seed);
+
+        // False sorts before true, so the round's questions come first, and among them the unseen ones.
+        var groups = shuffled
+            .GroupBy(question => (IsOutsideRound(question), WasSeen(question)))
+            .OrderBy(group => group.Key)
+            .Select(group => group.ToList())
+            .ToList();
         var drawn = new List<Question>();
         var drawnByTopic = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (var wantedLevel in GetLevels(level).Take(remaining.Count))
+        foreach (var wantedLevel in GetLevels(level).Take(shuffled.Length))
         {
-            // False sorts before true, so the round's questions come first, and among them the unseen ones.
+            var remaining = groups.First(group => group.Count > 0);
             var next = remaining
-                .OrderBy(IsOutsideRound)
-                .ThenBy(WasSeen)
-                .ThenBy(question => drawnByTopic.GetValueOrDefault(question.Topic))
+                .OrderBy(question => drawnByTopic.GetValueOrDefault(question.Topic))
                 .ThenBy(question => timesSeen(question.Id))
                 .ThenBy(question => Math.Abs(question.Level - wantedLevel))
                 .First();
