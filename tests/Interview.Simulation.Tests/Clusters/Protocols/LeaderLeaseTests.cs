@@ -38,6 +38,20 @@ public sealed class LeaderLeaseTests
         Assert.Contains(Enumerable.Range(0, 50), seed =>
             Leaders(Options with { WaitsAfterCrash = false }, Clocks(holder: 0), (ulong)seed).Most == 2);
 
+    [Fact]
+    public void A_restarted_holder_ignores_grants_for_a_request_from_before_its_crash()
+    {
+        const int Holder = 1;
+        var node = new LeaseNode(new LeaseOptions(1, 1));
+        var effects = new Effects<LeaseMessage>();
+        var lateGrant = new Input<LeaseMessage> { Kind = InputKind.Deliver, Message = new(IsGrant: true, Round: 1) };
+        var restarted = node.Restart(Holder, new LeaseHolder(Round: 1, Grants: 0, IsHolding: false), effects);
+
+        var state = node.On(Holder, restarted, lateGrant, effects);
+
+        Assert.Equal(0, LeaseNode.Holding([state]));
+    }
+
     [Theory]
     [InlineData(1_000, 1_000_000, 998_001)]
     [InlineData(100_000, 1_100_000, 900_000)]

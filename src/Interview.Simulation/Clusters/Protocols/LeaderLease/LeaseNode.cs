@@ -65,8 +65,8 @@ public sealed class LeaseNode(LeaseOptions options)
     {
         if (crashed is LeaseHolder holder)
         {
-            effects.SetTimer(RetryTimer, 0, Options.RetryMicroseconds);
-            return new LeaseHolder(holder.Round, Grants: 0, IsHolding: false);
+            // The crash lost the timer that limits the lease, so grants for that round must no longer count.
+            return EndRound(holder, effects);
         }
 
         if (!Options.WaitsAfterCrash)
