@@ -79,7 +79,7 @@ internal sealed class AccountStore(
         {
             return await save();
         }
-        catch (DbUpdateException)
+        catch (DbUpdateException reason) when (!DatabaseUnavailableException.IsOutage(reason))
         {
             Context.ChangeTracker.Clear();
             if (await Context.Accounts.AnyAsync(

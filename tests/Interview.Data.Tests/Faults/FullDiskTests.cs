@@ -1,7 +1,12 @@
 using System.Globalization;
+using Interview.Data.Accounts;
+using Interview.Data.Model;
+using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Faults;
 
@@ -26,12 +31,34 @@ public sealed class FullDiskTests(SqliteDatabase database) : IClassFixture<Sqlit
         await learners.NothingIsLost();
     }
 
-    /// <summary>Limits the page count, so that SQLite fails as it would on a full disk.</summary>
-    /// <remarks>The limit is per connection. A single learner reuses one pooled connection.</remarks>
-    private Task<int> AllowPages(long pages)
+    [Fact]
+    public async Task An_account_that_a_full_disk_refuses_is_not_reported_as_a_duplicate()
+    {
+        var learner = await Learner.StartPractice(database);
+        await database.Register(learner.User);
+
+        await using var scope = database.Services.CreateAsyncScope();
+        var accounts = scope.ServiceProvider.GetRequiredService<UserManager<Account>>();
+        var account = (await accounts.FindByIdAsync($"{learner.User}"))!;
+        var db = scope.ServiceProvider.GetRequiredService<InterviewDb>();
+        await db.Database.OpenConnectionAsync(Learner.Cancel);
+        await AllowPages(db, 1);
+
+        var failure = await Record.ExceptionAsync(
+            () => accounts.SetAuthenticationTokenAsync(account, "test", "large", new string('x', 1_000_000)));
+
+        await AllowPages(db, NoLimit);
+
+        Assert.True(DatabaseUnavailableException.IsOutage(failure));
+    }
+
+    /// <summary>Limits a connection's page count, so that SQLite fails as it would on a full disk.</summary>
+    private static Task<int> AllowPages(InterviewDb db, long pages)
     {
         var limit = string.Create(CultureInfo.InvariantCulture, $"PRAGMA max_page_count = {pages}");
-        return database.Transactions.Run(
-            db => db.Database.ExecuteSqlRawAsync(limit, CancellationToken.None), Learner.Cancel);
+        return db.Database.ExecuteSqlRawAsync(limit, CancellationToken.None);
     }
+
+    /// <summary>Limits the one pooled connection that a single learner reuses.</summary>
+    private Task<int> AllowPages(long pages) => database.Transactions.Run(db => AllowPages(db, pages), Learner.Cancel);
 }
