@@ -51,6 +51,8 @@ internal sealed class TeamAuthorizer(
     {
         var member = await db.Members
             .SingleOrDefaultAsync(row => row.OrganizationId == organization && row.UserId == user, cancel);
+
+        // For an API client, "user" is the ID of its key.
         var role = member?.Role ?? await FindKeyRole(db, user, organization, right, cancel);
         if (role is { } grantedRole && grantedRole.Allows(right))
         {
@@ -66,6 +68,7 @@ internal sealed class TeamAuthorizer(
     private static async Task<TeamRole?> FindKeyRole(
         InterviewDb db, Guid key, Guid organization, TeamRight right, CancellationToken cancel)
     {
+        // A revoked key keeps its row, but has no hash.
         var scopes = await db.ApiKeys
             .Where(row => row.Id == key && row.OrganizationId == organization && row.KeyHash != null)
             .Select(row => (ApiScopes?)row.Scopes)

@@ -87,6 +87,8 @@ internal static class Sections
         }
 
         var lines = Split(text).GetValueOrDefault(Sources, "").Split('\n');
+
+        // The caller checks that no word of the file was lost, and the heading is one of those words.
         return string.Join('\n', lines.Where(IsLowercaseBullet).Prepend(Sources));
 
         static bool IsLowercaseBullet(string line) => line is ['*', ' ', >= 'a' and <= 'z', ..];

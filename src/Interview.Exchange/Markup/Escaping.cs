@@ -20,6 +20,7 @@ internal static partial class Escaping
             return text;
         }
 
+        // Emphasis marks are private use characters that stand in for bold and italics, so input can't keep them.
         return text.ReplaceLineEndings("\n").EnumerateRunes()
             .Where(rune => rune.Value is '\n' or '\t' || !Rune.IsControl(rune))
             .SelectMany(rune => rune.ToString())
@@ -101,6 +102,8 @@ internal static partial class Escaping
     public static string Fence(string text, int minLength)
     {
         var otherLetters = text.Where(letter => letter != '`').Distinct().ToArray();
+
+        // Splitting at every other character leaves only the runs of backticks.
         var longest = text.Split(otherLetters).Max(run => run.Length);
         return new string('`', Math.Max(minLength, longest + 1));
     }

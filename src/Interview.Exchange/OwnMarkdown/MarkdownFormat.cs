@@ -47,12 +47,13 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         var pictures = entries.Where(entry => PictureFile.MediaTypeOf(entry.Name) is not null)
             .DistinctBy(entry => entry.Name, StringComparer.Ordinal)
             .ToDictionary(entry => entry.Name, entry => entry.Bytes, StringComparer.Ordinal);
-        var keep = collector.Album.CreateImporter(address => pictures.GetValueOrDefault(address.TrimStart('/')));
+        var importPicture = collector.Album.CreateImporter(
+            address => pictures.GetValueOrDefault(address.TrimStart('/')));
         foreach (var (name, entry) in entries)
         {
             if (name.EndsWith(FileEnding, StringComparison.Ordinal))
             {
-                collector.Try(1, name, () => ReadEntry(name, entry, keep, collector), source: []);
+                collector.Try(1, name, () => ReadEntry(name, entry, importPicture, collector), source: []);
             }
             else if (!pictures.ContainsKey(name))
             {
@@ -64,12 +65,13 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
     /// <summary>Replaces the ID in a question file.</summary>
     public static string Rename(string file, string id) => IdRegex().Replace(file, $"id: {id}", count: 1);
 
-    private static void ReadEntry(string name, byte[] bytes, Func<string, string?> keep, ImportCollector collector)
+    private static void ReadEntry(
+        string name, byte[] bytes, Func<string, string?> importPicture, ImportCollector collector)
     {
-        // A question's file is kept as it is, so there's nothing to compare.
+        // The file is kept whole, so Content is empty: the check for lost words has nothing to find.
         var text = LimitedReader.ReadText(bytes, collector);
         var source = new SourceText(1, text) { Location = name, Content = "", IsMarkdown = true };
-        collector.Take(1, name, () => ReadQuestion(name, text, keep), [source]);
+        collector.Take(1, name, () => ReadQuestion(name, text, importPicture), [source]);
     }
 
     // Site generators use front matter too, but theirs has no kind.
@@ -81,7 +83,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         {
             list.Read();
         }
-        else if (isOwn || FrontMatter.Split(text).Keys?.Get("id").Length > 0)
+        else if (isOwn || HasId(text))
         {
             collector.Take(1, "", () => ReadQuestion("the file", text, _ => null), source: []);
         }
@@ -97,9 +99,12 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         }
     }
 
-    private static Item ReadQuestion(string name, string source, Func<string, string?> keep)
+    private static bool HasId(string text) => FrontMatter.Split(text).Keys?.Get("id").Length > 0;
+
+    /// <summary>Wraps a question file in an item. Only its File is written, but an item needs a prompt.</summary>
+    private static Item ReadQuestion(string name, string source, Func<string, string?> importPicture)
     {
-        var text = PictureLinks.Replace(source, address => keep(address) ?? address).TrimStart();
+        var text = PictureLinks.Replace(source, address => importPicture(address) ?? address).TrimStart();
         if (text.Split('\n', 2) is not [var first, var rest] || first.TrimEnd() != "---")
         {
             throw new UnreadableException($"No question was found in {name}: its first line must be ---.");

@@ -25,7 +25,8 @@ internal sealed partial class Lexer(string source, Extent within)
         while (_position < within.End)
         {
             var start = _position;
-            _position = within.End - source.AsSpan(_position..within.End).TrimStart(" \t\f").Length;
+            var afterIndentation = source.AsSpan(_position..within.End).TrimStart(" \t\f");
+            _position = within.End - afterIndentation.Length;
             if (_position < within.End && source[_position] is not ('#' or '\n'))
             {
                 _tokens.AddRange(_indentation.Enter(source[start.._position], new(start, _position, _line)));

@@ -36,7 +36,7 @@ internal sealed record Member(Expression Target, string Name) : Expression;
 
 internal sealed record Subscript(Expression Target, Expression Key) : Expression;
 
-/// <summary>A function call. Keyword arguments come last.</summary>
+/// <summary>A function call. <c>Keywords</c> holds the names of the last <c>Arguments</c>, in order.</summary>
 internal sealed record Call(Expression Function, List<Expression> Arguments, List<string> Keywords) : Expression
 {
     public bool IsDecorator { get; init; }
@@ -82,7 +82,7 @@ internal enum ParameterKind
     Keywords,
 }
 
-/// <summary>The binary operators. Comparisons must come last.</summary>
+/// <summary>The binary operators. Their order must match the Symbols and Methods arrays in Operators.</summary>
 internal enum Operator
 {
     Add,

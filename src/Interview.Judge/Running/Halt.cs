@@ -12,6 +12,8 @@ internal enum Halt
 
     /// <summary>The thread can't take the step yet, and its effects are discarded.</summary>
     Blocked,
+
+    /// <summary>A crash simulated with <c>crash()</c>. It ends the thread, but isn't a failure.</summary>
     Crashed,
 
     /// <summary>An assert failed, or an exception wasn't caught.</summary>
@@ -33,7 +35,7 @@ internal sealed class PythonException(Value error) : Exception
     public Value Error => error;
 }
 
-/// <summary>The thread halted in Python that built-in code had called.</summary>
+/// <summary>Unwinds built-in C# code when the thread halts inside a Python function that it called.</summary>
 internal sealed class HaltedException() : Exception("The thread has halted.");
 
 /// <summary>The program violated an assumption under which steps were merged, so the search starts over.</summary>

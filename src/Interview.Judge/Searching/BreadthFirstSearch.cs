@@ -29,7 +29,9 @@ internal sealed class BreadthFirstSearch
 
     public StateGraph Graph { get; }
 
-    /// <summary>Whether the first deadlock ends the search, because no run is broken.</summary>
+    /// <summary>
+    /// Whether to stop at the first deadlock. Set when an earlier pass found a stuck run, but no broken one.
+    /// </summary>
     public bool StopsAtDeadlock { get; init; }
 
     /// <summary>The state that was expanded last.</summary>
@@ -71,7 +73,8 @@ internal sealed class BreadthFirstSearch
             return null;
         }
 
-        var canAlwaysFinish = !Graph.FindFinishing(Delay.Timeout).Contains(false);
+        var canFinishByState = Graph.FindFinishing(maxDelay: Delay.Timeout);
+        var canAlwaysFinish = !canFinishByState.Contains(false);
         return canAlwaysFinish ? null : StrongComponents.FindFirstTrapped(Graph);
     }
 
@@ -90,6 +93,8 @@ internal sealed class BreadthFirstSearch
             var target = halt == Halt.Finished ? StateGraph.Finished : AddState(state, transition);
             Graph.AddEdge(state, target, _scheduler.Delay, _scheduler.DelayLine);
             HasLongDelay |= _scheduler.Delay == Delay.Long;
+
+            // Waiting a minute or more isn't progress: a state with only such transitions counts as a deadlock.
             canProceed |= _scheduler.Delay != Delay.Long;
             ReachedLimit = FindReachedLimit();
             if (ReachedLimit is not null)

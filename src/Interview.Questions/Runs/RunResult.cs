@@ -39,7 +39,8 @@ internal sealed partial record RunResult(RunSetup Setup, ImmutableArray<(string 
             return null;
         }
 
-        RequireOutput(template, string.Concat(PlaceholderRegex().Matches(template)));
+        var placeholders = PlaceholderRegex().Matches(template).Select(match => match.Value);
+        RequireOutput(template, formulas: string.Concat(placeholders));
         return PlaceholderRegex().Replace(template, match =>
         {
             var formula = match.Value[1..^1];

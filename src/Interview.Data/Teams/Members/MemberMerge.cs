@@ -35,6 +35,8 @@ internal static class MemberMerge
         await ReplaceUserId(db.CandidateInterviews, nameof(CandidateInterviewRow.InterviewerId));
         await db.QuestionSets.Where(row => row.ChangedBy == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ChangedBy, to));
+
+        // Where the target account has its own row for the same thing, the other row keeps the old ID.
         await ReplaceUserId(
             db.ApiAnswers.Where(row => !db.ApiAnswers.Any(own => own.By == to && own.RequestHash == row.RequestHash)),
             nameof(ApiAnswerRow.By));
@@ -84,6 +86,8 @@ internal static class MemberMerge
         }
 
         var role = both.Max(row => row.Role);
+
+        // Only viewers are limited to a list of assessments. For other roles, the list is ignored.
         var assessmentsJson = role == TeamRole.Viewer ? CombineVisibleAssessments(both) : ViewerAccess.EmptyJson;
         await members.Where(row => row.UserId == to).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Role, role)

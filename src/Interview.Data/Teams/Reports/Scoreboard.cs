@@ -21,6 +21,8 @@ internal sealed class Scoreboard
     private readonly bool _isBlindGrader;
     private readonly TimeSpan _limit;
     private readonly CohortView _view;
+
+    /// <summary>The candidates for whom the reader, as an interviewer, has yet to submit a scorecard.</summary>
     private readonly HashSet<Guid> _unscored;
 
     private Scoreboard(TeamContext reader, bool isBlindGrader, int minutes, Cohort cohort, HashSet<Guid> unscored)

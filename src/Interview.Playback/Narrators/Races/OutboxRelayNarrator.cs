@@ -9,6 +9,7 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
     /// <summary>When polling, each transaction is a client, and the relay is the last one.</summary>
     protected override int ClientCount => IsPolling ? EventCount + 1 : EventCount;
 
+    /// <summary>A broken promise shows the first failure that applies, so the last one is the default.</summary>
     protected override string Declarations => $"""
         queue outbox = {(IsPolling ? 0 : EventCount)}
         promise published = {EventCount}{(IsPolling ? "" : " and reordered = 0")}
@@ -19,6 +20,7 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
         success "{SuccessText}."
         """;
 
+    /// <summary>These steps differ from those of the scenario's model, so its runs can't be replayed.</summary>
     protected override bool MatchesModel => false;
 
     protected override double? Interleavings => GetFact(IsPolling ? "commit-orders" : "orders");
@@ -61,6 +63,8 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
         }
 
         var claim = $"begin read-committed; claim {(HasSetting("relay", "shared") ? 1 : EventCount)}";
+
+        // Quoted text replaces a statement's description on its card, so "" leaves the commit without one.
         const string Finish = "publish; delete; commit \"\"";
         return client == 0 && HasSetting("crash") ? [claim, "publish; restart", claim, Finish] : [claim, Finish];
     }
@@ -81,6 +85,7 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
     /// <summary>The relay polls once at any time, and again after every commit.</summary>
     private string[] ListPolls()
     {
+        // A leading * highlights the statement on its card.
         var poll = HasSetting("relay", "by-number") ? "poll by id" : $"*poll by {Settings.Text("relay")}";
         var waits = Enumerable.Range(0, EventCount).Select(client => $"after {RaceSelection.GetLetter(client)}; ");
         var pollAnyTime = $"{poll}; publish";

@@ -29,6 +29,7 @@ internal sealed class PaxosTrace
             return story.RunDuel();
         }
 
+        // The run starts midway: proposer 1's round 1 is still in flight, and proposer 2 overtakes it with round 2.
         story.RunBothPhases(story._node.SecondProposer);
         story.FinishRoundOne();
         return story.End();

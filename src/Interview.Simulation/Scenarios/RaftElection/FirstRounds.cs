@@ -6,9 +6,10 @@ namespace Interview.Simulation.Scenarios.RaftElection;
 
 /// <summary>The probability that an election's first round has no winner, over all timeout orders.</summary>
 /// <remarks>
-/// A server that times out within one delay of the first also becomes a candidate and votes for itself. All others vote
-/// for the first candidate whose log they accept. Viewed from the end of the window, "j others within d of the earliest
-/// of n" is as likely as "j of n within d", which is binomial. The case j = n - 1 includes j = n.
+/// A server that times out within one delay d of the first also becomes a candidate and votes for itself. All others
+/// vote for the first candidate whose log they accept. All gaps between n uniform timeouts are distributed alike, so
+/// "j others within d of the earliest" is as likely as "j of n within d of the window's start", which is binomial.
+/// There are only n - 1 others, so that case also gets the probability of j = n.
 /// </remarks>
 internal sealed class FirstRounds(RaftElectionModel model)
 {

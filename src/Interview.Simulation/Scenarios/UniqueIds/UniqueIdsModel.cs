@@ -119,9 +119,14 @@ internal sealed class UniqueIdsModel
     private static FactValue ToFactValue(double number)
     {
         var power = number > 0 ? (int)Math.Floor(Math.Log10(number)) : 0;
-        return power < SmallestPowerWrittenOut
-            ? new WordValue(InPowersOfTen(number))
-            : Number.ToFactValue(number, Math.Max(4, 2 - power));
+        if (power < SmallestPowerWrittenOut)
+        {
+            return new WordValue(InPowersOfTen(number));
+        }
+
+        const int MinDecimals = 4;
+        var decimalsForThreeDigits = 2 - power;
+        return Number.ToFactValue(number, Math.Max(MinDecimals, decimalsForThreeDigits));
     }
 
     private static string InPowersOfTen(double number)
@@ -156,6 +161,7 @@ internal sealed class UniqueIdsModel
     }
 
     /// <summary>Counts out-of-order IDs: all but the first in each block, except a round's highest block.</summary>
+    /// <remarks>In a round, each server uses up one block. In a turn, each server creates one ID.</remarks>
     private int OutOfOrderInBlocks()
     {
         var (fullRounds, idsInLastRound) = Math.DivRem(Ids, Servers * Block);

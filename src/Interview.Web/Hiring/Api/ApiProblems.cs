@@ -27,6 +27,7 @@ internal static class ApiProblems
     public static void AddDefaultDetail(ProblemDetailsContext context) =>
         context.ProblemDetails.Detail ??= context.ProblemDetails.Status switch
         {
+            // A GET has no body, and limit is the only query parameter that can fail to bind.
             StatusCodes.Status400BadRequest when HttpMethods.IsGet(context.HttpContext.Request.Method) =>
                 "Send limit once, as a whole number from 1 to 100.",
             StatusCodes.Status400BadRequest =>

@@ -14,7 +14,7 @@ namespace Interview.Web.Hiring.Inviting;
 internal sealed class InvitationSender(
     EmailOutbox outbox,
     SiteUrl site,
-    IdempotentInvitations repeatable,
+    IdempotentInvitations invitations,
     InvitationCopies copies,
     Candidates candidates,
     QuestionSets sets,
@@ -54,7 +54,7 @@ internal sealed class InvitationSender(
         Guid user, Organization team, Assessment assessment, InvitationRequest inviting, HttpRequest request)
     {
         var offer = await LoadOffer(user, team, assessment);
-        var answer = await repeatable.Invite(user, team.Id, assessment.Id, WithEmailBuilder(inviting, offer, request));
+        var answer = await invitations.Invite(user, team.Id, assessment.Id, WithEmailBuilder(inviting, offer, request));
         outbox.Signal();
         return answer;
     }
@@ -69,7 +69,7 @@ internal sealed class InvitationSender(
         HttpRequest request)
     {
         var offer = CreateOffer(team, first.Terms, kinds);
-        var answer = await repeatable.InviteFirst(user, team.Id, first, WithEmailBuilder(inviting, offer, request));
+        var answer = await invitations.InviteFirst(user, team.Id, first, WithEmailBuilder(inviting, offer, request));
         outbox.Signal();
         return answer;
     }

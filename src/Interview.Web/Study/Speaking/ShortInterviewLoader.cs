@@ -37,13 +37,14 @@ internal sealed class ShortInterviewLoader(
         };
 
         // The curveball is picked last, because the learner's plan can change until then.
-        if (state is { Step: ShortInterviewStep.Summary, Saved: { FinishedOn: null, Curveball: null } })
+        if (IsOutOfQuestions(state) && saved.Curveball is null)
         {
             var seen = history.Select(item => item.Curveball).OfType<SeenCurveball>().ToList();
             state = state with { Curveball = await picker.Pick(guide, day!, seen) };
         }
 
-        if (state is { Step: ShortInterviewStep.Summary, Saved.FinishedOn: null })
+        // A curveball that was just picked adds questions, so check again.
+        if (IsOutOfQuestions(state))
         {
             await Finish(day!, saved);
         }
@@ -61,6 +62,10 @@ internal sealed class ShortInterviewLoader(
         return latest.FinishedOn < today ? new ShortInterview(topic, latest.Number + 1) : latest;
     }
 
+    private static bool IsOutOfQuestions(ShortInterviewState state) =>
+        state.Step == ShortInterviewStep.Summary && state.Saved.FinishedOn is null;
+
+    /// <summary>For sorting: 0 if never answered, or else 1 plus the answers that moved the schedule.</summary>
     private static int CountAnswers(DailyPlan? day, Question question) =>
         day?.Learner.Answers.Questions.GetValueOrDefault(question.Id) is { } history ? history.Reviews + 1 : 0;
 
