@@ -50,7 +50,7 @@ public sealed class PrompterTests
             "New links: 60 to 400 a second.", AnswerGuidance.Find(Round)!.Answer, StringComparison.Ordinal);
 
         MarkMet("1.0");
-        Assert.StartsWith("How did you get to that length?", Next.Words, StringComparison.Ordinal);
+        Assert.StartsWith("How long does a code need to be?", Next.Words, StringComparison.Ordinal);
 
         _minute = 10;
         Assert.Equal("Ten minutes. I'd like to see a drawing now.", Next.Words);

@@ -46,7 +46,7 @@ public sealed class WhiteboardTests(Chromium chromium, AppProcess app) : Browser
     public async Task A_starter_grows_by_key_is_tidied_up_and_comes_back_after_all_was_deleted()
     {
         var room = await RoomPage.Enter(Page);
-        await room.Button("Start with client, service, and database").ClickAsync();
+        await room.Button("Start with a basic design").ClickAsync();
         await Page.Keyboard.PressAsync("Control+ArrowRight");
         await Page.Keyboard.TypeAsync("Clicks\nss");
         await Expect(Shape("b3>b5")).ToHaveAttributeAsync("aria-label", "Arrow from Service to Clicks");

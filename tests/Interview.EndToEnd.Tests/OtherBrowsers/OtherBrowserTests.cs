@@ -142,7 +142,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await EnterRoom();
         await browser.Click("voice-recorder button", "Record");
         await browser.Until("document.querySelector('voice-recorder[data-recording]')");
-        await browser.Click("white-board .blank button", "Start with client, service, and database");
+        await browser.Click("white-board .blank button", "Start with a basic design");
         await browser.Until("document.querySelector('.board saved-draft').textContent === 'Saved'");
         await browser.Until("document.querySelector('voice-recorder .time').textContent >= '0:03'");
         await browser.Click("button", "On to sizing");

@@ -35,7 +35,7 @@ export class Toolbar {
   #selection = bar("of-selection", "Selection", ...buttons(shapes), ...buttons(selected));
   #blank = element("div", { class: "blank" },
     element("p", {}, `${matchMedia("(pointer: coarse)").matches ? "Double-tap" : "Double-click"} to add a box`),
-    button(["starter", "Start with client, service, and database"]));
+    button(["starter", "Start with a basic design"]));
   bars = element("div", { class: "bars" }, this.#blank, this.#selection,
     bar("of-drawing", "Tools", ...buttons(tools), this.#menu), bar("of-all", "Drawing", ...buttons(whole)));
 
