@@ -49,7 +49,11 @@ public sealed record Estimate
             var spread = Z * Z / Trials;
             var center = (Share + (spread / 2)) / (1 + spread);
             var halfWidth = Math.Sqrt((Share * (1 - Share) * spread) + (spread * spread / 4)) / (1 + spread);
-            return new Interval(Hits == 0 ? 0 : center - halfWidth, Hits == Trials ? 1 : center + halfWidth);
+
+            // With no hits, or only hits, rounding would put that bound slightly off 0 or 1.
+            var low = Hits == 0 ? 0 : center - halfWidth;
+            var high = Hits == Trials ? 1 : center + halfWidth;
+            return new Interval(low, high);
         }
     }
 
