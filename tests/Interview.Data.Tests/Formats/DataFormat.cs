@@ -20,6 +20,9 @@ public sealed record DataFormat(string Name)
             .Order(StringComparer.Ordinal),
     ];
 
+    /// <summary>The oldest format, which goes through every upgrade, or all formats in a full sweep.</summary>
+    public static TheoryData<string> Sample => [.. Sweep.Sample(Names.Select(row => row.Data))];
+
     public string File => Path.Combine(Folder, $"{Name}.sqlite");
 
     public Shown Shown => Shown.Read(Path.Combine(Folder, $"{Name}.json"));

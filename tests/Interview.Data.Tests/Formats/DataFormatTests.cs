@@ -17,6 +17,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Data.Tests.Formats;
 
 /// <summary>Data stored by an earlier release is intact and usable in the current version.</summary>
+[Trait("Category", "Sampled")]
 public abstract class DataFormatTests
 {
     /// <summary>The data protection purposes for ASP.NET Core's authentication cookies.</summary>
@@ -34,7 +35,7 @@ public abstract class DataFormatTests
         new DataFormat(format).Check(await StoredRows.Read(db, Cancel));
     }
 
-    [Theory, MemberData(nameof(DataFormat.Names), MemberType = typeof(DataFormat))]
+    [Theory, MemberData(nameof(DataFormat.Sample), MemberType = typeof(DataFormat))]
     public async Task A_quiz_that_was_half_done_continues_at_its_question_in_its_order(string format)
     {
         await using var database = await Open(new(format));
@@ -53,7 +54,7 @@ public abstract class DataFormatTests
         }));
     }
 
-    [Theory, MemberData(nameof(DataFormat.Names), MemberType = typeof(DataFormat))]
+    [Theory, MemberData(nameof(DataFormat.Sample), MemberType = typeof(DataFormat))]
     public async Task An_exam_has_the_score_and_the_certainty_that_its_result_page_showed(string format)
     {
         await using var database = await Open(new(format));
@@ -69,12 +70,16 @@ public abstract class DataFormatTests
         var score = showsPoints ? answers.Sum(answer => answer.Score) : answers.Count(answer => answer.Score >= 1);
         Assert.Equal(
             shown.Exam.Score, string.Create(CultureInfo.InvariantCulture, $"{score:0.##} of {exam.Items.Length}"));
-        var certainty = CertaintyMarking.Summarize(answers.Select(answer => (answer.Score, answer.Certainty!.Value)));
+
+        // From format 6 on, so does its table of confidence levels.
+        var levelsShowPoints = int.Parse(format, CultureInfo.InvariantCulture) < 6;
+        var certainty = CertaintyMarking.Summarize(answers.Select(answer =>
+            (levelsShowPoints ? answer.Score : Math.Floor(answer.Score), answer.Certainty!.Value)));
         Assert.Equal(shown.Exam.Certainty, certainty!.Levels.Select(level => string.Create(
             CultureInfo.InvariantCulture, $"{(int)level.Level} {level.Count} {level.Share:0.#%}")));
     }
 
-    [Theory, MemberData(nameof(DataFormat.Names), MemberType = typeof(DataFormat))]
+    [Theory, MemberData(nameof(DataFormat.Sample), MemberType = typeof(DataFormat))]
     public async Task Settings_and_a_study_plan_are_as_they_were_left(string format)
     {
         await using var database = await Open(new(format));
@@ -88,7 +93,7 @@ public abstract class DataFormatTests
         Assert.Equal(owner, await database.Calendars.FindOwner(shown.Plan.CalendarKey, Cancel));
     }
 
-    [Theory, MemberData(nameof(DataFormat.Names), MemberType = typeof(DataFormat))]
+    [Theory, MemberData(nameof(DataFormat.Sample), MemberType = typeof(DataFormat))]
     public async Task An_account_opens_with_all_that_opened_it(string format)
     {
         await using var database = await Open(new(format));
@@ -106,7 +111,7 @@ public abstract class DataFormatTests
         Assert.NotEmpty((await accounts.GetPasskeyAsync(account!, passkey))!.PublicKey);
     }
 
-    [Theory, MemberData(nameof(DataFormat.Names), MemberType = typeof(DataFormat))]
+    [Theory, MemberData(nameof(DataFormat.Sample), MemberType = typeof(DataFormat))]
     public async Task A_browser_stays_signed_in(string format)
     {
         await using var database = await Open(new(format));

@@ -15,7 +15,10 @@ namespace Interview.Data.Tests.Startup;
 public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 {
     /// <summary>The last migration of the last release.</summary>
-    private const string Released = "Format5";
+    private const string Released = "Format6";
+
+    /// <summary>A migration that has a successor, even right after a release.</summary>
+    private const string Outdated = "Format5";
 
     /// <summary>
     /// Migrations that drop what the last release no longer uses, each with a comment that says since when.
@@ -57,10 +60,10 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
         await Start(options);
 
         var backup = Assert.Single(_folder.GetFiles("before-upgrade-*.db")).FullName;
-        Assert.Matches($"^Database upgraded from {Released} to [A-Za-z0-9]+[.] ", Assert.Single(_log.All));
+        Assert.Matches($"^Database upgraded from {Outdated} to [A-Za-z0-9]+[.] ", Assert.Single(_log.All));
         Assert.Contains(backup, _log.All[0], StringComparison.Ordinal);
         Assert.EndsWith(
-            Released,
+            Outdated,
             await LastMigration(options with { ConnectionString = FileAt(backup) }),
             StringComparison.Ordinal);
     }
@@ -100,7 +103,7 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
         var refusal = await Assert.ThrowsAsync<DatabaseUnavailableException>(() => Start(options));
 
         Assert.Contains("Database:BackupFolder", refusal.Message, StringComparison.Ordinal);
-        Assert.EndsWith(Released, await LastMigration(options), StringComparison.Ordinal);
+        Assert.EndsWith(Outdated, await LastMigration(options), StringComparison.Ordinal);
         await Start(options with { BackupFolder = "none" });
         Assert.Contains("without a backup", Assert.Single(_log.All), StringComparison.Ordinal);
     }
@@ -112,7 +115,7 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
         {
             BackupFolder = _folder.FullName,
         };
-        await With(options, db => db.GetService<IMigrator>().MigrateAsync(Released, Cancel));
+        await With(options, db => db.GetService<IMigrator>().MigrateAsync(Outdated, Cancel));
         await using var source = NpgsqlDataSource.Create(options.ConnectionString);
         await using var report = await source.OpenConnectionAsync(Cancel);
         await using var slow = await report.BeginTransactionAsync(Cancel);

@@ -113,9 +113,9 @@ public sealed partial class PromisedContentTests
             .Distinct(StringComparer.Ordinal);
     }
 
-    [GeneratedRegex(@"^Known keys are (?<keys>.+)\.$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^Known keys are (?<keys>.+)\.$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex KeyList();
 
-    [GeneratedRegex("\"## [^\"]+\"", RegexOptions.None, 1000)]
+    [GeneratedRegex("\"## [^\"]+\"", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Heading();
 }

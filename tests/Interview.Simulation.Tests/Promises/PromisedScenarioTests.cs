@@ -23,23 +23,31 @@ public sealed class PromisedScenarioTests
         $"{scenario.Id} version {scenario.Version}",
         $"{scenario.Id} default {Settings.Read(scenario, "").Settings.Query}",
         $"{scenario.Id} run {RunLink.Write(Ran.Scenario(scenario).Id)}",
-        .. scenario.Parameters.Select(parameter => $"{scenario.Id} setting {parameter.Name}={Values(parameter)}"),
+        .. scenario.Parameters.Select(parameter =>
+            $"{scenario.Id} setting {parameter.Name}={Values(scenario, parameter)}"),
         .. scenario.Predictions.Select(asked =>
             $"{scenario.Id} prediction {asked.Fact}{(asked.Choices.IsEmpty ? "" : $"={Joined(asked.Choices)}")}"),
         .. scenario.Facts.Select(fact => $"{scenario.Id} fact {fact.Name}"),
         .. scenario.Invariants.Select(invariant => $"{scenario.Id} invariant {invariant.Name}"),
     ];
 
-    private static string Values(Parameter parameter) => parameter switch
+    private static string Values(IScenario scenario, Parameter parameter) => parameter switch
     {
         // This parameter can reach its maximum only if the one that bounds it is as large.
-        WholeNumber { AtMost: { } other } whole => $"{whole.Min}..{whole.Max} with {other}={whole.Max}",
+        WholeNumber { AtMost: { } other } whole =>
+            $"{whole.Min}..{whole.Max} with {RaiseBound(scenario, other, whole.Max)}",
         WholeNumber whole => $"{whole.Min}..{whole.Max}",
         DecimalNumber number => string.Create(
             CultureInfo.InvariantCulture, $"{number.Min:0.############}..{number.Max:0.############}"),
         OneOf one => Joined(one.Values),
         _ => $"{Switch.Off}|{Switch.On}",
     };
+
+    /// <summary>The query that raises a bound, and the one that bounds it in turn.</summary>
+    private static string RaiseBound(IScenario scenario, string name, long value) =>
+        scenario.Parameters.Single(parameter => parameter.Name == name) is WholeNumber { AtMost: { } next }
+            ? $"{name}={value}&{RaiseBound(scenario, next, value)}"
+            : $"{name}={value}";
 
     private static string Joined(IEnumerable<string> values) => string.Join('|', values);
 

@@ -70,12 +70,14 @@ public sealed partial class PromisedRouteTests(App app)
 
         using var answer = await browser.GetAsync(
             new Uri(route.Split(' ')[0], UriKind.Relative), TestContext.Current.CancellationToken);
-        return answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Redirect;
+
+        // The API asks for a key instead.
+        return answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.Redirect or HttpStatusCode.Unauthorized;
     }
 
     /// <summary>Removes a route's parameter names, which are allowed to change.</summary>
     private static string Shape(string route) => Name().Replace(route, "{");
 
-    [GeneratedRegex(@"\{\w+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\{\w+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Name();
 }

@@ -189,59 +189,5 @@ namespace Interview.Data.Migrations.PostgreSql
                 table: "short_interviews",
                 columns: new[] { "user_id", "topic", "number" });
         }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropTable(
-                name: "candidate_links");
-
-            migrationBuilder.DropTable(
-                name: "database_origins");
-
-            migrationBuilder.DropTable(
-                name: "deletions");
-
-            migrationBuilder.DropTable(
-                name: "interview_boards");
-
-            migrationBuilder.DropTable(
-                name: "panel_members");
-
-            migrationBuilder.DropTable(
-                name: "short_interviews");
-
-            migrationBuilder.DropColumn(
-                name: "compensated_outages",
-                table: "sessions");
-
-            migrationBuilder.DropColumn(
-                name: "amended_at",
-                table: "scorecards");
-
-            migrationBuilder.DropColumn(
-                name: "amendment_count",
-                table: "scorecards");
-
-            migrationBuilder.DropColumn(
-                name: "first_recommendation",
-                table: "scorecards");
-
-            migrationBuilder.DropColumn(
-                name: "canceled_at",
-                table: "live_interviews");
-
-            migrationBuilder.DropColumn(
-                name: "created_by",
-                table: "live_interviews");
-
-            migrationBuilder.DropColumn(
-                name: "ended_at",
-                table: "live_interviews");
-
-            migrationBuilder.DropColumn(
-                name: "shows_board",
-                table: "live_interviews");
-        }
     }
 }
