@@ -32,7 +32,7 @@ internal static class PartnerSearchEndpoints
 
     /// <summary>Saves the hours, then acts on the button's value: look, stop, or an offer's key.</summary>
     private static async Task<IResult> SaveAvailability(
-        [FromForm] string[]? hours,
+        [FromForm] FormValue[] hours,
         [FromForm] string? zone,
         [FromForm] string? act,
         PartnerProfiles profiles,
@@ -44,7 +44,8 @@ internal static class PartnerSearchEndpoints
             return TypedResults.LocalRedirect(HomeUrl);
         }
 
-        var outcome = await profiles.SetAvailability(user, [.. MarkedHours.Parse(hours ?? [])], zone ?? "");
+        var marked = MarkedHours.Parse(hours.Select(hour => hour.Text));
+        var outcome = await profiles.SetAvailability(user, [.. marked], zone ?? "");
         if (outcome != MatchOutcome.Succeeded)
         {
             return TypedResults.LocalRedirect(MatchRefusals.AddToUrl(HomeUrl, outcome));
