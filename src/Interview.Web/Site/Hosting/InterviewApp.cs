@@ -53,7 +53,7 @@ internal static class InterviewApp
             .AddVisitors()
             .AddDrafts()
             .AddAccounts(builder.Configuration, builder.Environment)
-            .AddCircuitLimits()
+            .AddSingleton<CircuitLimitMiddleware>()
             .AddFeatures(builder.Configuration)
             .AddHostedService<WarmupService>()
             .AddAntiforgery(antiforgery =>
@@ -96,7 +96,7 @@ internal static class InterviewApp
         app.UseMiddleware<VersionedAssetMiddleware>();
         UseCircuits(app);
         UseVisitors(app);
-        app.UseRateLimiter();
+        app.UseMiddleware<CircuitLimitMiddleware>();
         app.UseMiddleware<ScenarioThrottlingMiddleware>();
         app.UseMiddleware<TimeZoneMiddleware>();
         app.UseMiddleware<AccessLogMiddleware>();
