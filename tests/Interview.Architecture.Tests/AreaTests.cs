@@ -48,6 +48,6 @@ public class AreaTests
         return new Regex(
             $@"\bWeb\.{area}\b|(?<![\w.]){area}\.({string.Join('|', members)})\b",
             RegexOptions.ExplicitCapture,
-            TimeSpan.FromSeconds(10));
+            Regex.InfiniteMatchTimeout);
     }
 }

@@ -25,6 +25,7 @@ public class ContentTests
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public void The_content_has_no_fault_and_the_simulator_confirms_every_claim() =>
         Repository.AssertNone(AnswerProof.Lint(Bank).Select(fault => fault.ToString()));
 

@@ -12,6 +12,7 @@ public partial class EventParsingTests
         RemainingUses,
         Repository.Files("src/Interview.Playback", "*.cs").Sum(file => Parsing().Count(File.ReadAllText(file))));
 
-    [GeneratedRegex(@"\.Mentions\(|\.Numbers\b|\.Text\.(?:Split|Contains|StartsWith|EndsWith)\(", default, 5000)]
+    [GeneratedRegex(
+        @"\.Mentions\(|\.Numbers\b|\.Text\.(?:Split|Contains|StartsWith|EndsWith)\(", default, Timeout.Infinite)]
     private static partial Regex Parsing();
 }

@@ -12,6 +12,7 @@ public partial class InvitationWriterTests
         where Write().IsMatch(File.ReadAllText(file))
         select $"{Repository.Relative(file)}: use InvitationStore");
 
-    [GeneratedRegex(@"[dD]b\.Candidates\s*\.(?:Add|Attach|Update|Remove)|(?:UPDATE|INTO) candidates", default, 5000)]
+    [GeneratedRegex(
+        @"[dD]b\.Candidates\s*\.(?:Add|Attach|Update|Remove)|(?:UPDATE|INTO) candidates", default, Timeout.Infinite)]
     private static partial Regex Write();
 }

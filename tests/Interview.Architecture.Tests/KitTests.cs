@@ -17,7 +17,7 @@ public class KitTests
     [InlineData("Expander", @"<(details|MudExpansionPanel|MudCollapse)\b")]
     public void A_page_takes_the_piece_of_the_kit_and_builds_none_of_its_own(string piece, string ownMaking)
     {
-        var pattern = new Regex(ownMaking, RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1));
+        var pattern = new Regex(ownMaking, RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout);
         var offences =
             from file in Repository.Files(Web, "*.razor")
             where Repository.Relative(file) != $"{Web}/Shared/Controls/{piece}.razor"

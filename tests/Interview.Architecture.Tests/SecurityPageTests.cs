@@ -32,9 +32,9 @@ public sealed partial class SecurityPageTests
             && test != "No automated test"));
     }
 
-    [GeneratedRegex(@"^\| [0-9]+\.[0-9]", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"^\| [0-9]+\.[0-9]", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex FirstId();
 
-    [GeneratedRegex("[A-Z][A-Za-z]+Tests", RegexOptions.None, 1000)]
+    [GeneratedRegex("[A-Z][A-Za-z]+Tests", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex TestName();
 }

@@ -30,6 +30,7 @@ public class SourceWordingTests
 
     [Fact]
     [Trait("Category", "Sampled")]
+    [Trait("Category", "CI")]
     public void The_source_uses_standard_wording()
     {
         var files = Repository.Files("src", "*.cs").Concat(Repository.Files("src", "*.razor")).ToList();

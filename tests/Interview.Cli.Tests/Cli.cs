@@ -26,7 +26,9 @@ public static class Cli
         finally
         {
             Environment.CurrentDirectory = previousDirectory;
-            SqliteConnection.ClearAllPools(); // A process would close its database files on exit.
+
+            // A process would close its database files on exit. No other test is running that this could disturb.
+            SqliteConnection.ClearAllPools();
         }
     }
 

@@ -7,7 +7,7 @@ namespace Interview.Exchange.Tests;
 /// <summary>Mixes the styles that we read. Each "@" becomes a word that appears nowhere else in the file.</summary>
 public sealed partial class NoLostWordProperties
 {
-    private const int Files = 300;
+    private static int Files => Sweep.Count(300);
 
     private static readonly string[] MarkdownBlocks =
     [
@@ -44,6 +44,7 @@ public sealed partial class NoLostWordProperties
     [InlineData("csv")]
     [InlineData("aiken")]
     [InlineData("gift")]
+    [Trait("Category", "Sampled")]
     public void Every_word_is_in_a_question_or_listed_as_unused(string format)
     {
         var read = 0;

@@ -24,7 +24,7 @@ internal static partial class Bank
     [GeneratedRegex(
         @"^## (?<title>[^\n]*)\n.*?^```python\n(?<code>.*?)^```",
         RegexOptions.Multiline | RegexOptions.Singleline,
-        10_000)]
+        Timeout.Infinite)]
     private static partial Regex Section { get; }
 
     /// <summary>The headings and listings of a file of this project.</summary>

@@ -28,13 +28,14 @@ public sealed partial class FuzzTests
     private static int Seed => int.Parse(Environment.GetEnvironmentVariable("FUZZ_SEED") ?? "1", null);
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Garbled_solutions_get_a_verdict()
     {
         var random = new Random(Seed);
         var programs = Bank.Exercises.Keys
             .SelectMany(name => Bank.Listings($"Styles/{name}.md").Select(each => (name, each.Code))).ToList();
         var verdicts = new HashSet<Verdict>();
-        for (var i = 0; i < 300; i++)
+        for (var i = 0; i < Sweep.Count(300); i++)
         {
             var (name, code) = programs[random.Next(programs.Count)];
             verdicts.Add(Judging.Judge(Garbled(code, random), Bank.Exercises[name].Exercise, Tiny).Verdict);
@@ -44,6 +45,7 @@ public sealed partial class FuzzTests
     }
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Any_characters_get_a_verdict()
     {
         var random = new Random(Seed);
@@ -53,7 +55,7 @@ public sealed partial class FuzzTests
             "f\"", "'''", "lambda ", " for ", "def ", "match ", "case ",
         ];
 
-        Assert.All(Enumerable.Range(0, 300), _ => Assert.NotEqual(
+        Assert.All(Enumerable.Range(0, Sweep.Count(300)), _ => Assert.NotEqual(
             Verdict.Holds,
             Judging.Judge(string.Concat(random.GetItems(pieces, random.Next(1, 12))), limits: Tiny).Verdict));
     }

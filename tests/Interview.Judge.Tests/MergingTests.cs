@@ -19,7 +19,7 @@ public sealed class MergingTests
     ];
 
     public static TheoryData<string> SmallExercises => [.. Sweep.Sample(
-        ["idempotent-consumer", "last-item", "lock-release", "saga", "two-phase-commit", "version-check"])];
+        ["last-item", "idempotent-consumer", "lock-release", "saga", "two-phase-commit", "version-check"])];
 
     [Theory]
     [MemberData(nameof(SmallExercises))]

@@ -55,6 +55,8 @@ public sealed class RunDetailTests
             .MistakeOf(Judge("lock-release", SharedToken), TestContext.Current.CancellationToken));
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public void A_deadlock_between_other_methods_is_not_named()
     {
         var exercise = Bank.Exercises["transfer"];

@@ -19,6 +19,7 @@ public sealed class AnswerListenerTests
         select $"{mock.Slug}: {point.Model}");
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void The_model_answers_of_open_questions_have_a_sentence_for_nearly_every_point() =>
         Assert.InRange(MeasureRecall(Bank.Questions), 0.95, 1);
 

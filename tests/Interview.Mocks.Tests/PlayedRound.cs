@@ -151,13 +151,14 @@ internal sealed class PlayedRound
         {
             board["run"] = JsonSerializer.SerializeToNode(fields);
             Write(MockDocument.Board, board.ToJsonString());
-            foreach (var proposal in Round.Design!.Proposals.Where(proposal => proposal.Step == Round.Design.NextStep))
+            var design = Round.Design!;
+            foreach (var proposal in design.Proposals.Where(proposal => proposal.Step == design.NextStep))
             {
                 fields[proposal.Field] = proposal.Value;
                 fields.TryAdd(proposal.Field.Replace("proposed-", "", StringComparison.Ordinal), proposal.Value);
             }
         }
-        while (!Round.Design.IsConfirmed);
+        while (!Round.Design!.IsConfirmed);
     }
 
     /// <summary>Advances the clock and returns the interviewer's messages during that time.</summary>

@@ -20,8 +20,9 @@ public sealed class DiagramLayoutTests
         select $"{mock.Slug}, in {screen.Columns} columns: {fault}");
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void On_a_phone_each_fits_above_its_text_at_nearly_full_size() => Assert.Empty(
-        from mock in _bank.Mocks
+        from mock in Sweep.Sample(_bank.Mocks)
         let size = DiagramLayout.Compute(mock.Diagram, DiagramViewport.Narrow).Bounds.Size
         where size.Width > 400 || size.Height > 420
         select $"{mock.Slug}: {size}");

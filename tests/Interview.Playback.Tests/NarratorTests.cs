@@ -168,18 +168,20 @@ public sealed partial class NarratorTests
         return StagedRun.Build(scenario, Story(scenario.Id), settings, scenario.Run(settings, SituationRunCache.Seed));
     }
 
-    [GeneratedRegex(@"\d[\d,.]*\d|\d", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\d[\d,.]*\d|\d", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Figures();
 
-    [GeneratedRegex(@"^[^\s].{5,}[.?]""?$", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"^[^\s].{5,}[.?]""?$", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Sentence();
 
     [
         GeneratedRegex(
-            @"NaN|∞|[{}]|  |\d\.\d{11}|(?<![\d.,])1 (?:replicas|servers|seconds|requests)\b", RegexOptions.None, 1000),
+            @"NaN|∞|[{}]|  |\d\.\d{11}|(?<![\d.,])1 (?:replicas|servers|seconds|requests)\b",
+            RegexOptions.None,
+            Timeout.Infinite),
     ]
     private static partial Regex Broken();
 
-    [GeneratedRegex(@"""isWrong"":true|""look"":""wrong""|""lost"":", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"""isWrong"":true|""look"":""wrong""|""lost"":", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex DrawnWrong();
 }

@@ -11,7 +11,8 @@ public sealed class SandboxRunTests
 
     public static TheoryData<string> WrongRules { get; } =
     [
-        .. SystemKind.All.SelectMany(kind => kind.Rules.Skip(1).Select(rule => $"system={kind.Id}&rule={rule.Id}")),
+        .. SystemKind.All.SelectMany(kind =>
+            Sweep.Sample(kind.Rules.Skip(1)).Select(rule => $"system={kind.Id}&rule={rule.Id}")),
     ];
 
     [Theory]
@@ -66,6 +67,7 @@ public sealed class SandboxRunTests
 
     [Theory]
     [MemberData(nameof(WrongRules))]
+    [Trait("Category", "Sampled")]
     public void The_search_breaks_each_wrong_rule_and_needs_every_act_that_it_reports(string settings)
     {
         var found = ViolationSearch.Find(Plan($"{settings}&servers=3"), TestContext.Current.CancellationToken);

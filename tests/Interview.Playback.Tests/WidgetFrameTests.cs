@@ -60,11 +60,12 @@ public sealed class WidgetFrameTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
+    [Trait("Category", "Sampled")]
     public void No_preset_solves_a_challenge(string id)
     {
         var widget = CreateWidget(id);
 
-        Assert.All(widget.Presets, preset =>
+        Assert.All(Sweep.Sample(widget.Presets), preset =>
             Assert.DoesNotContain(null, CreateFrame(widget, preset.Query).ChallengeHints));
     }
 

@@ -22,6 +22,7 @@ public sealed class AnyFileProperties
             parts.Item1));
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void No_file_stops_the_bank()
     {
         using var folder = new ContentFolder();
@@ -34,7 +35,7 @@ public sealed class AnyFileProperties
                 .Write("sources.yaml", text)
                 .Load();
             return bank.Faults.All(fault => fault.Line >= 1 && fault.Line <= text.Split('\n').Length);
-        }).Check(Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(500));
+        }).Check(Config.QuickThrowOnFailure.WithReplay(2026, 1).WithMaxTest(Sweep.Count(500)));
     }
 
     [Theory]

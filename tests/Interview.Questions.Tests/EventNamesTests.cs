@@ -77,6 +77,6 @@ public sealed partial class EventNamesTests
         ],
     };
 
-    [GeneratedRegex("`@[^`]+`", RegexOptions.None, 1000)]
+    [GeneratedRegex("`@[^`]+`", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Pointer();
 }

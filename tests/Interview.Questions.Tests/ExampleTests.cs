@@ -48,6 +48,6 @@ public sealed partial class ExampleTests
 
     private static string Own(string file) => File.ReadAllText(Path.Combine(OwnBank.Content, file));
 
-    [GeneratedRegex("^Example: `content/(?<file>.+)`$", RegexOptions.Multiline, 1000)]
+    [GeneratedRegex("^Example: `content/(?<file>.+)`$", RegexOptions.Multiline, Timeout.Infinite)]
     private static partial Regex Example();
 }

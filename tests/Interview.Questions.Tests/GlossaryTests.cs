@@ -77,6 +77,8 @@ public sealed partial class GlossaryTests : IDisposable
 
     /// <summary>Matches the tooltip markup around a glossary term.</summary>
     [GeneratedRegex(
-        "<span class=\"term\">|(?<=<dfn)[^>]+|<span role=\"tooltip\".*?</span></span>", RegexOptions.None, 1000)]
+        "<span class=\"term\">|(?<=<dfn)[^>]+|<span role=\"tooltip\".*?</span></span>",
+        RegexOptions.None,
+        Timeout.Infinite)]
     private static partial Regex Explanation();
 }

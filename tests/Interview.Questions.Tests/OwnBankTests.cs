@@ -9,6 +9,8 @@ using Interview.Questions.Kinds.TrueFalse;
 namespace Interview.Questions.Tests;
 
 /// <summary>Goes through every variant of every question in this repository.</summary>
+[Trait("Category", "Slow")]
+[Trait("Category", "CI")]
 public sealed partial class OwnBankTests
 {
     private static readonly Lazy<List<Question>> Variants = new(() =>
@@ -26,7 +28,6 @@ public sealed partial class OwnBankTests
     }
 
     [Fact]
-    [Trait("Category", "Slow")]
     public void A_drill_names_settings_in_the_words_of_their_story() => Assert.StartsWith(
         "A's pause lasts: ",
         Variants.Value.Single(question => question.Id == "concurrency/break-lease-by-pause").RightAnswer.Plain,
@@ -95,6 +96,6 @@ public sealed partial class OwnBankTests
         @"(?<![\w.,/:^-]|(?i:node|server|client|term|version|shard|replica|step|round|worker|thread|partition|any)\s)"
         + @"1\s+((more|other|new)\s+)?(?!(is|was|has|as|does|plus|minus|less|its|this|\w+ss)\b)[a-z]{2,}s\b",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 10_000)]
+        Timeout.Infinite)]
     private static partial Regex OneWithPlural();
 }

@@ -9,6 +9,8 @@ public sealed class WordingTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public void This_bank_needs_no_advice() => Assert.Empty(Wording.Advice(OwnBank.Content));
 
     [Theory]

@@ -64,6 +64,6 @@ internal static partial class Outline
         "[^"]*"|[\w#-]*\d(?:[\w#-]|[.,:]\d)*%?|\b[B-Z]\b|\b(?:old|new)(?= value)
         """,
         RegexOptions.None,
-        1000)]
+        Timeout.Infinite)]
     private static partial Regex Statement();
 }

@@ -71,12 +71,12 @@ public sealed partial class LibraryTests(EmptyMachine machine)
     private static string PathOf(string page, [CallerFilePath] string thisFile = "") =>
         Path.GetFullPath($"../../../{page}", thisFile);
 
-    [GeneratedRegex(@"^`(?<name>[^`\n]+)`\n\n```\w+\n(?<text>.*?)^```$", Lines, 1000)]
+    [GeneratedRegex(@"^`(?<name>[^`\n]+)`\n\n```\w+\n(?<text>.*?)^```$", Lines, Timeout.Infinite)]
     private static partial Regex Files();
 
-    [GeneratedRegex(@"(?<!\.cs`\n\n)^```csharp\n(?<text>.*?)^```$", Lines, 1000)]
+    [GeneratedRegex(@"(?<!\.cs`\n\n)^```csharp\n(?<text>.*?)^```$", Lines, Timeout.Infinite)]
     private static partial Regex Statements();
 
-    [GeneratedRegex(@"^```text\n(?<text>.*?)^```$", Lines, 1000)]
+    [GeneratedRegex(@"^```text\n(?<text>.*?)^```$", Lines, Timeout.Infinite)]
     private static partial Regex Printed();
 }

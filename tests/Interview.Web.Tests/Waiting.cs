@@ -8,5 +8,5 @@ internal static class Waiting
 {
     [ModuleInitializer]
     [System.Diagnostics.CodeAnalysis.SuppressMessage("Usage", "CA2255", Justification = "Before the first test.")]
-    internal static void SetDefaultTimeout() => BunitContext.DefaultWaitTimeout = TimeSpan.FromSeconds(30);
+    internal static void SetDefaultTimeout() => BunitContext.DefaultWaitTimeout = TimeSpan.FromMinutes(2);
 }

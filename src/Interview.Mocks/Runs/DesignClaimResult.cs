@@ -15,11 +15,11 @@ public sealed record DesignClaimResult(Claim Claim, Settings Design, int Tried, 
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(2);
 
     /// <summary>Looks for a run that breaks a claim.</summary>
-    public static DesignClaimResult Search(Claim claim, Settings design, CancellationToken cancel)
+    public static DesignClaimResult Search(Claim claim, Settings design, TimeProvider time, CancellationToken cancel)
     {
-        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        timeout.CancelAfter(Budget);
-        var found = ClaimSearch.Break(claim, design, Claim.MostRuns, timeout.Token);
+        using var timeout = new CancellationTokenSource(Budget, time);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancel);
+        var found = ClaimSearch.Break(claim, design, Claim.MostRuns, stop.Token);
         return new DesignClaimResult(claim, design, found.Tried, found.IsWhole, found.Counterexample?.Address);
     }
 

@@ -1,12 +1,13 @@
 using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.Internal;
 
 namespace Interview.Web.Shared;
 
 /// <summary>A fixed-window rate limiter for one process. Each key's window starts with its first request.</summary>
 /// <remarks>The limiters in System.Threading.RateLimiting can't refund a permit, which sign-in needs.</remarks>
-internal sealed class KeyedRateLimiter(TimeSpan window, MemoryCacheOptions? cacheOptions = null) : IDisposable
+internal sealed class KeyedRateLimiter(TimeSpan window, TimeProvider? time = null) : IDisposable
 {
-    private readonly MemoryCache _counters = new(cacheOptions ?? new MemoryCacheOptions());
+    private readonly MemoryCache _counters = new(new MemoryCacheOptions { Clock = new CacheClock(time) });
     private readonly Lock _lock = new();
 
     /// <summary>Takes permits for a key. If that would exceed the limit, it takes none and returns false.</summary>
@@ -39,6 +40,11 @@ internal sealed class KeyedRateLimiter(TimeSpan window, MemoryCacheOptions? cach
     }
 
     public void Dispose() => _counters.Dispose();
+
+    private sealed class CacheClock(TimeProvider? time) : ISystemClock
+    {
+        public DateTimeOffset UtcNow => (time ?? TimeProvider.System).GetUtcNow();
+    }
 
     private sealed class Counter
     {

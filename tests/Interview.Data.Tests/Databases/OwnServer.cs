@@ -73,7 +73,6 @@ public sealed class OwnServer : IAsyncDisposable
         _starting.Dispose();
         if (_folder is not null)
         {
-            NpgsqlConnection.ClearAllPools();
             await Crash();
             Directory.Delete(_folder, recursive: true);
         }

@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace Interview.Data.Tests.Databases;
 
 /// <summary>A SQLite database in a folder that doesn't exist yet.</summary>
@@ -25,7 +23,7 @@ public sealed class SqliteDatabase : Database
 
     protected override Task Drop()
     {
-        SqliteConnection.ClearAllPools();
+        SqlitePool.Clear(File);
         _folder.Delete(recursive: true);
         return Task.CompletedTask;
     }
@@ -34,7 +32,7 @@ public sealed class SqliteDatabase : Database
     {
         await using var template = new SqliteDatabase();
         await template.Migrate();
-        SqliteConnection.ClearAllPools(); // the last connection to close moves the log into the file
+        SqlitePool.Clear(template.File); // the last connection to close moves the log into the file
         return await System.IO.File.ReadAllBytesAsync(template.File, CancellationToken.None);
     }
 }

@@ -21,10 +21,10 @@ public abstract class AnswerProjectionTests(Database database)
 
     private static CancellationToken Cancel => Learner.Cancel;
 
-    [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
+    public static TheoryData<int> Seeds => [.. Sweep.Sample([1, 2, 3])];
+
+    [Theory, MemberData(nameof(Seeds))]
+    [Trait("Category", "Sampled")]
     public async Task It_equals_a_full_replay_after_every_change(int seed)
     {
         using var projection = CreateProjection();

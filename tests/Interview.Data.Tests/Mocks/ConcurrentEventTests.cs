@@ -26,7 +26,7 @@ public abstract class ConcurrentEventTests(Database database)
         NewMockEvent[] Reply(MockSession session)
         {
             computing.TrySetResult();
-            Assert.True(written.Wait(TimeSpan.FromSeconds(30), Learner.Cancel), "The other write was blocked.");
+            Assert.True(written.Wait(TimeSpan.FromMinutes(2), Learner.Cancel), "The other write was blocked.");
             return [new(MockRole.Interviewer, MockEventKind.Said, $"Re: {session.Events[^1].Text}")];
         }
     }

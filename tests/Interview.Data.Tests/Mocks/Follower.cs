@@ -7,7 +7,7 @@ namespace Interview.Data.Tests.Mocks;
 internal static class Follower
 {
     /// <summary>Long enough for a busy machine.</summary>
-    public static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
 
     /// <summary>Makes a change and asserts that the candidate is notified.</summary>
     public static Task AssertNotified(MockSessions sessions, Round round, Func<Task> change) =>

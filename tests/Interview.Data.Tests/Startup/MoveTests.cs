@@ -3,7 +3,6 @@ using Interview.Data.Startup;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Sessions;
-using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Startup;
@@ -48,7 +47,7 @@ public sealed class MoveTests(SqliteDatabase database, OwnServer server) : IClas
             await db.Database.ExecuteSqlRawAsync("""DELETE FROM "__EFMigrationsHistory" """, Learner.Cancel);
         }
 
-        SqliteConnection.ClearAllPools();
+        SqlitePool.Clear(source.DescribeLocation());
 
         await Refuses(source, await server.CreateDatabase(), "has the format of another version");
     }

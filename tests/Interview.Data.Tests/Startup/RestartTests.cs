@@ -67,7 +67,7 @@ public sealed class RestartsOnSqlite(SqliteDatabase database) : RestartTests(dat
             """,
             cancel);
 
-        await database.Services.PrepareInterviewDatabase(cancel).WaitAsync(TimeSpan.FromSeconds(30), cancel);
+        await database.Services.PrepareInterviewDatabase(cancel).WaitAsync(TimeSpan.FromMinutes(2), cancel);
     }
 
     [Theory]

@@ -38,6 +38,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task What_a_learner_deleted_stays_deleted_and_the_rest_comes_back()
     {
         var round = await Round.WithPartner(database);
@@ -71,6 +72,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_deletion_that_was_undone_is_not_repeated()
     {
         var round = await Round.WithPartner(database);
@@ -95,6 +97,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_deleted_note_covers_the_visitors_who_had_signed_in_before_but_no_later_one()
     {
         var account = await Team.Account(database);
@@ -115,6 +118,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_team_that_its_members_left_stays_deleted()
     {
         var team = await Team.Create(database);
@@ -135,6 +139,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task Expired_candidates_idle_visitors_estimates_and_announcements_stay_deleted()
     {
         var (team, assessment, _) = await CreateAssessment();
@@ -159,6 +164,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_database_that_was_created_after_the_backup_counts_as_missing()
     {
         await Team.Account(database);

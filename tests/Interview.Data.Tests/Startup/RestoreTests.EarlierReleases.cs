@@ -21,6 +21,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task What_a_release_without_the_deletion_log_deleted_stays_deleted()
     {
         var team = await Team.Create(database);

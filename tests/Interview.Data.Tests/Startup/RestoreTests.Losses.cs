@@ -42,6 +42,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task Lost_invitations_answers_decisions_and_exclusions_are_named_until_a_backup_recovers_them()
     {
         var (team, assessment, question) = await CreateAssessment();
@@ -76,6 +77,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_candidate_who_started_after_the_backup_and_deleted_their_data_stays_anonymous()
     {
         var (team, assessment, _) = await CreateAssessment();
@@ -90,6 +92,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_team_is_told_if_its_losses_are_unknown()
     {
         var empty = await BackUp();
@@ -104,6 +107,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task An_earlier_releases_backup_gets_its_withdrawals_and_only_log_entries_that_it_can_read()
     {
         var (team, assessment, _) = await CreateAssessment();
@@ -120,6 +124,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_backup_of_data_format_5_gets_its_losses_logged()
     {
         var (team, assessment, _) = await CreateAssessment();

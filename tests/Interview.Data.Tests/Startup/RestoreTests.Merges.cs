@@ -29,6 +29,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task Blocks_and_lost_roles_cover_merged_accounts()
     {
         var team = await Team.Create(database);
@@ -56,6 +57,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_merge_that_an_earlier_release_logged_gets_a_warning()
     {
         var kept = await Team.Account(database);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Interview.Data.Accounts;
 using Interview.Data.Operating;
+using Interview.Data.Startup;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Accounts;
@@ -10,7 +11,6 @@ using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Teams;
 using Interview.Mocks.Rounds;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -62,6 +62,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task Blocks_and_deletions_stay_with_their_receipts_even_after_a_second_restore()
     {
         var blocked = await Team.Account(database);
@@ -97,6 +98,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task Replaced_sign_in_methods_and_withdrawn_links_do_not_work_again()
     {
         var round = await Round.Alone(database);
@@ -123,6 +125,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task Rows_that_the_old_database_merely_lacks_come_back()
     {
         var empty = await BackUp();
@@ -137,6 +140,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_team_is_kept_with_a_warning_if_its_new_owner_is_not_in_the_backup()
     {
         var founder = await Team.Account(database);
@@ -157,7 +161,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     public async Task A_deletion_is_reapplied_to_a_backup_of_the_last_release()
     {
         var user = await Team.Account(database);
-        var backup = await BackUpAs("Format5");
+        var backup = await BackUpAs("Format6");
         await database.Data.Delete(user, Cancel);
 
         var result = await Restore(backup);
@@ -257,7 +261,7 @@ public sealed class RestoreOnSqlite() : RestoreTests(new SqliteDatabase())
 {
     protected override Task CloseConnections(DatabaseOptions options)
     {
-        SqliteConnection.ClearAllPools();
+        SqlitePool.Clear(options.DescribeLocation());
         return Task.CompletedTask;
     }
 
@@ -272,7 +276,8 @@ public sealed class RestoreOnPostgreSql(OwnServer server) : RestoreTests(new Pos
 {
     protected override async Task CloseConnections(DatabaseOptions options)
     {
-        NpgsqlConnection.ClearAllPools();
+        await using var pooled = new NpgsqlConnection(PostgreSqlServer.Of(options.ConnectionString).ConnectionString);
+        NpgsqlConnection.ClearPool(pooled);
         var settings = new NpgsqlConnectionStringBuilder(options.ConnectionString);
         await using var source = NpgsqlDataSource.Create($"{options.ConnectionString};Database=postgres");
         await using var command =

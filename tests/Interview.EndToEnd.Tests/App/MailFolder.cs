@@ -44,6 +44,6 @@ internal sealed partial record MailFolder(string Path)
         }
     }
 
-    [GeneratedRegex(@"https?://\S+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"https?://\S+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Address();
 }

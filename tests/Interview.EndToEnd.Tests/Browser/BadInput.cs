@@ -135,6 +135,8 @@ internal sealed partial class BadInput(IPage page)
     }
 
     [GeneratedRegex(
-        "<textarea|<input(?![^>]* type=\"(?:hidden|radio|checkbox|date|number|range|file)\")", RegexOptions.None, 1000)]
+        "<textarea|<input(?![^>]* type=\"(?:hidden|radio|checkbox|date|number|range|file)\")",
+        RegexOptions.None,
+        Timeout.Infinite)]
     private static partial Regex Field();
 }

@@ -7,6 +7,7 @@ namespace Interview.EndToEnd.Tests.Browser;
 public abstract class BrowserTest(Chromium chromium, AppProcess app) : IAsyncLifetime
 {
     private readonly List<Visitor> _visitors = [];
+    private readonly string _earlierLog = app.Log;
 
     /// <summary>The default visitor.</summary>
     protected Visitor Visitor { get; private set; } = null!;
@@ -36,6 +37,7 @@ public abstract class BrowserTest(Chromium chromium, AppProcess app) : IAsyncLif
             await visitor.Context.CloseAsync();
         }
 
+        WriteServerLog();
         GC.SuppressFinalize(this);
         var complaints = _visitors.SelectMany(visitor => visitor.Errors).ToArray();
         Assert.True(complaints.Length == 0, string.Join('\n', complaints));
@@ -49,5 +51,13 @@ public abstract class BrowserTest(Chromium chromium, AppProcess app) : IAsyncLif
         var visitor = await Visitor.Arrive(chromium.Browser, address, HasServiceWorker, IsPhone);
         _visitors.Add(visitor);
         return visitor;
+    }
+
+    /// <summary>Adds what the app logged during the test to its output, which is shown if it fails.</summary>
+    private void WriteServerLog()
+    {
+        var log = app.Log;
+        var wasRestarted = !log.StartsWith(_earlierLog, StringComparison.Ordinal);
+        TestContext.Current.TestOutputHelper?.WriteLine(wasRestarted ? log : log[_earlierLog.Length..]);
     }
 }

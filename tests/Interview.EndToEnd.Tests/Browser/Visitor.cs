@@ -99,6 +99,6 @@ public sealed partial class Visitor
         "net::ERR_|status of (400|429|503)|No interop methods|WebSocket|[Cc]onnection|"
             + "Failed to (fetch|start the circuit)|during negotiation",
         RegexOptions.ExplicitCapture,
-        1000)]
+        Timeout.Infinite)]
     private static partial Regex LostServer();
 }

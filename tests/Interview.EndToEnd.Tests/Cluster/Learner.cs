@@ -98,6 +98,6 @@ internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
         return await _visitor.Load(page.Address.AbsolutePath, stop);
     }
 
-    [GeneratedRegex("Question (?<number>[0-9]+) of", RegexOptions.None, 1000)]
+    [GeneratedRegex("Question (?<number>[0-9]+) of", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Heading { get; }
 }

@@ -43,7 +43,7 @@ internal static class TextFields
         Assert.True(fields.Count > 0, $"{url} has no field. The page is \"{await page.TitleAsync()}\".");
         foreach (var (index, field) in fields.Index())
         {
-            var words = new Regex($" first{index} second{index}$", RegexOptions.None, TimeSpan.FromSeconds(1));
+            var words = new Regex($" first{index} second{index}$", RegexOptions.None, Regex.InfiniteMatchTimeout);
             await Expect(field, $"Field {index} of {url}").ToHaveValueAsync(words);
         }
     }

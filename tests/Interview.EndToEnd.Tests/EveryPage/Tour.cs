@@ -302,6 +302,6 @@ internal sealed partial class Tour(IServiceProvider services)
     private T GetService<T>()
         where T : notnull => services.GetRequiredService<T>();
 
-    [GeneratedRegex("{[^}]*}", RegexOptions.None, 1000)]
+    [GeneratedRegex("{[^}]*}", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Parameter();
 }

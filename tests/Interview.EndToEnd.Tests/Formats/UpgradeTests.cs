@@ -12,6 +12,7 @@ public sealed class UpgradeTests(Chromium chromium, UpgradeTests.UpgradedApp app
     : BrowserTest(chromium, app), IClassFixture<UpgradeTests.UpgradedApp>
 {
     [Fact]
+    [Trait("Category", "CI")]
     public async Task A_learner_signs_in_as_before_and_sees_the_same_scores()
     {
         var shown = Shown.Read($"{UpgradedApp.Format}.json");

@@ -30,6 +30,7 @@ public sealed class AloneTests(Chromium chromium, AppProcess app) : BrowserTest(
     }
 
     [Fact]
+    [Trait("Category", "CI")]
     public async Task A_round_takes_no_mouse_from_the_door_to_the_report()
     {
         var room = new RoomPage(Page);

@@ -66,11 +66,12 @@ public sealed class DrawnDesignTests
         DesignText.Summarize(new SampleBoard(chains).Confirm().Model).Sentence);
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Any_drawing_with_any_groups_gets_a_sentence_and_a_picture()
     {
         string[] names = ["Client", "API", "Worker", "Redis", "MySQL", "Replica", "Kafka", "S3", "CDN", "x"];
         var random = new Random(72);
-        for (var trial = 0; trial < 100; trial++)
+        for (var trial = 0; trial < Sweep.Count(100); trial++)
         {
             var board = new SampleBoard($"{string.Join('>', random.GetItems(names, random.Next(1, 15)))} {Pick()}");
             board.Confirm();

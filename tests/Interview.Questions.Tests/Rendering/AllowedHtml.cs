@@ -48,6 +48,6 @@ public static partial class AllowedHtml
 
     [GeneratedRegex(
         "</?(?<name>[a-z0-9]+)(\\s+(?<key>[a-z-]+)=\"(?<value>[^\"<>]*)\")*\\s*/?>", RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 10_000)]
+        Timeout.Infinite)]
     private static partial Regex Tag();
 }

@@ -22,6 +22,7 @@ public sealed class SerializableTests
         select (string[])[$"begin serializable; compute v = 0; compute w = 0; {first}", second, $"{third}; {end}"];
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Committed_transactions_are_equivalent_to_some_serial_order()
     {
         var programs =
@@ -31,7 +32,7 @@ public sealed class SerializableTests
             select (string[][])[a, b, c];
 
         Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(30).WithReplay(20261120, 1),
+            Config.QuickThrowOnFailure.WithMaxTest(Sweep.Count(30)).WithReplay(20261120, 1),
             Prop.ForAll(programs.ToArbitrary(), threads =>
             {
                 var space = Texts.Schedules(Program(threads));

@@ -32,9 +32,11 @@ internal static partial class SaidNumbers
     ];
 
     [GeneratedRegex(
-        @"(?<![\w.]|[-+] |" + Numbered + ")1 (?!" + Singular + @"\b)[a-z-]+s\b", RegexOptions.IgnoreCase, 1000)]
+        @"(?<![\w.]|[-+] |" + Numbered + ")1 (?!" + Singular + @"\b)[a-z-]+s\b",
+        RegexOptions.IgnoreCase,
+        Timeout.Infinite)]
     private static partial Regex OneOfSeveral();
 
-    [GeneratedRegex(@"(?<![\w.,]|\w-|" + Numbered + @")[0-9]{4,}(?![\w-])", RegexOptions.IgnoreCase, 1000)]
+    [GeneratedRegex(@"(?<![\w.,]|\w-|" + Numbered + @")[0-9]{4,}(?![\w-])", RegexOptions.IgnoreCase, Timeout.Infinite)]
     private static partial Regex Ungrouped();
 }

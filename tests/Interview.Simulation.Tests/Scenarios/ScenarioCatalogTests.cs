@@ -151,6 +151,6 @@ public sealed partial class ScenarioCatalogTests
         return string.Join('&', query.Split('&').Where(pair => !changed.Contains(pair.Split('=')[0])));
     }
 
-    [GeneratedRegex("^[a-z0-9]+(-[a-z0-9]+)*$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("^[a-z0-9]+(-[a-z0-9]+)*$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Slug();
 }

@@ -64,6 +64,8 @@ public sealed class CompanySignInTests : IAsyncDisposable
     [InlineData(400, "application/json", """{"error":"invalid_request"}""")]
     [InlineData(503, "text/html", "<h1>Maintenance</h1>")]
     [InlineData(200, "application/json", "{")]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task A_failed_pushed_authorization_request_leads_back_to_the_sign_in_page(
         int status, string type, string body)
     {
@@ -112,6 +114,8 @@ public sealed class CompanySignInTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task When_enforced_an_older_account_is_signed_out_and_can_connect_with_its_password()
     {
         var cookies = new CookieContainer();
@@ -133,6 +137,8 @@ public sealed class CompanySignInTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task When_enforced_an_older_account_can_be_merged_with_its_password()
     {
         var email = await _app.CreateClient().Register();

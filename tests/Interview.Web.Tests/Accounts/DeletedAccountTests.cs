@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Accounts;
 
 /// <summary>Another node has deleted an account whose cookie this node still trusts.</summary>
-public sealed class DeletedAccountTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class DeletedAccountTests(SmallApp app)
 {
     private const string Token = "__RequestVerificationToken";
 

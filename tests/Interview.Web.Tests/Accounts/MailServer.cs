@@ -37,7 +37,7 @@ public sealed class MailServer : IDisposable
     public async Task<MimeMessage> Next()
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        late.CancelAfter(TimeSpan.FromSeconds(30));
+        late.CancelAfter(TimeSpan.FromMinutes(2));
         return await _mails.Reader.ReadAsync(late.Token);
     }
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Interview.Web.Accounts.Emails;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
 using MimeKit;
@@ -22,12 +23,14 @@ public sealed partial class MailingApp : App
         _server.Dispose();
     }
 
+    protected override bool Starts(Type service) => service == typeof(EmailDeliveryService) || base.Starts(service);
+
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);
         _server.Serve(builder);
     }
 
-    [GeneratedRegex(@"https?://\S+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"https?://\S+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Address();
 }

@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Accounts;
 
-public sealed class PasswordTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class PasswordTests(App app)
 {
     [Theory]
     [InlineData("only small letters and spaces")]

@@ -11,6 +11,8 @@ using Microsoft.IdentityModel.Tokens;
 namespace Interview.Web.Tests.Accounts;
 
 /// <summary>The ways in which identity providers differ, and what operators see when a sign-in fails.</summary>
+[Trait("Category", "Slow")]
+[Trait("Category", "CI")]
 public sealed class ProviderCompatibilityTests : IAsyncDisposable
 {
     private const string Secret = "a+b:c";

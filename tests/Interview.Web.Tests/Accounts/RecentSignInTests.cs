@@ -1,11 +1,8 @@
 using Interview.Web.Tests.Hosting;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.TestHost;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Accounts;
 
-public sealed class RecentSignInTests(RecentSignInTests.LateApp app) : IClassFixture<RecentSignInTests.LateApp>
+public sealed class RecentSignInTests(App app) : IClassFixture<App>
 {
     [Fact]
     public async Task A_browser_that_was_left_alone_asks_who_is_there_before_it_changes_an_account()
@@ -14,7 +11,7 @@ public sealed class RecentSignInTests(RecentSignInTests.LateApp app) : IClassFix
         var email = await browser.Register();
         await browser.Page("/account/password");
 
-        app.Late += TimeSpan.FromMinutes(16);
+        app.Clock.Offset += TimeSpan.FromMinutes(16);
 
         using var change = await browser.GetAsync(
             new Uri("/account/password", UriKind.Relative), TestContext.Current.CancellationToken);
@@ -26,22 +23,5 @@ public sealed class RecentSignInTests(RecentSignInTests.LateApp app) : IClassFix
         using var again = await browser.SignIn(email, then: "/account/password");
         await browser.Page(again.Target()!);
         Assert.Single((await browser.Page("/account")).QuerySelectorAll(".account-list li"));
-    }
-
-    /// <summary>The app with a clock that tests can advance.</summary>
-    public class LateApp : App
-    {
-        public TimeSpan Late { get; set; }
-
-        protected override void ConfigureWebHost(IWebHostBuilder builder)
-        {
-            base.ConfigureWebHost(builder);
-            builder.ConfigureTestServices(services => services.AddSingleton<TimeProvider>(new LateClock(this)));
-        }
-
-        private sealed class LateClock(LateApp app) : TimeProvider
-        {
-            public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + app.Late;
-        }
     }
 }

@@ -85,7 +85,7 @@ public sealed class RequiredFactorTests(RequiringApp app) : IClassFixture<Requir
         await RequiringApp.Registers(_browser);
         var before = await _browser.Page(RequiringApp.Setup);
 
-        app.Late += TimeSpan.FromMinutes(11);
+        app.Clock.Offset += TimeSpan.FromMinutes(11);
 
         var (_, late) = await Phone.Scans(app, _browser, RequiringApp.Setup, before);
         Assert.Empty(late.QuerySelectorAll(".recovery-codes"));
@@ -97,7 +97,7 @@ public sealed class RequiredFactorTests(RequiringApp app) : IClassFixture<Requir
     public async Task Codes_and_recovery_codes_open_the_account_without_another_setup()
     {
         var (email, phone, recovery) = await app.RegistersWithApp(_browser);
-        app.Late += TimeSpan.FromMinutes(1);
+        app.Clock.Offset += TimeSpan.FromMinutes(1);
 
         foreach (var code in new[] { phone.Code, recovery[0] })
         {
@@ -117,12 +117,12 @@ public sealed class RequiredFactorTests(RequiringApp app) : IClassFixture<Requir
     {
         var (email, phone, _) = await app.RegistersWithApp(_browser);
         app.BeginCode();
-        app.Late += TimeSpan.FromMinutes(1);
+        app.Clock.Offset += TimeSpan.FromMinutes(1);
         var next = phone.Code;
-        app.Late -= TimeSpan.FromSeconds(30);
+        app.Clock.Offset -= TimeSpan.FromSeconds(30);
 
         Assert.False(await Opens(email, next));
-        app.Late += TimeSpan.FromSeconds(30);
+        app.Clock.Offset += TimeSpan.FromSeconds(30);
 
         Assert.True(await Opens(email, next));
         Assert.False(await Opens(email, next));
@@ -179,7 +179,7 @@ public sealed class RequiredFactorTests(RequiringApp app) : IClassFixture<Requir
 
         var (phone, _) = await Phone.Scans(app, _browser, Authenticator, shown);
 
-        app.Late += TimeSpan.FromMinutes(1);
+        app.Clock.Offset += TimeSpan.FromMinutes(1);
         Assert.False(await Opens(email, old.Code));
         Assert.True(await Opens(email, phone.Code));
     }

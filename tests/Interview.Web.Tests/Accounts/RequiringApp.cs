@@ -1,14 +1,18 @@
 using System.Net;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Accounts;
 
 /// <summary>The app with a second factor required, and a clock that tests can advance.</summary>
-public sealed class RequiringApp : RecentSignInTests.LateApp
+public sealed class RequiringApp : App
 {
     public const string Setup = "/account/second-factor";
+
+    public RequiringApp()
+    {
+        Clock.Stop();
+    }
 
     /// <summary>Makes an account, up to the page that asks for a second factor.</summary>
     internal static async Task<string> Registers(HttpClient browser)
@@ -31,8 +35,8 @@ public sealed class RequiringApp : RecentSignInTests.LateApp
     /// <summary>Advances the clock to the start of a 30-second TOTP period.</summary>
     internal void BeginCode()
     {
-        var now = Services.GetRequiredService<TimeProvider>().GetUtcNow();
-        Late += TimeSpan.FromSeconds(30 - (now.ToUnixTimeMilliseconds() / 1000.0 % 30));
+        var now = Clock.GetUtcNow();
+        Clock.Offset += TimeSpan.FromSeconds(30 - (now.ToUnixTimeMilliseconds() / 1000.0 % 30));
     }
 
     /// <summary>Whether a browser is signed in.</summary>

@@ -48,6 +48,8 @@ public sealed class SwitchedOnTests(SmallApp before) : IClassFixture<SmallApp>, 
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task Who_signed_in_with_a_code_stays_signed_in()
     {
         var browser = Browser(before);
@@ -73,6 +75,8 @@ public sealed class SwitchedOnTests(SmallApp before) : IClassFixture<SmallApp>, 
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task A_link_to_choose_a_new_password_opens_in_a_browser_that_was_signed_in()
     {
         await Browser(before).Register();
@@ -83,6 +87,8 @@ public sealed class SwitchedOnTests(SmallApp before) : IClassFixture<SmallApp>, 
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task Programs_with_a_key_and_calendars_go_on()
     {
         var owner = await Member.Register(before);

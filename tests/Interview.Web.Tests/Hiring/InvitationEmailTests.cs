@@ -6,9 +6,7 @@ using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hiring.Api;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace Interview.Web.Tests.Hiring;
 
@@ -179,9 +177,7 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
             base.ConfigureWebHost(builder);
-            Smtp.Serve(builder).ConfigureTestServices(services => services.Remove(services.Single(service =>
-                service.ServiceType == typeof(IHostedService)
-                && service.ImplementationType == typeof(EmailDeliveryService))));
+            Smtp.Serve(builder);
         }
     }
 }

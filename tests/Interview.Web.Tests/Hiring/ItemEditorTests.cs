@@ -11,6 +11,7 @@ using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Hiring;
 
+[Collection(nameof(SharedSmallApps))]
 public sealed class ItemEditorTests : BunitContext, IClassFixture<SmallApp>
 {
     public ItemEditorTests(SmallApp app)

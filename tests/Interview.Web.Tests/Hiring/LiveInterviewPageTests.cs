@@ -92,6 +92,8 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task Every_kind_of_question_reaches_the_candidate_and_the_kit_without_its_answer()
     {
         var owner = await Member.Register(app);

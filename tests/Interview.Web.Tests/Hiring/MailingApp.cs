@@ -1,11 +1,9 @@
 using System.Net;
 using Interview.Data.Emails;
-using Interview.Web.Accounts.Emails;
 using Interview.Web.Hiring.Messages;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring;
@@ -51,10 +49,6 @@ public sealed class MailingApp : AppWithClock
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);
-        _smtp.Serve(builder).ConfigureTestServices(services =>
-        {
-            services.Remove(services.Single(service => service.ImplementationType == typeof(EmailDeliveryService)));
-            services.Remove(services.Single(service => service.ImplementationType == typeof(TeamEmailService)));
-        });
+        _smtp.Serve(builder);
     }
 }

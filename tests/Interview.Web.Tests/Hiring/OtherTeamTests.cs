@@ -72,6 +72,6 @@ public sealed partial class OtherTeamTests(SmallApp app)
 
     private static string Last(string address) => address.Split('/')[^1];
 
-    [GeneratedRegex(@"\{(?<name>\w+)[^}]*\}", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\{(?<name>\w+)[^}]*\}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Parameter();
 }

@@ -16,7 +16,8 @@ using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Hiring;
 
-public sealed class QuestionGridTests(SmallApp app) : IClassFixture<SmallApp>, IAsyncLifetime
+[Collection(nameof(SharedSmallApps))]
+public sealed class QuestionGridTests(SmallApp app) : IAsyncLifetime
 {
     private const string Header = "Question,A,B,Answer\n";
     private const string Lease = "Which of these locks expires?,A mutex,A lease,";

@@ -98,6 +98,7 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
     /// <summary>Visits each question's likely URLs, and follows links to up to 12 pages of each site section.</summary>
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task A_crawl_finds_public_questions_but_no_reserved_one()
     {
         var control = Bank.Find("replication/quorum-two-down")!;

@@ -19,6 +19,7 @@ using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Hiring;
 
+[Collection(nameof(SharedSmallApps))]
 public sealed class SetEditorTests : BunitContext, IClassFixture<SmallApp>
 {
     private const string Overlap = "What W+R>N guarantees";

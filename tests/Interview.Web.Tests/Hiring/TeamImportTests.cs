@@ -12,7 +12,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring;
 
-public sealed class TeamImportTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class TeamImportTests(SmallApp app)
 {
     private static readonly byte[] Sheet =
         "Question,A,B,Answer\nWhich expires?,Mutex,Lease,B\nWhat is a quorum?,,,A majority"u8.ToArray();

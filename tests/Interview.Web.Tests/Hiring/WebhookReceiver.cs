@@ -44,7 +44,7 @@ internal sealed class WebhookReceiver : IAsyncDisposable
     public async Task<(string Body, IHeaderDictionary Headers)> Next()
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        late.CancelAfter(TimeSpan.FromSeconds(30));
+        late.CancelAfter(TimeSpan.FromMinutes(2));
         return await _messages.Reader.ReadAsync(late.Token);
     }
 

@@ -1,11 +1,11 @@
 using System.Diagnostics.CodeAnalysis;
 using Interview.Data;
 using Interview.Data.Sessions;
+using Interview.Data.Tests.Databases;
 using Interview.Questions;
 using Interview.Web.Library.Search;
 using Interview.Web.Shared.Content;
 using Interview.Web.Site.Hosting;
-using Interview.Web.Site.Operating.Monitoring;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
@@ -14,6 +14,7 @@ using Microsoft.AspNetCore.TestHost;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Interview.Web.Tests.Hosting;
@@ -37,16 +38,20 @@ public class App : WebApplicationFactory<Program>
     {
         ClientOptions.BaseAddress = new Uri("https://localhost");
         ClientOptions.AllowAutoRedirect = false;
-        File.WriteAllBytes(Path.Combine(_folder.FullName, "interview.db"), NewDatabase);
+        File.WriteAllBytes(DatabaseFile, NewDatabase);
     }
 
     /// <summary>The file of a database that was migrated once for all apps.</summary>
     internal static byte[] NewDatabase => Template.Value;
 
+    public TestClock Clock { get; } = new();
+
     protected virtual string Content => Whole;
 
+    private string DatabaseFile => Path.Combine(_folder.FullName, "interview.db");
+
     /// <summary>The connection string for this app's database.</summary>
-    public string Connection => $"Data Source={Path.Combine(_folder.FullName, "interview.db")}";
+    public string Connection => $"Data Source={DatabaseFile}";
 
     /// <summary>Runs SQL directly on the database and returns the first value.</summary>
     [SuppressMessage("Security", "CA2100", Justification = "The statements are the tests' own.")]
@@ -81,7 +86,7 @@ public class App : WebApplicationFactory<Program>
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();
-        SqliteConnection.ClearAllPools();
+        SqlitePool.Clear(DatabaseFile);
         try
         {
             _folder.Delete(recursive: true);
@@ -100,15 +105,14 @@ public class App : WebApplicationFactory<Program>
         .UseSetting("ConnectionStrings:Interview", Connection)
         .UseSetting("Content:Path", Content)
         .UseSetting("Site:ReservedQuestionTeams", "all")
-        .ConfigureLogging(logging => logging.ClearProviders())
+        .ConfigureLogging(logging => logging.ClearProviders().AddProvider(new TestOutputLogger()))
         .ConfigureTestServices(services =>
         {
-            // Tests build the search index and scenario runs on demand.
-            services.Remove(services.Single(service => service.ImplementationType == typeof(WarmupService)));
+            services.AddSingleton<TimeProvider>(Clock);
+            RemoveBackgroundServices(services);
 
-            // Avoid background database access. Tests refresh the monitor explicitly.
-            services.Remove(
-                services.Single(service => service.ImplementationFactory?.Method.ReturnType == typeof(SiteMonitor)));
+            // This lets the logger find the test that sent a request.
+            services.Configure<TestServerOptions>(server => server.PreserveExecutionContext = true);
 
             // Hashing would take a quarter of the time of these tests; PasswordHashTests checks the real cost.
             services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1);
@@ -123,10 +127,27 @@ public class App : WebApplicationFactory<Program>
             }
         });
 
+    /// <summary>
+    /// Whether a hosted service is started. Scheduled work would run in the middle of some other test, depending on
+    /// the machine's speed, so a test calls the work that it needs. Indexes and runs are built on demand.
+    /// </summary>
+    protected virtual bool Starts(Type service) =>
+        !service.IsSubclassOf(typeof(PeriodicService)) && service != typeof(WarmupService);
+
+    private void RemoveBackgroundServices(IServiceCollection services)
+    {
+        foreach (var service in services.Where(service => service.ServiceType == typeof(IHostedService)).ToArray())
+        {
+            if (!Starts(service.ImplementationType ?? service.ImplementationFactory!.Method.ReturnType))
+            {
+                services.Remove(service);
+            }
+        }
+    }
+
     /// <summary>The shipped content never changes, so all apps can use the same search index and syllabus.</summary>
     private static void ShareContentServices(IServiceCollection services)
     {
-        services.Remove(services.Single(service => service.ImplementationType == typeof(ContentReloadService)));
         foreach (var shared in SharedServices.Value)
         {
             var registration = new ContentServices.PerBankRegistration(shared.GetType());

@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hosting;
@@ -9,16 +8,23 @@ namespace Interview.Web.Tests.Hosting;
 /// <summary>The app with a clock that tests can advance. It starts at noon to avoid day boundaries.</summary>
 public class AppWithClock : App
 {
-    private readonly Later _clock = new();
     private Uri? _address;
 
-    public DateTimeOffset Now => _clock.GetUtcNow();
+    public AppWithClock()
+    {
+        ResetClock();
+    }
+
+    public DateTimeOffset Now => Clock.GetUtcNow();
 
     public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
 
+    /// <summary>Sets the clock to noon tomorrow, wherever an earlier test left it.</summary>
+    public void ResetClock() => Clock.Offset = TimeSpan.FromHours(36) - DateTimeOffset.UtcNow.TimeOfDay;
+
     public void Pass(int days) => Pass(TimeSpan.FromDays(days));
 
-    public void Pass(TimeSpan time) => _clock.Ahead += time;
+    public void Pass(TimeSpan time) => Clock.Offset += time;
 
     /// <summary>Starts listening on a port for a real browser, and returns the URL.</summary>
     public Uri Listen()
@@ -40,13 +46,5 @@ public class AppWithClock : App
 
         // Otherwise, a browser would request an unpublished app's scripts and styles again for every page.
         builder.UseSetting("EnableStaticAssetsDevelopmentCaching", "true");
-        builder.ConfigureTestServices(services => services.AddSingleton<TimeProvider>(_clock));
-    }
-
-    private sealed class Later : TimeProvider
-    {
-        public TimeSpan Ahead { get; set; } = TimeSpan.FromHours(36) - DateTimeOffset.UtcNow.TimeOfDay;
-
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Ahead;
     }
 }

@@ -1,11 +1,9 @@
 using Interview.Data.Accounts;
 using Interview.Data.Emails;
 using Interview.Data.Visitors;
-using Interview.Web.Accounts.Emails;
 using Interview.Web.Interviews.Partners;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hosting;
@@ -65,13 +63,5 @@ public sealed class AppWithPartners : AppWithClock
         {
             builder.UseSetting(key, value);
         }
-
-        builder.ConfigureTestServices(services =>
-        {
-            services.Remove(services.Single(service => service.ImplementationType == typeof(EmailDeliveryService)));
-            services.Remove(
-                services.Single(
-                    service => service.ImplementationFactory?.Method.ReturnType == typeof(MatchmakingService)));
-        });
     }
 }

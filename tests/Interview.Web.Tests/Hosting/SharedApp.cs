@@ -8,8 +8,8 @@ using Xunit.v3;
 namespace Interview.Web.Tests.Hosting;
 
 /// <summary>
-/// One app for many test classes, which run one at a time. A class that counts rows, exhausts a limit, or changes the
-/// app needs a class fixture instead.
+/// One app for many test classes, which run one at a time. A class that expects an empty table, exhausts a limit, or
+/// changes the app needs a class fixture instead.
 /// </summary>
 [CollectionDefinition(nameof(SharedApp))]
 public sealed class SharedApp : ICollectionFixture<App>;
@@ -17,6 +17,10 @@ public sealed class SharedApp : ICollectionFixture<App>;
 /// <summary>Like <see cref="SharedApp"/>, for the apps with a small bank.</summary>
 [CollectionDefinition(nameof(SharedSmallApps))]
 public sealed class SharedSmallApps : ICollectionFixture<SmallApp>, ICollectionFixture<TeamApp>;
+
+/// <summary>Like <see cref="SharedApp"/>, for tests that move the clock.</summary>
+[CollectionDefinition(nameof(SharedAppWithClock))]
+public sealed class SharedAppWithClock : ICollectionFixture<AppWithClock>;
 
 /// <summary>Starts the long collections first, so that a run doesn't end with only one core busy.</summary>
 public sealed class SharedAppsFirstOrderer : ITestCollectionOrderer

@@ -81,6 +81,7 @@ public sealed class PartnerPageTests
     [InlineData("Everyone", "https://meet.example.org/{room}", "Talk on meet.example.org", false)]
     [InlineData("Everyone", "", "you type in the room's chat", false)]
     [InlineData("Company", "", "paste its link here", true)]
+    [Trait("Category", "Slow")]
     public async Task Without_email_a_match_says_where_to_talk_or_what_to_do(
         string scope, string pattern, string words, bool canPaste)
     {

@@ -10,7 +10,7 @@ public sealed partial class DocLinkTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 
-    [GeneratedRegex("href=\"(?<url>/docs/[a-z#-]+)\"", RegexOptions.None, 1000)]
+    [GeneratedRegex("href=\"(?<url>/docs/[a-z#-]+)\"", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex DocLink { get; }
 
     [Theory]

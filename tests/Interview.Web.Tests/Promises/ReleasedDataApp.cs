@@ -1,9 +1,6 @@
 using Interview.Architecture.Tests;
 using Interview.Web.Tests.Hosting;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Hosting;
 
 namespace Interview.Web.Tests.Promises;
 
@@ -14,23 +11,5 @@ public sealed class ReleasedDataApp : App
     {
         var latest = Repository.Files("tests/Interview.Data.Tests/Formats", "*.sqlite").Last();
         File.Copy(latest, new SqliteConnectionStringBuilder(Connection).DataSource, overwrite: true);
-    }
-
-    protected override void ConfigureWebHost(IWebHostBuilder builder)
-    {
-        base.ConfigureWebHost(builder);
-
-        // Background work would send the database's pending webhooks and emails, and delete its expired rows.
-        builder.ConfigureTestServices(services =>
-        {
-            foreach (var service in services.Where(service => service.ServiceType == typeof(IHostedService)).ToArray())
-            {
-                var type = service.ImplementationType ?? service.ImplementationFactory!.Method.ReturnType;
-                if (type.IsSubclassOf(typeof(BackgroundService)))
-                {
-                    services.Remove(service);
-                }
-            }
-        });
     }
 }

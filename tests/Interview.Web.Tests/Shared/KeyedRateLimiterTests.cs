@@ -1,17 +1,16 @@
 using Interview.Web.Shared;
-using Microsoft.Extensions.Caching.Memory;
-using Microsoft.Extensions.Internal;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Interview.Web.Tests.Shared;
 
 public sealed class KeyedRateLimiterTests : IDisposable
 {
-    private readonly ManualClock _clock = new();
+    private readonly FakeTimeProvider _clock = new();
     private readonly KeyedRateLimiter _limiter;
 
     public KeyedRateLimiterTests()
     {
-        _limiter = new KeyedRateLimiter(TimeSpan.FromMinutes(1), new MemoryCacheOptions { Clock = _clock });
+        _limiter = new KeyedRateLimiter(TimeSpan.FromMinutes(1), _clock);
     }
 
     public void Dispose() => _limiter.Dispose();
@@ -36,11 +35,11 @@ public sealed class KeyedRateLimiterTests : IDisposable
     public void Later_requests_do_not_extend_the_window()
     {
         Assert.True(_limiter.TryAcquire("key", limit: 2));
-        _clock.UtcNow += TimeSpan.FromSeconds(59);
+        _clock.Advance(TimeSpan.FromSeconds(59));
         Assert.True(_limiter.TryAcquire("key", limit: 2));
         Assert.False(_limiter.TryAcquire("key", limit: 2));
 
-        _clock.UtcNow += TimeSpan.FromSeconds(1);
+        _clock.Advance(TimeSpan.FromSeconds(1));
 
         Assert.True(_limiter.TryAcquire("key", limit: 2, permits: 2));
     }
@@ -55,10 +54,5 @@ public sealed class KeyedRateLimiterTests : IDisposable
 
         Assert.True(_limiter.TryAcquire("key", limit: 1));
         Assert.False(_limiter.TryAcquire("key", limit: 1));
-    }
-
-    private sealed class ManualClock : ISystemClock
-    {
-        public DateTimeOffset UtcNow { get; set; } = DateTimeOffset.UnixEpoch;
     }
 }

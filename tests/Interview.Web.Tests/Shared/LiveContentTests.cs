@@ -156,7 +156,7 @@ public sealed partial class LiveContentTests : IAsyncDisposable
     private static async Task<string> Heading(HttpClient browser, string address) =>
         (await browser.Page(address)).QuerySelector("h1")!.TextContent;
 
-    [GeneratedRegex("```markdown\n(?<text>.*?)```", RegexOptions.Singleline, 1000)]
+    [GeneratedRegex("```markdown\n(?<text>.*?)```", RegexOptions.Singleline, Timeout.Infinite)]
     private static partial Regex Block { get; }
 
     private sealed class ExtendedApp : SmallApp

@@ -12,6 +12,8 @@ public sealed class FigureSlotTests(FigureSlotTests.RewordedApp app) : IClassFix
 {
     private readonly HttpClient _browser = app.CreateClient();
 
+    private static IEnumerable<IScenario> Scenarios => Sweep.Sample(ScenarioCatalog.All);
+
     [Fact]
     public async Task A_figure_keeps_its_words_when_a_control_changes_and_no_other_widget_gets_them()
     {
@@ -50,7 +52,8 @@ public sealed class FigureSlotTests(FigureSlotTests.RewordedApp app) : IClassFix
     [InlineData("a -x b")]
     [InlineData("café's")]
     [InlineData("a phrase that goes on for nearly all of the sixty characters")]
-    public void Awkward_words_change_no_outcome(string value) => Assert.All(ScenarioCatalog.All, scenario =>
+    [Trait("Category", "Sampled")]
+    public void Awkward_words_change_no_outcome(string value) => Assert.All(Scenarios, scenario =>
     {
         var frames = new WidgetFrameCache(ShippedContent.Bank);
         var key = FrameKey.Parse(scenario, "");

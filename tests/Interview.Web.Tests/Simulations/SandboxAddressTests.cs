@@ -5,7 +5,8 @@ using Interview.Web.Tests.Shared.Scheduling;
 
 namespace Interview.Web.Tests.Simulations;
 
-public sealed class SandboxAddressTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class SandboxAddressTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 

@@ -29,12 +29,13 @@ public sealed class SandboxCheckpointTests
     }
 
     [Theory, MemberData(nameof(Systems))]
+    [Trait("Category", "Sampled")]
     public void A_resumed_segment_equals_a_full_replay(string system)
     {
         using var checkpoints = new SandboxCheckpoints();
         var kind = SystemKind.All.Single(candidate => candidate.Id == system);
         var random = new SandboxRandom(1);
-        foreach (var rule in kind.Rules.SelectMany(rule => Enumerable.Repeat(rule.Id, 6)))
+        foreach (var rule in kind.Rules.SelectMany(rule => Enumerable.Repeat(rule.Id, Sweep.Count(6))))
         {
             // Move the faults to before, at, and after the first checkpoint.
             var settings = SandboxPlan.Default with { System = kind, Rule = rule };

@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Simulations;
 
-public sealed class ScenarioPageTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class ScenarioPageTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 

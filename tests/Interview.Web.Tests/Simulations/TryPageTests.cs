@@ -126,7 +126,7 @@ public sealed class TryPageTests(App app)
 
         var log = page.QuerySelector("textarea")!.TextContent.Trim();
         var expression = page.QuerySelectorAll(".fold code")[^1].TextContent;
-        var events = Regex.Matches(log, expression, RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1));
+        var events = Regex.Matches(log, expression, RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout);
 
         Assert.Equal(log.Split('\n').Length, 2 * events.Count);
     }

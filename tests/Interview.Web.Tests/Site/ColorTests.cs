@@ -18,6 +18,6 @@ public sealed partial class ColorTests(App app)
             $"{color.Groups["name"]}: {color.Groups["light"]};", fallback, StringComparison.Ordinal));
     }
 
-    [GeneratedRegex(@"(?<name>--[\w-]+): light-dark\((?<light>#\w+),", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"(?<name>--[\w-]+): light-dark\((?<light>#\w+),", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Color();
 }

@@ -1,4 +1,3 @@
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Net.Http.Headers;
 
@@ -44,11 +43,11 @@ public sealed class CookieTests(App app)
     [Fact]
     public async Task A_visitor_who_comes_back_after_two_days_is_remembered_anew()
     {
-        await using var late = new RecentSignInTests.LateApp();
+        await using var late = new App();
         var browser = late.CreateClient();
         await browser.StartQuiz();
 
-        late.Late = TimeSpan.FromDays(2);
+        late.Clock.Offset = TimeSpan.FromDays(2);
         using var answer = await browser.GetAsync(
             new Uri("/progress", UriKind.Relative), TestContext.Current.CancellationToken);
 

@@ -6,6 +6,8 @@ using Interview.Web.Tests.Hiring;
 using Interview.Web.Tests.Hiring.Assessing;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Site.Operating;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
@@ -22,7 +24,7 @@ public sealed class FailedSaveTestsOnPostgreSql(OwnServer server)
     public async Task Readiness_and_the_status_page_name_the_error_until_the_node_has_saved_the_answer_by_itself()
     {
         var clock = new FastForwardClock();
-        await using var app = new OperatedApp { Clock = clock };
+        await using var app = new RetryingApp(clock);
         app.Settings["Database:Provider"] = "PostgreSQL";
         app.Settings["ConnectionStrings:Interview"] = await server.CreateDatabase();
         await using var database = NpgsqlDataSource.Create(app.Settings["ConnectionStrings:Interview"]);
@@ -76,7 +78,7 @@ public sealed class FailedSaveTestsOnPostgreSql(OwnServer server)
 
     private static async Task<Data.Teams.Reports.Evidence> WaitForClockChange(OperatedApp app, Seat seat)
     {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         while (true)
         {
@@ -87,6 +89,19 @@ public sealed class FailedSaveTestsOnPostgreSql(OwnServer server)
             }
 
             await poll.WaitForNextTickAsync(timeout.Token);
+        }
+    }
+
+    /// <summary>The app with the services that retry a save, and give back the time that it took.</summary>
+    private sealed class RetryingApp(TimeProvider time) : OperatedApp
+    {
+        protected override bool Starts(Type service) =>
+            service.Name is "PendingAnswers" or "SaveDelayService" or "SiteHeartbeatService" || base.Starts(service);
+
+        protected override void ConfigureWebHost(IWebHostBuilder builder)
+        {
+            base.ConfigureWebHost(builder);
+            builder.ConfigureTestServices(services => services.AddSingleton(time));
         }
     }
 

@@ -4,7 +4,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Site;
 
-public sealed class FailureTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class FailureTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
 
@@ -96,7 +97,7 @@ public sealed class FailureTests(App app) : IClassFixture<App>
     }
 
     [Fact]
-    public async Task A_PUT_that_throws_returns_500()
+    public async Task A_PUT_that_throws_returns_500_and_the_test_shows_the_exception()
     {
         await using var own = new App();
         await own.Query("ALTER TABLE users RENAME TO gone");
@@ -105,6 +106,7 @@ public sealed class FailureTests(App app) : IClassFixture<App>
 
         Assert.Equal(HttpStatusCode.InternalServerError, response.StatusCode);
         Assert.Empty(await response.Content.ReadAsStringAsync(Cancel));
+        Assert.Contains("no such table: users", TestContext.Current.TestOutputHelper!.Output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -120,6 +120,7 @@ public sealed partial class MarkupTests(App app)
         });
     }
 
-    [GeneratedRegex(@"\.[a-z0-9]{10}\.(styles\.)?(css|js|svg)$|\?v=[\d.]+$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(
+        @"\.[a-z0-9]{10}\.(styles\.)?(css|js|svg)$|\?v=[\d.]+$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Fingerprinted();
 }

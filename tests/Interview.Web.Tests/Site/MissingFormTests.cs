@@ -11,7 +11,8 @@ using Organizations = Interview.Data.Teams.Members.Organizations;
 namespace Interview.Web.Tests.Site;
 
 /// <summary>A tab posts a form that its page no longer has.</summary>
-public sealed class MissingFormTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class MissingFormTests(SmallApp app)
 {
     [Theory]
     [InlineData("Production")]

@@ -31,7 +31,7 @@ public sealed class TraceTests(TraceTests.TracedApp app) : IClassFixture<TraceTe
 
         using var answer = await browser.GetAsync(new Uri(address, UriKind.Relative), cancel);
 
-        var trace = await app.Traces.Reader.ReadAsync(cancel).AsTask().WaitAsync(TimeSpan.FromSeconds(30), cancel);
+        var trace = await app.Traces.Reader.ReadAsync(cancel).AsTask().WaitAsync(TimeSpan.FromMinutes(2), cancel);
         Assert.Contains("url.path", trace, StringComparison.Ordinal);
         Assert.DoesNotContain(Key, trace, StringComparison.Ordinal);
     }

@@ -124,6 +124,6 @@ public sealed partial class SettingsPageTests(App app) : IClassFixture<App>
     [GeneratedRegex(
         """<!--Blazor[^>]*-->|value="CfDJ8[^"]*"|id="switch\w{8}"|\w{8}(-\w{4}){3}-\w{12}""",
         RegexOptions.ExplicitCapture,
-        1000)]
+        Timeout.Infinite)]
     private static partial Regex Protected();
 }

@@ -3,13 +3,13 @@ using Interview.Web.Shared;
 namespace Interview.Web.Hiring.Api;
 
 /// <summary>Limits the request rate per API key.</summary>
-internal sealed class ApiRateLimitFilter : IEndpointFilter, IDisposable
+internal sealed class ApiRateLimitFilter(TimeProvider time) : IEndpointFilter, IDisposable
 {
     public const int MaxRequestsPerMinute = 300;
 
     private static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
 
-    private readonly KeyedRateLimiter _limiter = new(Window);
+    private readonly KeyedRateLimiter _limiter = new(Window, time);
 
     public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {

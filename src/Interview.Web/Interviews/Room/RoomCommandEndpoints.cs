@@ -146,7 +146,7 @@ internal static class RoomCommandEndpoints
         var usedDocuments = round.Session.Role == MockRole.Candidate ? documents : null;
         var handler = FindScriptHandler(round, command, time)
             ?? FindAssistantHandler(command)
-            ?? FindDesignHandler(round, command, bank, cancel);
+            ?? FindDesignHandler(round, command, bank, time, cancel);
         if (handler is null)
         {
             return FindClockHandler(command.Act);
@@ -200,7 +200,7 @@ internal static class RoomCommandEndpoints
 
     /// <summary>The handler for a design round's button, or null if there's no such button.</summary>
     private static Func<Round, NewMockEvent[]>? FindDesignHandler(
-        Round loadedRound, RoomCommand command, QuestionBank bank, CancellationToken cancel)
+        Round loadedRound, RoomCommand command, QuestionBank bank, TimeProvider time, CancellationToken cancel)
     {
         var mock = loadedRound.Mock;
         var place = MockPlace.Read(command.Place ?? "");
@@ -223,7 +223,8 @@ internal static class RoomCommandEndpoints
                 round => [new(round.Session.Role, MockEventKind.Marked, $"{place} {command.Mark}")],
             "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == command.Claim) is { } claim =>
                 CreateCandidateHandler(
-                    MockEventKind.Claimed, DesignClaimResult.Search(claim, command.ToSettings(claim.Scenario), cancel)),
+                    MockEventKind.Claimed,
+                    DesignClaimResult.Search(claim, command.ToSettings(claim.Scenario), time, cancel)),
             "repair" when CurveballFixAttempt.Of(mock, place) is { } repair => CreateCandidateHandler(
                 MockEventKind.Repaired,
                 repair with { Settings = repair.Broken.With(command.GetValues(repair.Choices)).Settings }),

@@ -84,7 +84,10 @@ public abstract class InvitationStoreTests(Database database)
         }
     }
 
-    [Theory, InlineData(1), InlineData(2), InlineData(3)]
+    public static TheoryData<int> Seeds => [.. Sweep.Sample([1, 2, 3])];
+
+    [Theory, MemberData(nameof(Seeds))]
+    [Trait("Category", "Sampled")]
     public async Task Random_commands_keep_the_invariants(int seed)
     {
         var random = new Random(seed);

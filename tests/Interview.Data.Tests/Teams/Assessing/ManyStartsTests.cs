@@ -9,11 +9,13 @@ namespace Interview.Data.Tests.Teams.Assessing;
 
 public abstract class ManyStartsTests(Database database)
 {
-    private const int People = 500;
     private const int Questions = 3;
 
+    private static int People => Sweep.Count(500);
+
     [Fact]
-    public async Task Five_hundred_candidates_who_start_together_each_get_one_paper_of_their_own()
+    [Trait("Category", "Sampled")]
+    public async Task Many_candidates_who_start_together_each_get_one_paper_of_their_own()
     {
         var (assessment, links) = await Invite();
         var browsers = new List<Guid>();

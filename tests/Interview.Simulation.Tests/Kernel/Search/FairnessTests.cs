@@ -57,10 +57,11 @@ public sealed class FairnessTests
     [InlineData(Fairness.None)]
     [InlineData(Fairness.Weak)]
     [InlineData(Fairness.Strong)]
+    [Trait("Category", "Sampled")]
     public void Random_graphs_get_the_verdict_of_trying_every_set_of_states(Fairness fairness)
     {
         var (random, loops, proofs) = (new Xoshiro256(35), 0, 0);
-        for (var round = 0; round < 3_000; round++)
+        for (var round = 0; round < Sweep.Count(3_000); round++)
         {
             var system =
                 new Scheduled(new(Enumerable.Range(0, 3 * (2 + random.Below(6))).Select(_ => random.Below(99))));
@@ -83,7 +84,7 @@ public sealed class FairnessTests
             (loops, proofs) = (loops + (verdict.Path?.LoopStart is null ? 0 : 1), proofs + (verdict.IsProved ? 1 : 0));
         }
 
-        Assert.InRange(Math.Min(loops, proofs), 100, 3_000);
+        Assert.InRange(Math.Min(loops, proofs), Sweep.Count(100), 3_000);
     }
 
     private static Verdict<TwoThreads.State, TwoThreads.Move> Starvation(Locking locking, Fairness fairness)

@@ -56,6 +56,7 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
         var invited = await client.Sends(HttpMethod.Post, candidates, HttpStatusCode.Created, Three);
         var first = await client.Gets($"{candidates}?limit=2");
         var second = await client.Gets($"{candidates}?limit=2&after={first.GetProperty("next")}");
+        Assert.Equal(3, (await client.Gets($"{candidates}?limit=")).GetProperty("items").GetArrayLength());
         var (id, link) = (Text(invited, "candidates", 0, "id"), Text(invited, "candidates", 0, "link"));
         await client.Sends(HttpMethod.Delete, $"{candidates}/{id}", HttpStatusCode.NoContent);
 
@@ -203,6 +204,7 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
     {
         var (client, _) = await Assessment("ReadSets");
         var (other, _) = await Assessment("ReadSets");
+        app.Clock.Stop();
         for (var request = 0; request < ApiRateLimitFilter.MaxRequestsPerMinute; request++)
         {
             await client.Gets("/sets");
@@ -210,6 +212,7 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
 
         await client.Gets("/sets", HttpStatusCode.TooManyRequests);
         await other.Gets("/sets");
+        app.Clock.Resume();
     }
 
     [Fact]

@@ -1,8 +1,7 @@
-using Interview.Web.Hiring.Webhooks;
+using Interview.Web.Accounts.Emails;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hiring.Reports;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.TestHost;
 
 namespace Interview.Web.Tests.Hiring.Api;
 
@@ -27,17 +26,13 @@ public sealed class TrackerApp : TeamApp
         return (browser, account.Id);
     }
 
+    protected override bool Starts(Type service) => service == typeof(EmailDeliveryService) || base.Starts(service);
+
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);
         Smtp.Serve(builder)
             .UseSetting("Webhooks:AllowPrivateNetworks", "true")
-            .UseSetting("Webhooks:AshbyAddress", Systems.Address)
-            .ConfigureTestServices(services =>
-            {
-                // The tests run these background jobs explicitly.
-                services.Remove(services.Single(service => service.ImplementationType == typeof(WebhookSender)));
-                services.Remove(services.Single(service => service.ImplementationType?.Name == "TimedEventService"));
-            });
+            .UseSetting("Webhooks:AshbyAddress", Systems.Address);
     }
 }

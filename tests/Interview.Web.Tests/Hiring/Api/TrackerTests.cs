@@ -272,10 +272,10 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         Assert.Equal(HttpStatusCode.Redirect, answer.StatusCode);
     }
 
-    [GeneratedRegex(@"\s+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\s+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Space();
 
-    [GeneratedRegex(@"/assess/(?<key>[\w-]+)", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"/assess/(?<key>[\w-]+)", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex LinkKey();
 
     private object Test(string assessment, string? server = null) => new

@@ -13,6 +13,8 @@ namespace Interview.Web.Tests.Hiring.Reports;
 
 /// <summary>What ends when an owner is removed, leaves, becomes a viewer, or deletes their account.</summary>
 [Collection(nameof(SharedSmallApps))]
+[Trait("Category", "Sampled")]
+[Trait("Category", "CI")]
 public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
 {
     private HiringTeam _team = null!;
@@ -20,7 +22,8 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
     private Guid _user;
     private string _assessment = null!;
 
-    public static TheoryData<string> Ways => ["is removed", "leaves", "becomes a viewer", "deletes their account"];
+    public static TheoryData<string> Ways =>
+        [.. Sweep.Sample(["is removed", "leaves", "becomes a viewer", "deletes their account"])];
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Interviews.Ai;
 
-public sealed class AiStatusPageTests(App plainApp) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class AiStatusPageTests(App plainApp)
 {
     private const string StartPage = "/mock/url-shortener";
     private const string Decision = """{"do": "wait"}""";

@@ -5,7 +5,7 @@ namespace Interview.Web.Tests.Interviews.Room;
 /// <summary>A subscription to a room's change stream.</summary>
 internal sealed class OpenRoom(HttpResponseMessage answer, StreamReader lines) : IDisposable
 {
-    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(2);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

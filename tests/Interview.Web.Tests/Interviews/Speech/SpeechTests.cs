@@ -57,6 +57,8 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task A_visitor_gets_400_clips_an_hour()
     {
         var address = $"{await _browser.StartMock()}/transcription";

@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Library.Answering;
 
-public sealed class PracticeCardTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class PracticeCardTests(SmallApp app)
 {
     private const string Single = "replication/overlap";
     private const string Several = "replication/several";

@@ -2,7 +2,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Library.Answering;
 
-public sealed class UnreadableAnswerTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class UnreadableAnswerTests(SmallApp app)
 {
     private const string Single = "replication/overlap";
     private const string Several = "replication/several";

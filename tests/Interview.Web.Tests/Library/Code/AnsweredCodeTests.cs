@@ -13,7 +13,7 @@ public sealed class AnsweredCodeTests(App app)
 {
     [Theory]
     [InlineData("wait(59)", "The code polls on line")]
-    [InlineData("wait()", "has changed since")]
+    [InlineData("missing()", "has changed since")]
     public async Task A_report_keeps_the_stored_verdict_and_says_what_it_covers(string wait, string remark)
     {
         var exercise = App.WholeBank.Value.FindExercise("blocking-queue")!;

@@ -5,7 +5,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Library.Code;
 
-public sealed class CodeTryPageTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class CodeTryPageTests(App app)
 {
     private const string Address = "/try/code";
     private const string File = "def check():\n    assert 1 == 2, \"Le café est fermé.\"\n";
@@ -18,6 +19,7 @@ public sealed class CodeTryPageTests(App app) : IClassFixture<App>
     [InlineData("retry", "Broken")]
     public async Task An_example_fails_as_its_title_says_has_a_link_and_stores_nothing(string name, string verdict)
     {
+        var users = await app.Count("users");
         var code = (await _browser.Page($"{Address}?example={name}")).QuerySelector("textarea")!.TextContent;
 
         using var answer = await _browser.Submit(Address, "form.code-sheet", ("code", code));
@@ -28,7 +30,7 @@ public sealed class CodeTryPageTests(App app) : IClassFixture<App>
         Assert.Equal(verdict, page.QuerySelector(".code-mark")!.TextContent);
         Assert.Equal(page.QuerySelector("code-run")!.TextContent, (await _browser.Page(link)).QuerySelector("code-run")!
             .TextContent);
-        Assert.Equal(0, await app.Count("users"));
+        Assert.Equal(users, await app.Count("users"));
     }
 
     [Theory]

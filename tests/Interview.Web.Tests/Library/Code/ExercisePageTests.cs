@@ -119,7 +119,7 @@ public sealed class ExercisePageTests(App app) : IClassFixture<App>
     [Fact]
     public async Task A_link_plays_the_same_run_for_someone_else_and_changes_their_code_only_when_they_ask()
     {
-        var code = Exercise.Mistakes[1].Code;
+        var code = Exercise.Mistakes[0].Code;
         var judged = await Judge(code);
         var link = new Uri(judged.QuerySelector("#run-link")!.GetAttribute("value")!).PathAndQuery;
         var friend = app.CreateClient();
@@ -149,10 +149,11 @@ public sealed class ExercisePageTests(App app) : IClassFixture<App>
     [Fact]
     public async Task An_attempt_opens_only_for_the_learner_who_made_it()
     {
-        await Judge(Exercise.Mistakes[1].Code);
+        var code = Exercise.Mistakes[0].Code.Replace("changed", "bell", StringComparison.Ordinal);
+        await Judge(code);
         var first = (await Judge(Exercise.Start)).QuerySelectorAll(".code-more a.line")[^1].GetAttribute("href")!;
 
-        Assert.Equal(Exercise.Mistakes[1].Code.TrimEnd(), Text(await _browser.Page(first), ".code-verdict pre"));
+        Assert.Equal(code.TrimEnd(), Text(await _browser.Page(first), ".code-verdict pre"));
         Assert.Null((await app.CreateClient().Page(first)).QuerySelector(".code-verdict"));
     }
 

@@ -9,7 +9,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Library.Questions;
 
-public sealed class ImportTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed class ImportTests(SmallApp app)
 {
     private const string Gift =
         """

@@ -14,9 +14,10 @@ namespace Interview.Web.Tests.Library.Search;
 public sealed class SearchTokenTests
 {
     [Fact]
+    [Trait("Category", "Sampled")]
     public void Our_filters_give_the_same_tokens_as_those_of_Lucene()
     {
-        var text = string.Join('\n', App.WholeBank.Value.Guides.Select(guide => guide.Text))
+        var text = string.Join('\n', Sweep.Sample(App.WholeBank.Value.Guides).Select(guide => guide.Text))
             + " linearisable behaviours colourised rise hour";
         var american = Replace(
             Replace(Split(text), "(?<=...)is(?=(e|ed|es|ers?|ing|able|ability|ations?)$)", "iz"),

@@ -10,7 +10,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Web.Tests.Site.Operating;
 
-public sealed class InstallationTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class InstallationTests(App app)
 {
     private const string Address = "https://interview.example";
     private const string WrongHost = "The Host header doesn't match Site:Address";

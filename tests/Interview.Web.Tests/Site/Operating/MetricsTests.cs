@@ -23,7 +23,7 @@ public sealed partial class MetricsTests
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [GeneratedRegex("interview_[a-z_]+", RegexOptions.None, 1000)]
+    [GeneratedRegex("interview_[a-z_]+", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex MetricName { get; }
 
     [Fact]

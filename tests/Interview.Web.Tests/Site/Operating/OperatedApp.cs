@@ -11,13 +11,11 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Web.Tests.Site.Operating;
 
 /// <summary>The app with an operator in its settings.</summary>
-internal sealed class OperatedApp : App
+internal class OperatedApp : App
 {
     public const string Operator = "operator@example.org";
 
     public Dictionary<string, string> Settings { get; } = new(StringComparer.Ordinal);
-
-    public TimeProvider Clock { get; init; } = TimeProvider.System;
 
     /// <summary>Refreshes the site monitor, which normally runs every ten seconds.</summary>
     public Task RefreshMonitor() =>
@@ -49,8 +47,6 @@ internal sealed class OperatedApp : App
         {
             builder.UseSetting(key, value);
         }
-
-        builder.ConfigureTestServices(services => services.AddSingleton(Clock));
 
         // The test host removes all logging providers, so add this one back.
         builder.ConfigureTestServices(services =>

@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Site.Operating;
 
-public sealed class UserPageTests(RecentSignInTests.LateApp app) : IClassFixture<RecentSignInTests.LateApp>
+public sealed class UserPageTests(App app) : IClassFixture<App>
 {
     private const string List = "/operating/users";
 
@@ -107,7 +107,7 @@ public sealed class UserPageTests(RecentSignInTests.LateApp app) : IClassFixture
         var token = (await _user.Page("/account")).QuerySelector("[name=__RequestVerificationToken]")!;
         using var own = await _user.Post(
             $"{page}/act", ("__RequestVerificationToken", token.GetAttribute("value")!), ("act", "MakeOperator"));
-        app.Late += TimeSpan.FromMinutes(16);
+        app.Clock.Offset += TimeSpan.FromMinutes(16);
         using var late = await Press(page, UserAct.MakeOperator);
 
         Assert.Equal(HttpStatusCode.NotFound, own.StatusCode);

@@ -87,6 +87,7 @@ public sealed class RefusalTests : IDisposable
         await Refuses(says, [Database, .. settings]);
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_database_file_that_is_no_database_is_named()
     {
         var notes = Path.Combine(_folder, "notes.txt");
@@ -101,6 +102,7 @@ public sealed class RefusalTests : IDisposable
         await Refuses($"'{_folder}' cannot be opened", $"--ConnectionStrings:Interview=Data Source={_folder}");
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_folder_that_cannot_be_made_for_the_database_is_named()
     {
         var file = Path.Combine(_folder, "file");

@@ -4,11 +4,14 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Site.Startup;
 
-public sealed partial class ResetCommandTests(SmallApp app) : IClassFixture<SmallApp>
+[Collection(nameof(SharedSmallApps))]
+public sealed partial class ResetCommandTests(SmallApp app)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task An_operator_makes_a_link_behind_which_the_owner_chooses_a_new_password()
     {
         var browser = app.CreateClient();
@@ -87,6 +90,6 @@ public sealed partial class ResetCommandTests(SmallApp app) : IClassFixture<Smal
         return (command.ExitCode, (said + await errors).ReplaceLineEndings("\n"));
     }
 
-    [GeneratedRegex("^/account/reset.*$", RegexOptions.Multiline, 1000)]
+    [GeneratedRegex("^/account/reset.*$", RegexOptions.Multiline, Timeout.Infinite)]
     private static partial Regex Link();
 }

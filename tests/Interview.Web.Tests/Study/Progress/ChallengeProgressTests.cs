@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Progress;
 
-public sealed class ChallengeProgressTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class ChallengeProgressTests(App app)
 {
     private const string Url = "/scenarios/quorum";
     private const string Form = "#challenge-progress";

@@ -10,18 +10,23 @@ public sealed class SimulatedLearnerTests(ITestOutputHelper output)
     public static TheoryData<string> Kinds => [.. SimulatedLearner.Kinds];
 
     [Theory, InlineData(SimulatedLearner.Guesser), InlineData(SimulatedLearner.Parrot)]
+    [Trait("Category", "Sampled")]
     public void Someone_who_guesses_has_no_solid_topic_on_any_day(string kind) => Assert.DoesNotContain(
-        Study(kind).SelectMany(learner => learner.Evenings),
+        Study(kind, Sweep.Count(Seeds)).SelectMany(learner => learner.Evenings),
         estimates => estimates.Topics.Any(topic => estimates.GetStanding(topic) == TopicStanding.Solid));
 
     [Fact]
+    [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public void Doing_every_exercise_on_the_first_day_leaves_a_strong_learner_solid() =>
         Assert.InRange(GetShare(Study(SimulatedLearner.Diligent), TopicStanding.Solid), 0.85, 1);
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public void The_plans_exam_is_about_the_round()
     {
-        var questions = Study("85% right").SelectMany(learner => learner.ExamQuestions).ToList();
+        var questions = Study("85% right", Sweep.Count(Seeds))
+            .SelectMany(learner => learner.ExamQuestions).ToList();
 
         Assert.NotEmpty(questions);
         Assert.Empty(questions.Select(question => question.Topic).Except(SimulatedLearner.Round));
@@ -41,8 +46,8 @@ public sealed class SimulatedLearnerTests(ITestOutputHelper output)
         Assert.InRange(inRange, 0.7, 1);
     }
 
-    private static List<SimulatedLearner> Study(string kind) =>
-        [.. Enumerable.Range(1, Seeds).Select(seed => new SimulatedLearner(kind, seed).Study())];
+    private static List<SimulatedLearner> Study(string kind, int seeds = Seeds) =>
+        [.. Enumerable.Range(1, seeds).Select(seed => new SimulatedLearner(kind, seed).Study())];
 
     /// <summary>Gets the share of the round's topics that have a standing on the last evening.</summary>
     private static double GetShare(List<SimulatedLearner> learners, TopicStanding standing) => learners

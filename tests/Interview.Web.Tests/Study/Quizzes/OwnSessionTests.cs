@@ -3,7 +3,8 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Study.Quizzes;
 
-public sealed class OwnSessionTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class OwnSessionTests(App app)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 

@@ -5,7 +5,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Quizzes;
 
-public sealed class QuizStartTests(App app) : IClassFixture<App>
+[Collection(nameof(SharedApp))]
+public sealed class QuizStartTests(App app)
 {
     private const string Quiz = "/quiz/distributed-systems-30";
 

@@ -30,6 +30,7 @@ public sealed class SecrecyTests(App app)
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Category", "CI")]
     public async Task The_page_of_a_question_gives_nothing_away_before_the_answer()
     {
         foreach (var question in Bank.Questions.Except(Bank.Exercises))
@@ -58,6 +59,7 @@ public sealed class SecrecyTests(App app)
 
     [Fact]
     [Trait("Category", "Sampled")]
+    [Trait("Category", "CI")]
     public async Task The_list_of_questions_gives_nothing_away()
     {
         foreach (var address in new[] { "/questions", "/questions?page=2" })

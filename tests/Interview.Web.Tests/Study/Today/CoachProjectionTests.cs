@@ -18,9 +18,10 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
+    public static TheoryData<int> Seeds => [.. Sweep.Sample([1, 2])];
+
+    [Theory, MemberData(nameof(Seeds))]
+    [Trait("Category", "Sampled")]
     public async Task It_equals_a_full_replay_as_answers_content_and_the_plan_change(int seed)
     {
         var random = new Random(seed);

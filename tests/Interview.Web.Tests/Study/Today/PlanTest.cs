@@ -9,18 +9,26 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Web.Tests.Study.Today;
 
 /// <summary>A learner without scripts who follows an interview plan.</summary>
-public abstract class PlanTest(AppWithClock app) : IClassFixture<AppWithClock>
+[Collection(nameof(SharedAppWithClock))]
+public abstract class PlanTest
 {
     protected const string Plan = "/plans/interview";
 
-    protected AppWithClock App => app;
+    protected PlanTest(AppWithClock app)
+    {
+        app.ResetClock();
+        App = app;
+        Browser = app.CreateClient();
+    }
 
-    protected HttpClient Browser { get; } = app.CreateClient();
+    protected AppWithClock App { get; }
+
+    protected HttpClient Browser { get; }
 
     protected static string Text(IElement? element) =>
         string.Join(' ', element!.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    protected string In(int days) => app.Today.AddDays(days).ToString("O", CultureInfo.InvariantCulture);
+    protected string In(int days) => App.Today.AddDays(days).ToString("O", CultureInfo.InvariantCulture);
 
     protected Task<IHtmlDocument> Home() => Browser.Page("/");
 
@@ -34,15 +42,15 @@ public abstract class PlanTest(AppWithClock app) : IClassFixture<AppWithClock>
     private protected async Task<Student> Start(int days, params (string Name, string Value)[] more)
     {
         Assert.Equal("/", await Send(Plan, $"form[action='{Plan}/start']", [("date", In(days)), .. more]));
-        return await Student.FindLatest(app);
+        return await Student.FindLatest(App);
     }
 
     /// <summary>Takes the round's topics out of the way, as if they had been checked off yesterday.</summary>
     private protected Task SkipRoundTopics(Student student)
     {
-        var ticks = app.Services.GetRequiredService<QuestionBank>().Ranking.Where(entry => !entry.Rounds.IsEmpty)
+        var ticks = App.Services.GetRequiredService<QuestionBank>().Ranking.Where(entry => !entry.Rounds.IsEmpty)
             .Select(entry => $"Closed {In(-1)} {entry.Topic}");
-        return app.Services.GetRequiredService<FollowedPlans>()
+        return App.Services.GetRequiredService<FollowedPlans>()
             .UpdateCompleted(student.User, [.. ticks], _ => false, TestContext.Current.CancellationToken);
     }
 

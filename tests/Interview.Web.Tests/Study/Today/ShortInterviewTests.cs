@@ -44,9 +44,10 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
+    [Trait("Category", "Sampled")]
     public async Task A_visitor_without_a_plan_can_finish_a_topic_of_every_module()
     {
-        foreach (var guide in Bank.Guides.DistinctBy(item => Bank.FindTopic(item.Topic)!.Module))
+        foreach (var guide in Sweep.Sample(Bank.Guides.DistinctBy(item => Bank.FindTopic(item.Topic)!.Module)))
         {
             var page = await Browser.CompleteInterview($"/speak/guide/{guide.Topic}", Bank, isCorrect: true);
 

@@ -87,6 +87,7 @@ public sealed class RaftSearchTests
     [Theory]
     [InlineData(CommitRule.AnyTerm, Outcome.Violated)]
     [InlineData(CommitRule.CurrentTerm, Outcome.Holds)]
+    [Trait("Category", "Slow")]
     public void Counting_copies_of_entries_of_old_terms_loses_what_was_committed(CommitRule rule, Outcome outcome)
     {
         var node = new RaftNode(new(Servers)

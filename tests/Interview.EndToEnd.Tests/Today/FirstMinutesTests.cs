@@ -1,0 +1,44 @@
+using System.Globalization;
+using Interview.EndToEnd.Tests.App;
+using Interview.EndToEnd.Tests.Browser;
+using Interview.EndToEnd.Tests.Pages;
+using Microsoft.Playwright;
+
+namespace Interview.EndToEnd.Tests.Today;
+
+public sealed class FirstMinutesTests(Chromium chromium, BuiltAppProcess app)
+    : BrowserTest(chromium, app), IClassFixture<BuiltAppProcess>
+{
+    protected override bool HasServiceWorker => true;
+
+    [Fact]
+    public async Task Somebody_with_an_interview_in_ten_days_gets_a_plan_an_answer_explained_and_a_way_back()
+    {
+        await Page.GotoAsync("/");
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Skip to the plan" }).ClickAsync();
+        var date = DateOnly.FromDateTime(DateTime.UtcNow.AddHours(-4)).AddDays(10); // a day ends at 4 in the morning
+        await Page.GetByLabel("When is your interview?").FillAsync(date.ToString("O", CultureInfo.InvariantCulture));
+        await Page.GetByRole(AriaRole.Radio, new() { Name = "Senior" }).CheckAsync();
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Make my plan" }).ClickAsync();
+
+        await Expect(Page.GetByText("Interview in 10 days")).ToBeVisibleAsync();
+        Assert.Empty(await Axe.Findings(Page, "today's list"));
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Start", Exact = true }).ClickAsync();
+
+        await Expect(Page.Locator(".guide").First).ToBeVisibleAsync();
+        await Page.Locator(".day-bar button").ClickAsync();
+        await new QuizPage(Page).Press("Show answer");
+        await new QuizPage(Page).OpenMore();
+        Assert.Empty(await Axe.Findings(Page, "feedback"));
+        await Page.Locator(".answer-more").GetByRole(AriaRole.Link, new() { Name = "Guide:" }).ClickAsync();
+
+        await Expect(Page.Locator(".guide").First).ToBeVisibleAsync();
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Back to today's list" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Continue", Exact = true }).ClickAsync();
+
+        await Expect(Page.Locator(".day-bar p b")).ToContainTextAsync("2 of");
+        await Page.GotoAsync("/plans/interview");
+        await Expect(Page.Locator(".interview-days summary")).ToHaveCountAsync(10);
+        Assert.Empty(await Axe.Findings(Page, "the plan"));
+    }
+}
