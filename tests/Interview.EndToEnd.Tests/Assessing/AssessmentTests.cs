@@ -43,7 +43,6 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         await Expect(Page.GetByText("That's all there is to it.")).ToBeVisibleAsync();
         var laptop = await Start(Page);
         await laptop.PickAndSave(0);
-        await Page.SavePicture("assessment");
         await laptop.AdvanceTo(2);
 
         Visitor.ExpectLostServer();

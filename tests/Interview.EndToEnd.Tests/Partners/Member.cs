@@ -7,7 +7,7 @@ using Microsoft.Playwright;
 namespace Interview.EndToEnd.Tests.Partners;
 
 /// <summary>Someone who practices with partners, in a browser context of their own.</summary>
-internal sealed class Member(string name, Visitor visitor)
+internal sealed class Member(Visitor visitor)
 {
     public Visitor Visitor => visitor;
 
@@ -17,12 +17,12 @@ internal sealed class Member(string name, Visitor visitor)
 
     public ILocator Heading => Page.Locator("h1");
 
-    /// <summary>The problems found on the captured pages.</summary>
+    /// <summary>The problems found on the checked pages.</summary>
     public List<string> Findings { get; } = [];
 
     public static async Task<Member> SignIn(IBrowser browser, AppWithPartners app, string name)
     {
-        var member = new Member(name, await Visitor.Arrive(browser, app.Listen(), hasServiceWorker: false));
+        var member = new Member(await Visitor.Arrive(browser, app.Listen(), hasServiceWorker: false));
         await app.Register($"{name}@example.org");
         await member.Page.GotoAsync("/account/sign-in?returnUrl=/partners");
         await member.Page.Locator("[name=email]").FillAsync($"{name}@example.org");
@@ -83,20 +83,6 @@ internal sealed class Member(string name, Visitor visitor)
         await Page.EvaluateAsync("clearInterval(window.beats)");
     }
 
-    /// <summary>Checks the page, and saves it in <see cref="Pictures"/> at both widths.</summary>
-    public async Task Picture(string state)
-    {
+    public async Task CheckAccessibility(string state) =>
         Findings.AddRange([.. await Axe.Findings(Page, state), .. await Adapting.Faults(Page)]);
-        if (!Pictures.AreTaken)
-        {
-            return;
-        }
-
-        foreach (var (width, height, scheme) in new[] { (390, 844, ColorScheme.Dark), (1280, 720, ColorScheme.Light) })
-        {
-            await Page.SetViewportSizeAsync(width, height);
-            await Page.EmulateMediaAsync(new() { ColorScheme = scheme });
-            await Page.SavePicture($"partners-{state}-{name}-{width}");
-        }
-    }
 }

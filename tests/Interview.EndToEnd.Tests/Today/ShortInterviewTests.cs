@@ -26,6 +26,20 @@ public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : Bro
     }
 
     [Fact]
+    public async Task A_stage_of_a_design_is_spoken_compared_and_graded()
+    {
+        await Page.GotoAsync("/designs/url-shortener");
+        await Page.GotoAsync((await Page.Locator("a[href^='/speak/']").First.GetAttributeAsync("href"))!);
+
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Start talking" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Compare" }).ClickAsync();
+        await Page.Locator("#model-answer").ClickAsync(); // two quick clicks on the same button count as one
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Grade my answer" }).ClickAsync();
+
+        await Expect(Page.Locator(".verdict")).ToContainTextAsync("points");
+    }
+
+    [Fact]
     public async Task The_clock_counts_down_from_ten_minutes()
     {
         await Page.Clock.InstallAsync();

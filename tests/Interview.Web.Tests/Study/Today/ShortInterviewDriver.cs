@@ -29,6 +29,17 @@ internal static class ShortInterviewDriver
         return page;
     }
 
+    /// <summary>Answers every step. From the interview's question on, it's right if the learner knows that.</summary>
+    public static async Task CompleteInterview(
+        this HttpClient browser, string url, QuestionBank bank, Predicate<Question> knows)
+    {
+        var page = await browser.CompleteInterview(url, bank, isCorrect: false, until: "Check");
+        if (page.GetStep() == "Check")
+        {
+            await browser.CompleteInterview(url, bank, knows(GetQuestion(page, bank)));
+        }
+    }
+
     public static string GetStep(this IHtmlDocument page) =>
         page.QuerySelector(".short-interview")!.GetAttribute("data-step")!;
 
@@ -41,8 +52,7 @@ internal static class ShortInterviewDriver
         return page.GetStep() switch
         {
             "Opening" or "FollowUp" => [("answer", "My words.")],
-            "Check" when isCorrect =>
-                Solve(bank.Questions.First(question => question.ContentHash == GetValues(page, "content")[0])),
+            "Check" when isCorrect => Solve(GetQuestion(page, bank)),
             "Check" => [("help", "reveal")],
             "Prediction" =>
                 [("option", curveball!.Predictions.First(item => item.Ask == ask).Options[isCorrect ? 0 : 1])],
@@ -50,6 +60,12 @@ internal static class ShortInterviewDriver
             _ when options.Length > 0 => [("option", isCorrect ? options[0] : options[^1])],
             _ => isCorrect ? [.. GetValues(page, "points").Select(point => ("points", point))] : [],
         };
+    }
+
+    private static Question GetQuestion(IHtmlDocument page, QuestionBank bank)
+    {
+        var hash = GetValues(page, "content")[0];
+        return bank.Questions.First(question => question.ContentHash == hash);
     }
 
     private static (string, string)[] Solve(Question question) => question switch
