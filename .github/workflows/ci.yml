@@ -4,18 +4,22 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * *"
+  # Start this before a release.
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   linux:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 150
     # Debian 12 and Node.js 20 are what .ci/run is tested on. Ubuntu ships its browsers only as snaps.
     container:
       image: buildpack-deps:bookworm
@@ -34,7 +38,13 @@ jobs:
           init-shell: none
       - name: Install ICU for .NET
         run: apt-get update && apt-get install --yes libicu-dev
-      - run: .ci/run
+      - if: github.event_name == 'push' || github.event_name == 'pull_request'
+        run: .ci/run
+        timeout-minutes: 60
+      - if: github.event_name == 'schedule'
+        run: .ci/setup && tests/run
+      - if: github.event_name == 'workflow_dispatch'
+        run: .ci/setup && RELEASE=1 tests/run
 
   other-systems:
     strategy:
