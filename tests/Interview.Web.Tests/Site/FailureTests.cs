@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using Interview.Web.Tests.Hosting;
 
@@ -94,6 +95,21 @@ public sealed class FailureTests(App app)
         using var response = await _browser.PutAsJsonAsync(address, new { owner = Guid.NewGuid() }, Cancel);
 
         Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("\"utf-8\"", HttpStatusCode.OK)]
+    [InlineData("bogus", HttpStatusCode.UnsupportedMediaType)]
+    [InlineData("utf-7", HttpStatusCode.UnsupportedMediaType)]
+    public async Task JSON_is_read_in_its_charset_or_refused(string charset, HttpStatusCode status)
+    {
+        using var body = new StringContent(
+            """{"number":0,"fields":{"note":["a"]}}""",
+            MediaTypeHeaderValue.Parse($"application/json; charset={charset}"));
+
+        using var response = await _browser.PutAsync("/drafts/form?name=a", body, Cancel);
+
+        Assert.Equal(status, response.StatusCode);
     }
 
     [Fact]

@@ -102,6 +102,7 @@ internal static class InterviewApp
         app.UseMiddleware<AccessLogMiddleware>();
         app.UseAuthorization();
         UseCachingAndCompression(app);
+        app.UseMiddleware<JsonCharsetMiddleware>();
         UseForms(app);
         MapPages(app);
     }
