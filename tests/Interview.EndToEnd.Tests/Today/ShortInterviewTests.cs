@@ -28,8 +28,7 @@ public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : Bro
     [Fact]
     public async Task A_stage_of_a_design_is_spoken_compared_and_graded()
     {
-        await Page.GotoAsync("/designs/url-shortener");
-        await Page.GotoAsync((await Page.Locator("a[href^='/speak/']").First.GetAttributeAsync("href"))!);
+        await Page.GotoAsync("/speak/design/chat/sizing");
 
         await Page.GetByRole(AriaRole.Button, new() { Name = "Start talking" }).ClickAsync();
         await Page.GetByRole(AriaRole.Button, new() { Name = "Compare" }).ClickAsync();
