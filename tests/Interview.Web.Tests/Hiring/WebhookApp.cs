@@ -1,4 +1,3 @@
-using Interview.Web.Hiring.Webhooks;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
 
@@ -7,8 +6,6 @@ namespace Interview.Web.Tests.Hiring;
 /// <summary>The app with webhooks to local receivers allowed.</summary>
 public sealed class WebhookApp : SmallApp
 {
-    protected override bool Starts(Type service) => service == typeof(WebhookSender) || base.Starts(service);
-
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         base.ConfigureWebHost(builder);

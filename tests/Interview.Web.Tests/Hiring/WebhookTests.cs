@@ -38,9 +38,15 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         Assert.Equal($"{page}#webhooks", again.Target());
         Assert.Equal(headers["webhook-id"], (await NextFinished()).Headers["webhook-id"]);
 
-        // A background service publishes other events about the candidate, in no particular order.
+        // Other events about the candidate are due too. Each outcome is recorded before the test continues.
         async Task<(string Body, IHeaderDictionary Headers)> NextFinished()
         {
+            using var sender = ActivatorUtilities.CreateInstance<WebhookSender>(app.Services);
+            foreach (var due in await app.Services.GetRequiredService<DeliveryQueue>().Take(10, Cancel))
+            {
+                await sender.Deliver(due, Cancel);
+            }
+
             var message = await receiver.Next();
             return message.Body.Contains("candidate.finished", StringComparison.Ordinal)
                 ? message
