@@ -102,8 +102,7 @@ internal static class InterviewApp
         app.UseMiddleware<AccessLogMiddleware>();
         app.UseAuthorization();
         UseCachingAndCompression(app);
-        app.UseMiddleware<JsonCharsetMiddleware>();
-        UseForms(app);
+        UseFormsAndJson(app);
         MapPages(app);
     }
 
@@ -138,8 +137,9 @@ internal static class InterviewApp
             || (isSafeWithoutQuery && !context.Request.QueryString.HasValue);
     }
 
-    private static void UseForms(WebApplication app)
+    private static void UseFormsAndJson(WebApplication app)
     {
+        app.UseMiddleware<JsonCharsetMiddleware>();
         app.UseAntiforgery();
         app.UseMiddleware<FormTokenMiddleware>();
         app.UseMiddleware<DraftCleanupMiddleware>();
