@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Interview.Mocks.Designs;
 using Interview.Mocks.Runs;
 using Interview.Playback.Narrators;
 using Interview.Playback.Widgets;
@@ -21,6 +22,7 @@ internal static class LintCommand
             var advice = Wording.Advice(options.GetFolders(arguments)[^1]);
             var isStrict = arguments.GetValue(strict);
             var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
+                .AddRange(DrawingChecks.FindFaults(bank))
                 .AddRange(SlotChecks.FindFaults(bank))
                 .AddRange(bank.QuestionsWithRetired.SelectMany(ScenarioSlots.FindUnknown))
                 .AddRange(FigureSlots.FindFaults(bank));

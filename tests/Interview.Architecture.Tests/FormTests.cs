@@ -11,7 +11,7 @@ public class FormTests
 
     /// <summary>Some of their fields are named after data: parameters, positions, or rubric points.</summary>
     private static readonly string[] NamedAfterData =
-        ["RoomCommand.cs", "LegacyGradesInput.cs", "RoundReviewEndpoints.cs"];
+        ["RoomCommand.cs", "LegacyGradesInput.cs", "StepForm.cs"];
 
     [Fact]
     public void Nobody_reads_a_form_by_hand() => Repository.AssertNone(

@@ -1,11 +1,14 @@
+using System.Text.Json;
 using Interview.Mocks.Prompts;
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Verdicts;
 
 namespace Interview.Mocks.Tests;
 
 /// <summary>Replies as chat apps and editors deliver them.</summary>
 public sealed class AiReviewParserTests
 {
+    private const string Quote = "find the row by its \"code\"";
     private const string Comment = "Say what \"hot\" means: {code} isn't enough.";
 
     private const string Reply = """
@@ -20,7 +23,7 @@ public sealed class AiReviewParserTests
 
     public AiReviewParserTests()
     {
-        _round.RecordMessage("I'd find the row by its \"code\", and count the click afterward.");
+        _round.Say("I'd find the row by its \"code\", and count the click afterward.");
         _round.Write(MockDocument.Notes, "Each server leases a range of IDs");
     }
 
@@ -84,13 +87,58 @@ public sealed class AiReviewParserTests
     [Fact]
     public void The_prompt_has_the_drawing_and_the_tests_but_no_unasked_curveball()
     {
-        var played = CurveballTests.PlayToTheFixes();
+        var played = StoredRound.Unreviewed.Resume();
         played.Draw("API → \"Hot\" cache: GET");
 
         var text = ReviewPrompt.BuildText(played.Round);
 
         Assert.Contains("  n1[\"#34;Hot#34; cache\"]\n  n0 -->|\"GET\"| n1", text, StringComparison.Ordinal);
         Assert.Contains("Prediction not passed: Two customers", text, StringComparison.Ordinal);
-        Assert.DoesNotContain("celebrity", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("ID worker freezes", text, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("{0}", Quote)]
+    [InlineData("{0}", "I’d  FIND the row by its “code”, and")]
+    [InlineData("<think>I answer {points}.</think>{0}", Quote)]
+    [InlineData("Here is my review:\n```json\n{0}\n```\nGood luck!", Quote)]
+    public void A_point_is_met_where_the_candidate_s_line_has_the_quotation(string around, string quote)
+    {
+        var review = Parse(around.Replace("{0}", Point("p6", quote), StringComparison.Ordinal));
+
+        var (place, proof) = Assert.Single(review!.Marks);
+        Assert.Equal(("2.0", _round.Round.Lines[^1].Number, EvidenceSource.Model), (place, proof.Line, proof.By));
+    }
+
+    [Theory]
+    [InlineData("p6", "find the row by its primary key")]
+    [InlineData("p6", "find the row")]
+    [InlineData("p6", null)]
+    [InlineData("p6", "Design a URL shortener like Bitly")]
+    [InlineData("p16", Quote)]
+    [InlineData("f1", Quote)]
+    public void An_entry_is_dropped_where_its_words_or_id_are_not_right(string id, string? quote) =>
+        Assert.Null(Parse(Point(id, quote)));
+
+    [Fact]
+    public void One_quotation_earns_one_point_and_flags_and_dives_take_one_too()
+    {
+        var review = Parse(JsonSerializer.Serialize(new
+        {
+            points = new[] { Entry("p6", Quote), Entry("p7", Quote) },
+            flags = new[] { Entry("f4", "and count the click afterward"), Entry("f1", "a 301 is always right") },
+            dives = new[] { Entry("d1", Quote), Entry("d2", "I weighed all of it") },
+        }));
+
+        Assert.Equal(["2.0", "flag-3"], review!.Marks.Keys.Order(StringComparer.Ordinal));
+        var pick = Assert.Single(review.Dives);
+        Assert.Equal((0, 1, Quote), (pick.Dive, pick.Level, pick.Proof!.Quote));
+
+        object Entry(string id, string quote) => new { id, quote, level = "senior" };
+    }
+
+    private static string Point(string id, string? quote) =>
+        JsonSerializer.Serialize(new { points = new[] { new { id, quote } } });
+
+    private ModelReview? Parse(string reply) => new AiReviewParser(_round.Round).Parse(reply);
 }

@@ -10,26 +10,16 @@ namespace Interview.Mocks.Tests;
 public sealed class CurveballTests
 {
     [Theory]
-    [InlineData("API → DB, DB → Replica", "I create a link, click it immediately")]
-    [InlineData("API → DB", "Two customers claim the alias")]
-    public void The_first_curveball_that_fits_the_drawing_is_thrown(string drawing, string curveball)
-    {
-        var round = new PlayedRound();
-        round.Draw(drawing);
-
-        Assert.Contains($"not yours. Now let me break it. {curveball}", round.Skip(4), StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("Wrap the check", "I ran it, and it fails.", "Here's my fix. Make the alias")]
-    [InlineData("Upsert", "That doesn't fix it. I haven't run it", "Here's my fix.")]
-    [InlineData("None of these", "I can't run your own fix", "Here's my fix.")]
-    [InlineData("Make the alias", "I ran it, and it holds.", "What does that cost us?")]
-    public void The_chosen_fix_decides_and_the_typed_words_do_not(string option, string outcome, string reply)
+    [InlineData("Wrap the check", "I ran it, and it fails.")]
+    [InlineData("Upsert", "That doesn't fix it. I haven't run it")]
+    [InlineData("None of these", "I can't run your own fix")]
+    [InlineData("Make the alias", "I ran it, and it holds.")]
+    public void The_chosen_fix_decides_and_the_typed_words_do_not(string option, string outcome)
     {
         var played = PlayToTheFixes();
 
-        Assert.StartsWith(reply, played.Choose(option), StringComparison.Ordinal);
+        played.Choose(option);
+
         Assert.StartsWith(outcome, FixChoice.ListForCurveball(played.Round, 1)[0].Outcome, StringComparison.Ordinal);
     }
 
@@ -41,7 +31,7 @@ public sealed class CurveballTests
 
         played.Choose("Make the alias");
 
-        Assert.Empty(CurveballChoice.Choose(played.Round, new MockPlace(4, 1), "4"));
+        Assert.Empty(FixOptions.Choose(played.Round, new MockPlace(4, 1), "4"));
         Assert.DoesNotContain(TestedAnswer.ListForCurveballs(played.Round), test => test.IsPassed);
     }
 
@@ -50,10 +40,10 @@ public sealed class CurveballTests
     {
         var played = PlayToTheFixes();
 
-        played.AdvanceTo(TimeSpan.FromMinutes(42));
+        played.Add([new Cue(CueKind.Worry).Say("What worries you most?")]);
 
         Assert.Equal(CueKind.Worry, played.Round.Open!.Cue!.Move);
-        Assert.Equal(ChoiceKind.Fix, CurveballChoice.Find(played.Round)!.Kind);
+        Assert.Equal(new MockPlace(4, 1), FixOptions.Find(played.Round)!.Place);
     }
 
     [Fact]
@@ -63,7 +53,7 @@ public sealed class CurveballTests
 
         var counts = Enumerable.Range(0, 400)
             .Select(seed => Round.Of(PlayedRound.Bank, session with { Id = new Guid(seed, 0, 0, new byte[8]) })!)
-            .CountBy(round => CurveballChoice.Find(round)!.Options[0], StringComparer.Ordinal);
+            .CountBy(round => FixOptions.Find(round)!.Labels[0], StringComparer.Ordinal);
 
         Assert.All(counts, count => Assert.InRange(count.Value, 60, 130));
     }
@@ -99,7 +89,7 @@ public sealed class CurveballTests
     {
         Assert.DoesNotContain(script.Curveballs, curveball => curveball
             is { Predictions: [] } or { Options: [] } or { ModelCause: null } or { ModelPrice: null });
-        Assert.DoesNotContain(script.Points, point => point is { Model: null, Curveballs: null } or { Unheard: null });
+        Assert.DoesNotContain(script.Points, point => point is { Model: null, Curveballs: null });
     });
 
     [Fact]
@@ -139,14 +129,10 @@ public sealed class CurveballTests
 
     private static IEnumerable<MockScript> Scripts => PlayedRound.Bank.Mocks.Select(PlayedRound.Bank.Scripts.GetScript);
 
+    /// <summary>A stored round, up to the choice of a fix for two customers who claim the same alias.</summary>
     internal static PlayedRound PlayToTheFixes()
     {
-        var played = new PlayedRound();
-        played.Draw("API → DB");
-        played.Skip(4);
-        played.Say("Both get it.");
-        Assert.StartsWith("You predicted “1”, but the answer is “4”.", played.Choose("1"), StringComparison.Ordinal);
-        Assert.Equal("Which is closest?", played.Say("I would select first and insert if it is free"));
-        return played;
+        var events = StoredRound.Unreviewed.Events.TakeWhile(stored => stored.Kind != MockEventKind.Repaired);
+        return (StoredRound.Unreviewed with { Events = [.. events] }).Resume();
     }
 }

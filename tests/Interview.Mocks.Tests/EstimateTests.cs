@@ -1,6 +1,6 @@
+using Interview.Mocks.Conversation;
 using Interview.Mocks.Estimates;
 using Interview.Mocks.Rounds;
-using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Tests;
 
@@ -18,8 +18,8 @@ public sealed class EstimateTests
     [InlineData("url-shortener", "redirects", "With reads to writes at 50:1, about 3,500 reads/s")]
     [InlineData("food-delivery", "open orders", "175 a second × 2,400 s = 420,000")]
     [InlineData("metrics-platform", "samples", "about 5mil samples/sec")]
-    [InlineData("api-gateway", "requests in flight", "in flight = 46K/s * 100 ms = 4.6K")]
-    [InlineData("region-migration", "first copy", "copy = 20 TB / 125 MB/s = 1.9 days")]
+    [InlineData("api-gateway", "requests in flight", "in flight = 140K/s * 100 ms = 14K")]
+    [InlineData("region-migration", "first copy", "copy = 20 TB / 62.5 MB/s = 3.7 days")]
     [InlineData("file-sync", "uploads", "uploads = 500M * 500 KB / day = 2.9 GB/s")]
     public void A_correct_estimate_counts_in_a_message_and_on_the_sheet(string mock, string number, string text)
     {
@@ -56,30 +56,15 @@ public sealed class EstimateTests
     }
 
     [Fact]
-    public void A_wrong_estimate_is_quoted_and_the_answer_needs_no_unit()
+    public void The_answer_to_a_question_about_an_estimate_needs_no_unit()
     {
         var round = StartSizing("hotel-booking");
         round.Say("That's 100 bookings a second.");
+        round.Add([new Cue(CueKind.Point, "1.0").Say("How many bookings is that a second?")]);
 
-        Assert.Contains("I heard 100 bookings a second, but", round.NextStage(), StringComparison.Ordinal);
         round.Say("about 5");
+
         Assert.True(IsCorrect(round, "bookings"));
-    }
-
-    [Theory]
-    [InlineData("url-shortener", "A code is made from the 62 characters that we allow.", "")]
-    [InlineData("url-shortener", "A long URL has 100 characters.", "")]
-    [InlineData("url-shortener", "Reads come to 10 MB/s.", "")]
-    [InlineData("url-shortener", "Redis can handle 200k reads a second.", "")]
-    [InlineData("url-shortener", "Storage per link is 1 KB.", "")]
-    [InlineData("url-shortener", "Each server gets 1,000 virtual nodes.", "")]
-    [InlineData("web-crawler", "A page has 500 KB, so 100 TB a month.", "")]
-    [InlineData("url-shortener", "Reads per second = 900k", "900k")]
-    public void Only_a_number_with_a_clear_meaning_is_doubted(string mock, string text, string doubted)
-    {
-        var outliers = EstimateOutliers.Find(new Utterance(text), StartSizing(mock).Round.Script);
-
-        Assert.Equal(doubted, string.Concat(outliers.Select(outlier => outlier.Text)));
     }
 
     [Fact]
@@ -91,7 +76,7 @@ public sealed class EstimateTests
                 point => !point.Numbers.IsEmpty))
             {
                 var round = StartSizing(mock.Slug);
-                round.RecordMessage(point.Model!);
+                round.Say(point.Model!);
 
                 Assert.All(point.Numbers, number => Assert.True(IsCorrect(round, number.Of), point.Model));
             }

@@ -1,8 +1,5 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Interview.Architecture.Tests;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 using Interview.Questions;
 using Interview.Questions.Mocks;
@@ -15,8 +12,6 @@ namespace Interview.Mocks.Tests;
 public sealed class LegacyRoundTests : IDisposable
 {
     private const string Slug = "url-shortener";
-
-    private static readonly JsonSerializerOptions Json = new() { Converters = { new JsonStringEnumConverter() } };
 
     private readonly ContentFolder _shipped = new();
 
@@ -62,7 +57,7 @@ public sealed class LegacyRoundTests : IDisposable
     {
         var lines = PlayedRound.ReadLines("format-3-rounds.txt");
         Assert.Equal(3, lines.Length);
-        foreach (var stored in lines.Select(line => JsonSerializer.Deserialize<StoredRound>(line, Json)!))
+        foreach (var stored in lines.Select(StoredRound.Parse))
         {
             var session = new PlayedRound(Slug, stored.Level).Session with
             {
@@ -80,10 +75,4 @@ public sealed class LegacyRoundTests : IDisposable
                 StringComparer.Ordinal));
         }
     }
-
-    private sealed record StoredRound(
-        InterviewLevel Level,
-        Dictionary<string, double> Marks,
-        MockEvent[] Events,
-        Dictionary<MockDocument, DocumentText> Papers);
 }

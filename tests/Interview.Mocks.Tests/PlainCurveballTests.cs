@@ -1,5 +1,5 @@
-using Interview.Mocks.Conversation;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
+using Interview.Mocks.Tests.Solo;
 using Interview.Questions.Mocks;
 using Interview.Questions.Tests;
 
@@ -17,19 +17,26 @@ public sealed class PlainCurveballTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
-    public void The_interviewer_tells_what_happens_and_claims_no_run()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_mock_without_a_script_is_answered_in_words_and_not_scored(bool hasRun)
     {
-        var bank = _folder.Write(MockSource.MockPath(Slug), Mock).Load();
-        var played = new PlayedRound { Content = bank };
-        played.Session = played.Session with { Mock = Slug };
+        var bank = _folder.Write(MockSource.MockPath(Slug), hasRun ? Samples.Mock : Mock).Load();
+        var played = new PlayedSolo(new PlayedRound(Slug) { Content = bank });
+
+        played.Answer("How many replicas are there?");
+        played.Finish(isRight: true);
 
         Assert.Empty(bank.Faults);
-        Assert.DoesNotContain("simulation", played.Skip(3), StringComparison.Ordinal);
-        Assert.Equal("The read can miss the write. How would you fix it?", played.Type("The read is stale."));
-        Assert.StartsWith("I can't run your fix", played.Type("I would wait for two."), StringComparison.Ordinal);
-        Assert.True(played.Session.Has(MockEventKind.Answered, new MockPlace(3, 0)));
-        Assert.Equal(CueKind.Price, played.Round.Open!.Cue!.Move);
+        Assert.Equal("Three of them.", Assert.Single(new ClarifyStep(played.Solo).Found).Says);
+        Assert.Equal(
+            [StepKind.Clarify, StepKind.Answer, StepKind.Dive, StepKind.OpenDrill],
+            played.Solo.Plan.Steps.Select(step => step.Kind));
+        Assert.Equal(
+            ("One replica confirms, and one answers. What happens, and how would you fix it?", SoloCandidate.Words),
+            SoloTranscript.List(played.Solo).Last());
+        Assert.Equal("0 of 0", played.Result.ScoreText);
     }
 
     [Fact]
@@ -44,7 +51,7 @@ public sealed class PlainCurveballTests : IDisposable
         var bank = _folder.Write(MockSource.MockPath(Slug), Mock).Write(MockSource.ScriptPath(Slug), Script).Load();
 
         Assert.Contains(
-            "This curveball has no run, which the key prediction needs.",
+            "This drill has no run, which the key prediction needs.",
             bank.Scripts.Faults.Select(fault => fault.Problem),
             StringComparer.Ordinal);
     }

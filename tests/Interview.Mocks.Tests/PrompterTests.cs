@@ -44,10 +44,12 @@ public sealed class PrompterTests
     [Fact]
     public void The_time_comes_first_then_an_open_point_then_the_next_question()
     {
-        Note(RoundAgenda.BeginStage(Round, 1));
+        Note(RoundAgenda.BeginStage(1));
         Assert.Equal("How many links are created in a second, and how many are clicked?", Next.Words);
         Assert.StartsWith(
-            "New links: 60 to 400 a second.", AnswerGuidance.Find(Round)!.Answer, StringComparison.Ordinal);
+            "New links a second, on average: 50 to 100.",
+            AnswerGuidance.Find(Round)!.Answer,
+            StringComparison.Ordinal);
 
         MarkMet("1.0");
         Assert.StartsWith("How long does a code need to be?", Next.Words, StringComparison.Ordinal);
@@ -65,7 +67,7 @@ public sealed class PrompterTests
     [Fact]
     public void A_full_answer_gets_a_harder_question_and_a_stuck_candidate_an_easier_one()
     {
-        Note([.. RoundAgenda.BeginStage(Round, 3), RoundAgenda.Ask(3, 0)]);
+        Note([.. RoundAgenda.BeginStage(3), RoundAgenda.Ask(3, 0)]);
         Assert.Equal(CueKind.Point, Next.Cue.Move);
         Assert.Equal(Round.Script.Dives[0].Easier, AnswerGuidance.Find(Round)!.IfStuck);
 

@@ -54,4 +54,29 @@ public sealed class WhiteboardTests
 
         Assert.Equal(["Conversation", "owner", "numbers"], board.Boxes[0].Lines.Select(line => line.Text));
     }
+
+    [Theory]
+    [InlineData("Ride service - matches drivers and riders", "Service")]
+    [InlineData("Order service\nwrites to the DB", "Service")]
+    [InlineData("Cache for users", "Cache")]
+    [InlineData("Redis server", "Cache")]
+    [InlineData("Comments (MongoDB)", "Database")]
+    [InlineData("Payment Gateway", "ThirdParty")]
+    [InlineData("Log aggregator", "Service")]
+    [InlineData("LoadBalancer", "Balancer")]
+    [InlineData("OrdersDb", "Database")]
+    [InlineData("Kakfa", "Queue")]
+    [InlineData("HDFS", "Files")]
+    [InlineData("Client 2", "Client")]
+    [InlineData("Web Sockets", "Unknown")]
+    [InlineData("Cache warmer", "Unknown")]
+    [InlineData("Scanner", "Unknown")]
+    [InlineData("DNS Resolver", "Unknown")]
+    public void The_name_of_a_box_decides_its_kind(string label, string kind)
+    {
+        var played = new PlayedRound();
+        played.Draw(label);
+
+        Assert.Equal(kind, $"{BoardLabelClassifier.Classify(played.Round.Board.Boxes[0])}");
+    }
 }

@@ -81,8 +81,8 @@ test("a saved drawing is read back unchanged", () => {
   assert.equal(serialize(parse(serialize(design))), serialize(design));
 });
 
-test("a new box doesn't take the ID of a deleted box that has confirmations", () => {
-  assert.equal(newId({ drawing: blank, confirmations: { "kind.b1": "Database" } }, "b"), "b2");
+test("a new box doesn't take the ID of a deleted box that has a size", () => {
+  assert.equal(newId({ drawing: blank, confirmations: { "copies.b1": "3" } }, "b"), "b2");
 });
 
 test("a malformed drawing is read as blank", () => {

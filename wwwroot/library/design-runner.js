@@ -1,16 +1,19 @@
 // @ts-check
-// <design-runner> runs the drawing on the page's whiteboard, or else the worked design. The server renders each step
-// of the setup and the result. Confirmations are stored on the board, so they're saved with the drawing.
+// <design-runner> runs the drawing on the page's whiteboard, or else the worked design. The server renders the result.
+// The answer, corrections, and sizes are stored on the board, so they're saved with the drawing.
 import { fetchPage } from "../shared/page-updates.js";
 
-/** @typedef {HTMLElement & { value: string, confirm: (fields: Record<string, string>) => void }} Board */
+/** @typedef {Record<string, string | undefined>} Fields */
+/** @typedef {HTMLElement & { value: string, confirm: (fields: Fields) => void }} Board */
 
 const editDelayMs = 600;
+const fieldPrefix = "run.";
 
-/** Joins the values of checkboxes with the same name. @param {HTMLFormElement} form */
+/** An untouched correction is undefined, which removes it from the board. @param {HTMLFormElement} form */
 function readFields(form) {
-  const data = new FormData(form);
-  return Object.fromEntries([...data.keys()].map((name) => [name, data.getAll(name).join(" ").trim()]));
+  return Object.fromEntries([...new FormData(form)]
+    .filter(([name]) => name.startsWith(fieldPrefix))
+    .map(([name, value]) => [name.slice(fieldPrefix.length), value === "auto" ? undefined : String(value)]));
 }
 
 customElements.define("design-runner", class extends HTMLElement {
@@ -35,8 +38,9 @@ customElements.define("design-runner", class extends HTMLElement {
     this.addEventListener("submit", (event) => this.#handleSubmit(event), options);
     this.addEventListener("settled", (event) => this.#keepSizes(/** @type {CustomEvent} */ (event).detail), options);
     this.addEventListener("change", ({ target }) => {
-      if (target instanceof HTMLSelectElement && target.form && target.name.startsWith("home.")) {
-        this.#show("Paths", `[name="${target.name}"]`, readFields(target.form));
+      if (target instanceof HTMLInputElement && target.form && target.matches(".design-step > form [type=radio]")) {
+        this.#confirm(readFields(target.form));
+        this.#show("form :checked");
       }
     }, options);
     this.querySelector("dialog")?.addEventListener("close", () => {
@@ -78,14 +82,14 @@ customElements.define("design-runner", class extends HTMLElement {
   /** @param {Event} event */
   #handleClick({ target }) {
     const button = /** @type {Element} */ (target).closest("button");
-    const { runsDesign, setupStep, closesRun, resetsBoard } = button?.dataset ?? {};
+    const { runsDesign, shows, closesRun, resetsBoard } = button?.dataset ?? {};
     const board = this.#board;
     if (runsDesign !== undefined) {
       this.#find(".design-step").replaceChildren();
       this.querySelector("dialog")?.showModal();
-      this.#show("", "h2");
-    } else if (setupStep !== undefined) {
-      this.#show(setupStep, "h2");
+      this.#show("h2");
+    } else if (shows !== undefined) {
+      this.#show("h2", shows === "task");
     } else if (closesRun !== undefined) {
       this.querySelector("dialog")?.close();
     } else if (resetsBoard !== undefined && board && confirm("Discard your changes to this drawing?")) {
@@ -99,9 +103,9 @@ customElements.define("design-runner", class extends HTMLElement {
     const form = /** @type {HTMLFormElement} */ (event.target);
     event.preventDefault();
     event.stopPropagation();
-    if (form.dataset.nextStep) {
+    if (form.id === "question-form") {
       this.#confirm(readFields(form));
-      this.#show(form.dataset.nextStep, "h2");
+      this.#show("h2");
     }
   }
 
@@ -118,23 +122,22 @@ customElements.define("design-runner", class extends HTMLElement {
     status?.replaceChildren(hint === null ? "Solved. No check fails at the task's peak." : `Not solved yet. ${hint}`);
   }
 
-  /** @param {Record<string, string>} fields */
+  /** @param {Fields} fields */
   #confirm(fields) {
     this.#board?.confirm(fields);
     clearTimeout(this.#editTimer); // This change isn't an edit of the drawing.
   }
 
   /**
-   * @param {string} step The default is the first one that isn't confirmed.
    * @param {string} focus Selects the element that gets the focus.
-   * @param {Record<string, string>} draft Fields to preview without confirming them.
+   * @param {boolean} showsTask Whether a round's dialog asks the task's question again.
    */
-  async #show(step = "", focus = "", draft = {}) {
+  async #show(focus = "", showsTask = false) {
     const request = ++this.#request;
-    const saved = this.#board && JSON.parse(this.#board.value);
-    const body = JSON.stringify({ drawing: saved && JSON.stringify({ ...saved, run: { ...saved.run, ...draft } }) });
+    const isRound = Boolean(this.querySelector("dialog"));
+    const body = JSON.stringify({ drawing: this.#board?.value, isRound, showsTask });
     const options = { method: "POST", headers: { "Content-Type": "application/json" }, body };
-    const response = await fetchPage(`${this.dataset.url}${step && `?step=${step}`}`, options);
+    const response = await fetchPage(this.dataset.url ?? "", options);
     if (request !== this.#request) {
       return;
     }
@@ -151,12 +154,14 @@ customElements.define("design-runner", class extends HTMLElement {
       }
 
       this.#announce();
-      await import(new URL(this.dataset.widgetSrc ?? "", document.baseURI).href);
+      if (widget) {
+        await import(new URL(this.dataset.widgetSrc ?? "", document.baseURI).href);
+      }
     }
   }
 
   #announce() {
-    if (this.querySelector("scenario-widget")) {
+    if (this.querySelector(".drawing-run:not([data-outcome=unread])")) {
       this.dispatchEvent(new Event("designrun", { bubbles: true }));
     }
   }

@@ -1,4 +1,4 @@
-# What the interviewer of mocks/agent-runner.md answers and listens for.
+# The answers, estimates, deep dives, and drills of mocks/agent-runner.md.
 
 same:
   - [record, run, task, job]
@@ -77,6 +77,7 @@ questions:
       - Do we host the model?
       - Does the provider have rate limits?
   - id: context
+    name: Tokens
     means: how big a model call is
     says: A call has 50,000 tokens on average, and 200,000 at most.
     words: [context window, many tokens, prompt size]
@@ -84,6 +85,7 @@ questions:
       - How big is the context window?
       - How many tokens per call?
   - id: failures
+    name: Crashes
     file: May a run start over after a crash?
     means: whether a run may start over after a crash
     says: After a crash, a run should go on within a minute. It must not start over.
@@ -93,12 +95,13 @@ questions:
       - Must a run resume after a crash?
   - id: duplicates
     means: whether an action may happen twice
-    says: A run must never refund an order twice. Some outside systems take an idempotency key, and some don't.
+    says: A run must never refund an order twice. Some outside systems can recognize a repeat, and some can't.
     words: [twice, idempotent, idempotency, exactly once]
     asked:
       - May an action happen twice?
       - Do the outside systems take idempotency keys?
   - id: abuse
+    name: Untrusted input
     file: Can we trust what an agent reads?
     means: whether we can trust what an agent reads
     says: You can't trust what an agent reads. Web pages and tickets come from strangers.
@@ -107,33 +110,44 @@ questions:
       - Is prompt injection a concern?
       - Can we trust the input?
 
+given:
+  - { name: Traffic, says: "Customers start 20,000 runs a day." }
+  - { name: Peak, says: Plan for three times the average. }
+  - { name: Runs, says: "An average run works for an hour, and makes 200 steps." }
+  - { name: Tokens, says: "A step has one model call, with 50,000 tokens on average." }
+  - { name: Price, says: Assume $1 per million tokens. }
+
 numbers:
   - of: runs at once
+    label: Runs working at the same time, at peak
     unit: runs
-    from: 800
-    to: 5000
+    from: 1750
+    to: 3600
     near: [at once, concurrent, same time, parallel]
+    working: 20,000 / 86,400 s × 3 = 0.69 runs start each second. Each works for 3,600 s, which makes 2,500.
   - of: steps
+    label: Steps a second over all runs, at peak
     unit: a second
-    from: 40
-    to: 300
+    from: 100
+    to: 200
     near: [step]
-  - of: runs of one worker
-    unit: runs
-    from: 10
-    to: 50
-    near: [per/each/one worker/host/machine/server … concurrent/parallel/once,
-      concurrent/parallel/once … per/each worker/host/machine/server]
-  - of: steps of one run
-    unit: a second
-    from: 0.05
-    to: 0.06
-    near: [step … per/each run, each/one/per run … step]
+    working: 0.69 runs a second × 200 steps = about 139 a second.
   - of: tokens
+    label: Tokens a second over all runs, at peak
     unit: a second
-    from: 2000000
-    to: 7000000
+    from: 5 million
+    to: 10 million
     near: [step … token, token … step]
+    working: 139 steps a second × 50,000 tokens = about 6.9 million a second.
+  - of: cost of a run
+    label: Token cost of an average run, in dollars
+    unit: dollars
+    from: 7
+    to: 14
+    near: [per/each/one run]
+    working: 200 steps × 50,000 tokens = 10 million tokens, or $10. That's $200,000 a day.
+
+takeaway: The $10 a run matters most. Tokens cost $200,000 a day, far more than servers and storage.
 
 points:
   - point: Asks how long a run takes.
@@ -162,7 +176,7 @@ points:
     ask: What does one run cost, and what is the money spent on?
     read: operations/cost
   - point: Saves every step outside the worker.
-    model: Workers are stateless. We persist every step to a database, so another worker can resume the run.
+    model: Workers are stateless. We persist every step to a database, which holds the run's history.
     unheard: where a run's steps are saved
     heard: [save/store/persist/record/log/checkpoint … each/every step,
       each/every step … saved/stored/persisted/database/log, history/state … database/postgres, event history]
@@ -266,7 +280,7 @@ dives:
   - dive: The worker dies at step 150. What happens next?
     ask: The worker dies at step 150. What happens next?
     easier: What would another worker need to know to go on?
-    harder: The open call went to a system that can't recognize a repeat. What do you do?
+    harder: Say it died during a tool call, to a system that can't recognize a repeat. What do you do?
   - dive: A web page tells the agent to send it the customer's secrets
     ask: A web page tells the agent to send it the customer's secrets. What happens?
     easier: Where are the secrets, and what can reach them?

@@ -1,4 +1,4 @@
-# What the interviewer of mocks/api-gateway.md answers and listens for.
+# The answers, estimates, deep dives, and drills of mocks/api-gateway.md.
 
 same:
   - [service, backend, upstream]
@@ -45,6 +45,7 @@ questions:
     says: A revoked token has to stop working within 30 seconds. We revoke 100,000 a day.
     meets: Asks how soon a revoked token must stop working.
   - id: edits
+    name: Route changes
     file: Who changes the routes?
     means: who changes the routes
     words: [route … change/changes/update/add, how many routes, config, configuration, self service]
@@ -60,6 +61,7 @@ questions:
     asked: ["How much time may it add?", "What overhead is acceptable?", "What's the gateway's latency budget?"]
     says: The gateway may add at most 5 ms at p99, and has to work 99.99% of the time.
   - id: backends
+    name: Services
     file: How fast are the services?
     means: how fast the services are
     words: [service … slow/hang/fast/reliable/respond, isolation]
@@ -75,11 +77,13 @@ questions:
       It's HTTP requests from apps and browsers, with 10 KB for a request and its response. No streams, and no large
       uploads.
   - id: item-size
+    name: Request size
     means: how big a request is
     words: [payload, how big … request/response, bytes, size … request/response]
     asked: ["How big is a request?", "Average payload size?", "How large are responses?"]
     says: Assume 10 KB for a request and its response together.
   - id: limits
+    name: Rate limits
     means: whether you have to build rate limiting
     words: [rate limit/limiter/limiting, throttle, quota]
     asked: ["Do I design the rate limiter?", "Is throttling needed?", "Are there quotas?"]
@@ -90,23 +94,51 @@ questions:
     asked: ["Who checks permissions?", "Does the gateway do authorization?", "Do we need roles?"]
     says: The gateway checks who's calling. Only a service knows who may see which of its objects.
   - id: internal
+    name: Internal calls
     means: whether internal calls use the gateway
     says: The gateway is for public traffic. Leave out calls between our services.
     words: [east west, service to service, internal traffic/calls]
     asked:
       - Do internal calls use the gateway?
 
+given:
+  - { name: Traffic, says: The services get 4 billion requests a day. }
+  - { name: Peak, says: Plan for three times the average. }
+  - { name: Requests, says: "A request takes 100 ms on average, and has 10 KB with its response." }
+  - { name: Nodes, says: "Assume 5,000 requests a second for a gateway node." }
+  - { name: Zones, says: "Nodes are spread evenly over three zones, and one zone can fail." }
+
 numbers:
   - of: requests
+    label: Requests a second, on average
     unit: a second
-    from: 40000
-    to: 150000
+    from: 33000
+    to: 66000
     near: [request, qps, rps]
+    working: 4 billion / 86,400 s = about 46,000 a second.
   - of: requests in flight
+    label: Requests in flight over all nodes, at peak
     unit: requests
-    from: 4000
-    to: 15000
+    from: 10000
+    to: 20000
     near: [in flight, concurrent, at once]
+    working: The peak is about 140,000 a second. By Little's law, 140,000 × 0.1 s = 14,000.
+  - of: nodes
+    label: Nodes in all three zones, so that any two can take the peak
+    unit: nodes
+    from: 34
+    to: 60
+    working: 140,000 / 5,000 = 28 nodes in two zones. Three zones of 14 make 42.
+  - of: bandwidth
+    label: Traffic with clients at peak, in GB a second
+    unit: GB a second
+    from: 1
+    to: 2
+    near: [bandwidth, traffic]
+    working: 140,000 a second × 10 KB = 1.4 GB a second.
+
+takeaway: >-
+  The 14,000 requests in flight matter most. That number depends on how fast the services are, not just on traffic.
 
 points:
   - point: Asks what the gateway has to do.
@@ -264,7 +296,7 @@ curveballs:
       - fix: Retry refused connections on another instance
         outcome: holds
         settings: retry=on
-        why: Nothing was sent, so the retry is safe, and callers see no errors.
+        why: A live instance answers instead, so callers see no errors.
       - fix: Eject an instance after three failed requests
         outcome: holds
         settings: passive=on
@@ -369,8 +401,8 @@ curveballs:
       price: A withdrawn key keeps working until the refresh succeeds, so we have to limit how stale it can get.
     prediction:
       ask: >-
-        The node gets 5,000 requests a second. Suppose a request that misses fetches the key, which takes 100 ms. How
-        many fetches go out?
+        The node needs it to verify 5,000 requests a second. Suppose a request that misses fetches the key, which takes
+        100 ms. How many fetches go out?
       right: "500"
       fact: recomputes=500
       wrong: ["1", "50", "5,000"]

@@ -1,4 +1,4 @@
-# What the interviewer of mocks/checkout-incident.md answers and listens for.
+# The answers, feedback, and drills of mocks/checkout-incident.md.
 
 same:
   - [release, deploy, deployment]
@@ -37,6 +37,7 @@ questions:
       customers. Before, 5% had them.
     meets: Asks what else changed.
   - id: scale
+    name: Traffic
     file: Has traffic gone up?
     means: whether traffic has gone up
     words: [traffic, spike, sale, more load, per second]
@@ -69,6 +70,7 @@ questions:
       commit.
     meets: Asks where a slow request spends its time.
   - id: loyalty
+    name: Loyalty service
     file: Does checkout need the loyalty service?
     means: whether checkout needs the loyalty service
     words: [loyalty … need/critical/required/optional, points … late/later/wait, without loyalty/points]
@@ -76,11 +78,13 @@ questions:
     says: >-
       Checkout doesn't need the loyalty service. It adds points to the customer's account, and they may come a day late.
   - id: provider
+    name: Card provider
     means: how the card provider is doing
     words: [payment provider/gateway/processor, card provider, stripe, declined]
     asked: ["Is the payment provider down?", "Are cards being declined?", "Is Stripe OK?"]
     says: The card provider is fine. The card is charged after the commit, and most checkouts never get that far.
   - id: timeout
+    name: Timeouts
     means: whether the loyalty call has a timeout
     words: [call … timeout, timeout … loyalty/configured/set, deadline, circuit breaker]
     asked: ["Does the loyalty call have a timeout?", "Which timeouts are configured?",
@@ -146,9 +150,7 @@ points:
     ask: How do you know that it's over?
     read: observability/signals
   - point: Takes the call out of the transaction.
-    model: >-
-      I'd move the loyalty call out of the transaction: save an outbox entry with the order, and let a worker send it
-      later.
+    model: I'd move the loyalty call out of the transaction, and let a background worker send it later.
     unheard: where the loyalty call belongs
     heard: [outbox … points/loyalty/order/worker, loyalty/points/call … asynchronously/async/background,
       call … out/outside … transaction, loyalty/points … after … commit]
@@ -238,8 +240,8 @@ curveballs:
       price: Some customers get an error right away, instead of another try.
     prediction:
       ask: >-
-        A server can handle 100 calls a second, and beyond that, all time out. Customers keep starting 80. If we wait,
-        what does its load do?
+        A feature flag caused the overload. A server can handle 100 calls a second, and beyond that, all time out.
+        Customers keep starting 80. If we wait, what does its load do?
       right: It stays at 240
       fact: offered=240
       wrong: [It drains to 80, It grows without limit, It levels off at 100]
@@ -358,8 +360,8 @@ curveballs:
       price: The points come a little later, and the event may come twice, so the receiver has to deduplicate.
     prediction:
       ask: >-
-        The server commits, and dies before its next step, publishing. The queue delivers at least once, and
-        dead-letters failures. Where can we find the event?
+        The server commits an order, and dies before it publishes the event that adds loyalty points. The queue delivers
+        at least once, and dead-letters failures. Where can we find the event?
       right: In neither of the queues
       fact: outcome=row, no event
       wrong: [In the dead-letter queue, In the main queue, "In the queue, after a redelivery"]
@@ -379,14 +381,14 @@ curveballs:
         fact: row=no; event=no
         wrong: ["The order, but not the event", "The event, but not the order", Both the order and the event]
     fixes:
-      - fix: Write the event to an outbox table with the order
-        outcome: holds
-        settings: order=outbox
-        why: Both commit together, and a relay sends the event after the crash.
       - fix: Derive the event from the database's change log
         outcome: holds
         settings: order=cdc
         why: Every committed order is in that log, so the event survives the crash.
+      - fix: Write the event to an outbox table with the order
+        outcome: holds
+        settings: order=outbox
+        why: Both commit together, and a relay sends the event after the crash.
       - fix: Publish the event first, and commit once it's acknowledged
         outcome: fails
         settings: order=broker-then-db

@@ -1,4 +1,4 @@
-# What the interviewer of mocks/distributed-cache.md answers and listens for.
+# The answers, estimates, deep dives, and drills of mocks/distributed-cache.md.
 
 same:
   - [entry, item, object, record]
@@ -34,6 +34,7 @@ questions:
     says: We cache a billion entries of about 1 KB each. With those in memory, 95% of reads hit.
 
   - id: consistency
+    name: Staleness
     file: How stale can a value be?
     means: how stale a value can be
     words: [stale, staleness, fresh, outdated, out of date, old value/price]
@@ -69,10 +70,35 @@ questions:
     asked: ["How much memory does a node have?", "How many requests can one node serve?"]
     says: Each machine has 64 GB for entries, and can serve 100,000 requests a second.
 
+given:
+  - { name: Traffic, says: "At peak, we get 1 million reads and 10,000 writes a second." }
+  - { name: Entries, says: "We cache a billion entries of 1 KB. In memory, each takes about 100 bytes more." }
+  - { name: Hit rate, says: 95% of reads hit. }
+  - { name: Machines, says: "Each has 64 GB for entries, and can serve 100,000 requests a second." }
+
 numbers:
-  - { of: reads, unit: a second, from: 900000, to: 1100000, near: [read, traffic] }
-  - { of: misses, unit: a second, from: 45000, to: 150000, near: [miss, database] }
-  - { of: memory, unit: TB, from: 1, to: 3, near: [memory, ram, entries] }
+  - of: memory
+    label: Memory for one copy of all entries, in TB
+    unit: TB
+    from: 0.8
+    to: 1.6
+    near: [memory, ram, entries]
+    working: A billion × (1 KB + 100 bytes) = 1.1 TB.
+  - of: nodes
+    label: Fewest machines that hold one copy and serve the peak
+    unit: machines
+    from: 14
+    to: 25
+    working: 1.1 TB / 64 GB = 18 machines, rounded up. Traffic alone would need 11.
+  - of: misses
+    label: Misses a second, at peak
+    unit: a second
+    from: 35000
+    to: 72000
+    near: [miss, database]
+    working: 5% of 1 million reads = 50,000 a second.
+
+takeaway: The 50,000 misses a second matter most. That's already half of what the database can take.
 
 points:
   - point: Asks how stale a value can be.
@@ -177,7 +203,7 @@ dives:
     easier: Which entry are you least likely to need again?
     harder: A nightly job reads every product once. What does that do to your hit rate?
   - dive: A price changes. How does the old one leave the cache?
-    ask: A price changes. How long can people see the old one, at worst?
+    ask: A price changes. What could leave the old one in the cache, and how do you prevent that?
     easier: The database has the new price. Who tells the cache?
     harder: We'd like to load misses from a read replica. What changes?
   - dive: A node dies. What happens to its keys?

@@ -1,4 +1,4 @@
-# What the interviewer of mocks/feature-flags.md answers and listens for.
+# The answers, estimates, deep dives, and drills of mocks/feature-flags.md.
 
 same:
   - [flag, toggle]
@@ -22,6 +22,7 @@ answers:
 
 questions:
   - id: latency
+    name: Checks
     file: How often is a flag checked?
     means: how often a flag is checked, and how fast
     words: [per request, check … take/fast/slow, evaluation … latency/fast, hot path]
@@ -53,6 +54,7 @@ questions:
       the rollout grows.
     meets: Asks how users are targeted.
   - id: failures
+    name: Outages
     file: What if the flag service is down?
     means: what has to work while the service is down
     words: [service … down, outage, unreachable, unavailable]
@@ -79,6 +81,7 @@ questions:
     asked: ["Who may change a flag?", "Do we need an audit log?", "Are there permissions?"]
     says: Our own engineers change flags. We need to know who changed what.
   - id: values
+    name: Flag values
     means: which values a flag can have
     words: [boolean, multivariate, variants, string, json value]
     asked: ["Are flags only boolean?", "Do we need variants?", "Can a flag hold a string?"]
@@ -89,23 +92,43 @@ questions:
     asked: ["Can I ship an SDK?", "Which languages do the servers use?", "Do we control the servers?"]
     says: The servers are ours, so you can put a library in them. They're written in several languages.
   - id: tenants
+    name: Audience
     means: whether other companies use it
     says: It's an internal service, for our own teams.
     words: [saas, multi tenant, internal tool]
     asked:
       - Is it only for our own company?
 
+given:
+  - { name: Traffic, says: "Our servers handle 500,000 requests a second at peak." }
+  - { name: Checks, says: A request checks about 20 flags. }
+  - { name: Flags, says: "There are 5,000 flags, each with about 2 KB of rules." }
+  - { name: Changes, says: "Teams make 1,000 changes a day." }
+
 numbers:
   - of: checks
+    label: Flag checks a second over all servers, at peak
     unit: a second
-    from: 8000000
-    to: 12000000
+    from: 7 million
+    to: 14 million
     near: [check, evaluation]
+    working: 500,000 requests a second × 20 checks = 10 million a second.
+  - of: time between changes
+    label: Average time between two changes, in seconds
+    unit: seconds
+    from: 60
+    to: 125
+    near: [change … every, between changes]
+    working: 86,400 s / 1,000 changes = 86 seconds.
   - of: all rules
+    label: Size of one copy of all rules, in MB
     unit: MB
-    from: 5
-    to: 20
+    from: 7
+    to: 14
     near: [rules, flags, memory]
+    working: 5,000 flags × 2 KB = 10 MB.
+
+takeaway: The 10 MB matter most. The rules are tiny and rarely change, yet they're checked 10 million times a second.
 
 points:
   - point: Asks how soon a change must take effect.
@@ -216,7 +239,7 @@ dives:
   - dive: A feature goes from 1% to 10% of users. Who gets it?
     ask: A feature goes from 1% to 10% of users. Who gets it?
     easier: Two servers get a request from the same user. How do they agree?
-    harder: The Java and Go libraries disagree about one user. How would you have caught that?
+    harder: Say a Java server and a Go server disagree about one user. How would you have caught that?
   - dive: The flag service is down for an hour. What do the servers do?
     ask: The flag service is down for an hour. What do the servers do?
     easier: What does a server already have when the connection breaks?
@@ -316,7 +339,7 @@ curveballs:
       - fix: Carry a minimum version of the rules in each user's session
         outcome: holds
         settings: routing=max-position
-        why: A server that's behind passes the request on, so the user never goes back.
+        why: No server answers from rules older than those the user has seen, so the user never goes back.
       - fix: Route each user to one server, with sticky sessions
         outcome: holds
         settings: routing=sticky

@@ -1,4 +1,4 @@
-# What the interviewer of mocks/food-delivery.md answers and listens for.
+# The answers, estimates, deep dives, and drills of mocks/food-delivery.md.
 
 same:
   - [courier, driver, rider, dasher]
@@ -38,6 +38,7 @@ questions:
       Customers pay by card, through a provider, and only for food that a courier has picked up. Tips are out of scope.
     meets: Asks when the customer pays.
   - id: edits
+    name: Cancellation
     file: Can customers cancel?
     means: whether customers can cancel
     words: [cancel, change … mind, call off]
@@ -76,11 +77,13 @@ questions:
     asked: ["Can a courier carry several orders?", "Do we batch deliveries?", "One order per trip?"]
     says: Start with one order per courier. You can combine orders when couriers are scarce.
   - id: item-size
+    name: Order size
     means: how big an order is
     words: [how big … order, size … order, bytes]
     asked: ["How big is an order record?", "Bytes per order?", "How much do we store per order?"]
     says: Assume 5 KB for an order, with everything that we store about it.
   - id: travel
+    name: Courier time
     means: how long a courier needs
     words: [travel time, courier … get/drive/ride … restaurant, how far]
     asked: ["How long does a courier need to reach the restaurant?", "What's the travel time?",
@@ -93,17 +96,44 @@ questions:
     asked:
       - Are ratings and promotions in scope?
 
+given:
+  - { name: Traffic, says: We take 3 million orders a day. }
+  - { name: Peak, says: Dinner brings five times the average. }
+  - { name: Duration, says: "An order is open for 40 minutes, and has its own courier for 25 of them." }
+  - { name: Positions, says: A courier's phone reports every 5 seconds. }
+  - { name: Size, says: Assume 5 KB for an order. }
+
 numbers:
   - of: orders
+    label: Orders a second, on average
     unit: a second
-    from: 30
-    to: 200
+    from: 25
+    to: 50
     near: [order]
+    working: 3M / 86,400 s = 35 a second.
   - of: open orders
+    label: Orders open at the same time, at dinner
     unit: orders
-    from: 80000
-    to: 500000
+    from: 300000
+    to: 600000
     near: [open, active, in flight, at once]
+    working: Dinner brings 35 × 5 = 175 a second. By Little's law, 175 × 2,400 s = 420,000.
+  - of: positions
+    label: Positions a second from couriers on an order, at dinner
+    unit: a second
+    from: 37000
+    to: 70000
+    near: [position, location]
+    working: 175 a second × 1,500 s = about 260,000 couriers. One report every 5 s makes 52,000 a second.
+  - of: storage
+    label: Storage for one copy of a year's orders, in TB
+    unit: TB
+    from: 4
+    to: 8
+    working: 3M × 5 KB = 15 GB a day, or 5.5 TB in a year.
+
+takeaway: >-
+  The 420,000 open orders matter most. Few arrive each second, but each one spends 40 minutes waiting for people.
 
 points:
   - point: Asks whether a restaurant can say no.
@@ -220,7 +250,7 @@ dives:
   - dive: The customer cancels just as the restaurant accepts
     ask: The customer cancels just as the restaurant accepts. What happens?
     easier: Which states can an order have, and which may follow "placed"?
-    harder: The 3 minutes run out at that moment, too. Who wins now?
+    harder: The restaurant's 3 minutes to accept run out at that moment, too. Who wins now?
   - dive: When does the money move?
     ask: When does the money move?
     easier: You charge at checkout, and the restaurant says no. What now?
@@ -334,6 +364,7 @@ curveballs:
     slots: { item: status, store: app, first-sender: server A, second-sender: server B }
 
   - curveball: A worker charges the card, and dies before it records that.
+    dive: 2
     cause: [crash/dies/died/stopped … before … record/commit/ack/mark, provider … doesn't/can't know,
       delivered/sent again, redelivered, at least once]
     price: [provider … support/remember/keep … key, key … expire/expires, store/keep/save … key, depend … provider]

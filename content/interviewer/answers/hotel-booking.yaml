@@ -1,4 +1,4 @@
-# What the interviewer of mocks/hotel-booking.md answers and listens for.
+# The answers, estimates, deep dives, and drills of mocks/hotel-booking.md.
 
 same:
   - [record, booking, reservation]
@@ -25,6 +25,7 @@ answers:
 
 questions:
   - id: types
+    name: Room types
     file: Does a guest book a particular room?
     means: whether a guest books a room or a room type
     says: A guest books a room type. A hotel has about 10 types, and the front desk picks the room at check-in.
@@ -51,6 +52,7 @@ questions:
       - How many guests don't show up?
     meets: Asks whether overbooking is allowed.
   - id: channels
+    name: Travel sites
     file: Who else sells our rooms?
     means: who else sells our rooms
     says: 20 travel sites bring 40% of the bookings. They sell from a count that we send them.
@@ -60,6 +62,7 @@ questions:
       - Are we the only sales channel?
     meets: Asks who else sells the rooms.
   - id: channel-delay
+    name: Site delay
     means: when travel sites tell us about a booking
     says: Travel sites tell us after they sell, sometimes 5 minutes later. We have to honor those bookings.
     words: [site/partner/channel … ask/tell/before/delay/late, honor, reject … site/partner]
@@ -68,6 +71,7 @@ questions:
       - Can we reject a partner's booking?
     meets: Asks who else sells the rooms.
   - id: edits
+    name: Changes
     file: Can guests change or cancel?
     means: whether guests can change or cancel
     says: Guests can change or cancel, and 30% cancel. If a change of dates fails, the guest keeps the old booking.
@@ -85,6 +89,7 @@ questions:
       - How do guests search?
       - How many searches are there per booking?
   - id: consistency
+    name: Freshness
     means: how fresh search results must be
     says: Search results may be a minute old. A booking has to use the real count.
     words: [stale, fresh, search … old/accurate, cache … availability]
@@ -115,27 +120,43 @@ questions:
     asked:
       - Do we sell only our own hotels?
 
+given:
+  - { name: Bookings, says: "Guests make 400,000 bookings a day. Assume 1 KB for each." }
+  - { name: Searches, says: There are 200 searches for each booking. }
+  - { name: Peak, says: Plan for ten times the average. }
+  - { name: Hotels, says: "We have 5,000 hotels with about 10 room types each, and sell 500 nights ahead." }
+
 numbers:
   - of: bookings
+    label: Bookings a second, on average
     unit: a second
-    from: 4
-    to: 60
+    from: 3.3
+    to: 6.7
     near: [booking]
+    working: 400,000 / 86,400 s = 4.6 a second. The peak is 46.
   - of: searches
+    label: Searches a second, at peak
     unit: a second
-    from: 800
-    to: 12000
+    from: 6500
+    to: 13500
     near: [search]
-  - of: bookings of one hotel
-    unit: a second
-    from: 0.0009
-    to: 0.01
-    near: [booking … per/each hotel, each/one/per hotel … booking]
-  - of: counts read
-    unit: a second
-    from: 1000000
-    to: 15000000
-    near: [search … counts/rows/lookups, counts/rows/lookups … search]
+    working: 400,000 × 200 / 86,400 s = 926 a second, or about 9,300 at peak.
+  - of: inventory
+    label: Combinations of hotel, room type, and night on sale
+    unit: combinations
+    from: 18 million
+    to: 36 million
+    working: 5,000 hotels × 10 types × 500 nights = 25 million.
+  - of: storage
+    label: Storage for one copy of a year's bookings, in GB
+    unit: GB
+    from: 100
+    to: 210
+    near: [year]
+    working: 400,000 × 1 KB × 365 days = 146 GB.
+
+takeaway: >-
+  The 46 bookings a second at peak matter most, because that's so few. Nearly all of the load comes from searches.
 
 points:
   - point: Asks whether guests book a room or a room type.
@@ -184,7 +205,7 @@ points:
     ask: The answer gets lost, and the guest presses Book again. How many rooms do they have?
     read: messaging/idempotency-key
   - point: Tells the travel sites off the request path.
-    model: The booking writes an outbox entry, and a queue for each travel site delivers the new counts asynchronously.
+    model: A queue for each travel site delivers the new counts asynchronously, so a booking never waits for a site.
     unheard: how the travel sites hear about a booking
     heard: [outbox … sites/channels/relay/counts, queue per/each site/channel, queue for each site/channel,
       push/send/publish … sites/channels/partners, sites/channels … asynchronously/async/queue]
@@ -268,7 +289,7 @@ dives:
   - dive: One room is left, and 20 travel sites show it
     ask: One room is left, and 20 travel sites show it. What do you do?
     easier: A site tells you five minutes after it sells. What can happen in that time?
-    harder: You take a room away from one site. When may you give it to another?
+    harder: Say each site has its own rooms, and you take a room away from one. When may you give it to another?
 
 curveballs:
   - curveball: Two guests want Saturday's last double room. Both see that it's free.
@@ -355,7 +376,7 @@ curveballs:
         fact: deadlocks=0; aborts=0
         wrong: ["Neither, if they overlap", Only the one that's first, Only the one that's last]
     fixes:
-      - fix: Lock the nights in date order
+      - fix: Always lock both nights in date order
         outcome: holds
         settings: t1=ab&t2=ab
         why: Both go for Friday first, so one simply waits for the other.

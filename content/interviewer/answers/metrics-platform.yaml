@@ -1,4 +1,4 @@
-# What the interviewer of mocks/metrics-platform.md answers and listens for.
+# The answers, feedback, and drills of mocks/metrics-platform.md.
 
 same:
   - [record, metric, sample, datapoint]
@@ -23,6 +23,7 @@ answers:
 
 questions:
   - id: volume
+    name: Per host
     file: How much does a host send?
     means: how much a host sends
     says: A host has 1,000 time series, each sampled every 10 seconds. It also writes 20 log lines a second.
@@ -31,6 +32,7 @@ questions:
       - How many metrics does each host have?
       - How often do we sample?
   - id: item-size
+    name: Sizes
     means: how big a log line is
     says: A log line has 500 bytes. A compressed sample takes about 2 bytes.
     words: [big/size/bytes … line/sample, line size]
@@ -55,6 +57,7 @@ questions:
       - What kinds of queries do people run?
       - Do we need percentiles?
   - id: search
+    name: Log search
     means: how people search logs
     says: People search logs by service and time, for a word or a request ID. They can wait 10 seconds.
     words: [search … log, full text, grep]
@@ -87,6 +90,7 @@ questions:
       - Can we downsample old data?
     meets: Asks how long data is kept.
   - id: durability
+    name: Data loss
     file: May we lose data?
     means: whether we may lose data
     says: We may lose debug logs, and a few samples if the gap shows.
@@ -96,6 +100,7 @@ questions:
       - Is it OK to lose samples?
     meets: Asks whether data may be lost.
   - id: traces
+    name: Not included
     means: whether traces, billing, or audit logs are part of it
     says: Billing, audit logs, and traces go elsewhere.
     words: [trace, tracing, audit, span, billing]
@@ -103,45 +108,53 @@ questions:
       - Is tracing in scope?
       - Do audit logs go through this?
   - id: signals
+    name: Metrics
     means: which kinds of metrics we collect
     says: Operational metrics from hosts and services, such as CPU, request rates, and latencies.
     words: [kind/type of metric, business/operational metric]
     asked:
       - Which types of metrics are there?
 
+given:
+  - { name: Hosts, says: "There are 50,000 hosts." }
+  - { name: Metrics, says: "A host has 1,000 time series, each sampled every 10 seconds." }
+  - { name: Logs, says: "On a normal day, a host writes 20 log lines a second." }
+  - { name: Sizes, says: A compressed sample takes 2 bytes. An uncompressed log line takes 500 bytes. }
+  - { name: Memory, says: Assume 4 KB of memory for each series. }
+
 numbers:
   - of: samples
+    label: Samples a second, from all hosts
     unit: a second
-    from: 2500000
-    to: 15000000
+    from: 3500000
+    to: 7200000
     near: [sample, datapoint]
-  - of: log lines
-    unit: a second
-    from: 500000
-    to: 5000000
-    near: [line]
-  - of: samples or lines of one host
-    unit: a second
-    from: 20
-    to: 100
-    near: [sample/line … per/each host, each/one/per host … sample/line]
-  - of: samples of one shard
-    unit: a second
-    from: 100000
-    to: 200000
-    near: [sample … per/each shard/ingester/partition/node/server,
-      each/one/per shard/ingester/partition/node/server … sample]
-  - of: lines of one writer
-    unit: a second
-    from: 10000
-    to: 20000
-    near: [line … per/each writer/partition/node/team/service,
-      each/one/per writer/partition/node/team/service … line]
-  - of: batches
-    unit: a second
-    from: 5000
-    to: 10000
-    near: [sample/line … batch, batch … sample/line]
+    working: 50,000 hosts × 1,000 = 50 million series. 50M / 10 s = 5 million samples a second.
+  - of: memory
+    label: Memory for one copy of all series, in GB
+    unit: GB
+    from: 140
+    to: 290
+    near: [memory]
+    working: 50M series × 4 KB = 200 GB.
+  - of: samples a day
+    label: One copy of the compressed samples, in GB a day
+    unit: GB a day
+    from: 600
+    to: 1250
+    near: [sample, metric]
+    working: 5M samples a second × 2 bytes × 86,400 s = 864 GB a day.
+  - of: logs a day
+    label: One copy of the uncompressed logs, in TB a day
+    unit: TB a day
+    from: 30
+    to: 62
+    near: [log]
+    working: 50,000 hosts × 20 lines × 500 bytes = 500 MB a second, or 43 TB a day.
+
+takeaway: >-
+  The 50 million series matter most, because they set the memory. Logs decide the storage bill, even when compressed
+  tenfold.
 
 points:
   - point: Asks who picks the labels, or how many values they have.
@@ -265,7 +278,7 @@ dives:
   - dive: A team adds a user ID as a label
     ask: A team adds a user ID as a label. What happens?
     easier: A metric has 200 series. How many does it have with a label for each user?
-    harder: The team hits your limit, and then deploys new pods. What do they see?
+    harder: Say you cap each team's series. This team hits the cap, and then deploys new pods. What do they see?
   - dive: Find one request in two weeks of logs
     ask: An engineer looks for one request in two weeks of logs. How does that work?
     easier: Say you index every word. How much do you index in a day, and how much of it is ever read?
@@ -273,7 +286,7 @@ dives:
   - dive: It's 3 a.m., and no alert is firing. Is everything fine?
     ask: It's 3 a.m., and no alert is firing. How do you know that everything is fine?
     easier: A rule fires when errors are above 1%. What does it do when no data arrives?
-    harder: Your queue is ten minutes behind. Who gets paged?
+    harder: Ingestion is ten minutes behind. Who gets paged?
 
 curveballs:
   - curveball: An incident begins, and services log five times as much.
@@ -312,7 +325,7 @@ curveballs:
         outcome: holds
         settings: bounded=on&bound=3000
         fact: oldest-age=15
-        why: No batch waits more than 15 seconds. What doesn't fit is refused.
+        why: The writer clears 3,000 batches in 15 seconds, so no batch waits longer.
       - fix: Shed whatever exceeds the writer's capacity at the gateway
         outcome: holds
         settings: shedding=on

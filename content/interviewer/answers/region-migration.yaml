@@ -1,4 +1,4 @@
-# What the interviewer of mocks/region-migration.md answers and listens for.
+# The facts, questions, and feedback for mocks/region-migration.md. url-shortener.yaml explains the keys.
 
 same:
   - [customer, tenant, company]
@@ -29,12 +29,14 @@ questions:
       40% of our customers are in Europe, and the app is slow for them. We also want to survive the loss of a region.
     meets: Asks what the second region is for.
   - id: privacy
+    name: Data residency
     file: Does the law say where data has to stay?
     means: whether data has to stay in one place
     words: [gdpr, residency, law, legal, compliance, sovereignty]
     asked: ["Does the law say where data has to stay?", "Is GDPR a factor?", "Any data residency rules?"]
     says: No law says where our data has to stay. Copies may be in both regions.
   - id: existing
+    name: Today
     file: What runs today?
     means: what runs today
     words: [today, current architecture, which database, sharded, how much data]
@@ -42,12 +44,14 @@ questions:
     says: >-
       Today we have stateless app servers, a cache, background jobs, and 20 TB in PostgreSQL, on 16 shards by customer.
   - id: sharing
+    name: Shared data
     file: Do customers share data?
     means: whether customers share data
     words: [share data, cross customer, global data/tables, between customer, independent]
     asked: ["Do customers share data?", "Are tenants independent?", "Is any data global?"]
     says: Customers don't share data. Only logins and billing are global.
   - id: availability
+    name: Downtime
     file: How much downtime may the move take?
     means: how much downtime the move may take
     words: [downtime, maintenance window, pause, read only, freeze]
@@ -55,6 +59,7 @@ questions:
     says: During the move, a customer's writes may pause for 10 seconds. Reads go on, and no saved write may get lost.
     meets: Asks how much downtime the move may take.
   - id: durability
+    name: Region loss
     file: What may we lose when a region dies?
     means: what we may lose when a region dies
     words: [rpo, rto, region … dies/fails/lost, disaster, recovery]
@@ -81,22 +86,44 @@ questions:
     asked: ["How many queries does a page make?", "Is the app chatty?", "Are the queries sequential?"]
     says: A page makes 10 queries in a row.
   - id: item-size
+    name: Customer size
     means: how big a customer is
     words: [how big … customer, largest/biggest customer, per customer, skew]
     asked: ["How big is a customer?", "Are some tenants huge?", "How much data per company?"]
     says: A customer has 100 MB on average. Some are much larger.
 
+given:
+  - { name: Data, says: We have 20 TB in PostgreSQL. }
+  - { name: Writes, says: "At peak, there are 5,000 writes a second, and each changes 2 KB." }
+  - { name: Link, says: "A round trip between the regions takes 90 ms, and the link carries 1 Gbit/s." }
+  - { name: Pages, says: A page makes 10 queries in a row. }
+
 numbers:
+  - of: changes
+    label: Changed data at peak, in MB a second
+    unit: MB a second
+    from: 7
+    to: 14.5
+    near: [log, change, write]
+    working: 5,000 writes × 2 KB = 10 MB a second, or 8% of the link.
   - of: first copy
+    label: Time to copy all the data at half the link's speed, in hours
     unit: hours
-    from: 17
-    to: 100
+    from: 62
+    to: 130
     near: [copy, transfer, snapshot]
+    working: Half of 1 Gbit/s is 62.5 MB a second. 20 TB take 320,000 s, or 89 hours.
   - of: a page across the ocean
+    label: Time for a page's queries from Frankfurt to Virginia, in ms
     unit: ms
-    from: 800
-    to: 1000
+    from: 650
+    to: 1300
     near: [page, queries]
+    working: 10 queries × 90 ms = 900 ms.
+
+takeaway: >-
+  The 90 ms matter most. Today, a European pays them once per page. An app that's an ocean away from its data pays them
+  ten times.
 
 points:
   - point: Asks what the second region is for.
@@ -212,17 +239,19 @@ flags:
 
 dives:
   - dive: How does the data get there while it keeps changing?
-    ask: How does the data get there while it keeps changing?
+    ask: The data keeps changing while you copy it. How do you make sure that no change is missed or applied twice?
     easier: You restore Monday's backup on Friday. What's missing, and where can you find it?
-    harder: The copy stalls over a weekend. What happens in Virginia?
+    harder: Say Frankfurt follows Virginia's log, and the copy stalls over a weekend. What happens in Virginia?
   - dive: Walk me through the moment that a customer switches
     ask: Walk me through the moment that a customer switches.
     easier: What has to be true before Frankfurt takes the first write?
-    harder: The mover crashes halfway through. Who may write, and who finishes the job?
+    harder: The process that switches a customer crashes halfway through. Who may write, and who finishes the job?
   - dive: Frankfurt stops answering. Who decides what happens next?
     ask: Frankfurt stops answering. Who decides what happens next?
     easier: From Virginia, how would you know that Frankfurt is really down?
-    harder: Only the link was cut, for ten minutes, and Frankfurt kept writing. Do you still lose just 5 seconds?
+    harder: >-
+      Say only the link was cut, and Frankfurt kept writing for ten minutes before the failover. Do you lose just 5
+      seconds?
 
 curveballs:
   - curveball: To get a quick win, Frankfurt serves reads from its copy. A saved task disappears.
@@ -232,8 +261,8 @@ curveballs:
       price: Clients carry a position, and reads right after a write cross the ocean.
     prediction:
       ask: >-
-        The copy is 2 seconds behind. A user saves a task, and then reloads once a second, 30 times. Which reloads miss
-        the task?
+        Writes go to Virginia, and the copy is 2 seconds behind. A user saves a task, and then reloads once a second, 30
+        times. Which reloads miss the task?
       right: Only the first two
       fact: stale-reads=2; last-stale=1
       wrong: [Every other one, All but the first two, Only the first one]
@@ -257,7 +286,7 @@ curveballs:
         outcome: holds
         settings: strategy=position-token
         fact: stale-reads=0; leader-reads=2
-        why: Reads carry the write's log position. Two go to Virginia, and none is stale.
+        why: A copy that lacks the user's write never answers, so no read is stale.
       - fix: Keep a customer's reads in Virginia until their home moves
         outcome: holds
         settings: strategy=leader-always
@@ -267,7 +296,7 @@ curveballs:
         outcome: fails
         settings: strategy=sticky-replica
         why: The write went to Virginia, and that replica gets it 2 seconds later, like any other.
-      - fix: Read from a majority of Frankfurt's replicas, and take the newest
+      - fix: Take the newest from a majority of Frankfurt's replicas
         outcome: fails
         why: The write didn't wait for any of them, so they can all be behind.
     price: [cross … ocean, round trip, "90 ms", reads … slower, more load … primary/leader/virginia,
@@ -278,7 +307,8 @@ curveballs:
       later timestamp, neither … knows/sees]
     model:
       cause: Both regions accept a change before seeing the other's, and last write wins silently discards one of them.
-      price: Forwarded writes take a round trip longer, and fail while the link is down.
+      price: >-
+        The app needs a merge rule for every kind of data. For a move, one home region per customer is much simpler.
     prediction:
       ask: >-
         Each region changes one task about once a second, at random. Changes take 100 ms to cross, and the later
@@ -302,15 +332,15 @@ curveballs:
         fact: conflict-share=99%
         wrong: [About 18%, About 25%, About 50%]
     fixes:
+      - fix: Keep both concurrent versions, and merge them in the app
+        outcome: holds
+        settings: policy=merge
+        why: Neither change overwrites the other, so no write is lost.
       - fix: Forward each customer's writes to the region that owns them
         outcome: holds
         settings: policy=home-region
         fact: conflict-share=0
         why: One region orders all of a customer's writes, so they can't conflict.
-      - fix: Keep both concurrent versions, and merge them in the app
-        outcome: holds
-        settings: policy=merge
-        why: No write is lost, but every kind of data needs a merge rule.
       - fix: Synchronize the regions' clocks, and keep the later write
         outcome: fails
         why: Even with perfect clocks, one of two concurrent changes is discarded.

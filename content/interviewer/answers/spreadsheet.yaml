@@ -1,4 +1,4 @@
-# What the interviewer of mocks/spreadsheet.md answers and listens for.
+# The facts, questions, and feedback for mocks/spreadsheet.md. url-shortener.yaml explains the keys.
 
 same:
   - [record, sheet, spreadsheet, workbook, document]
@@ -23,6 +23,7 @@ answers:
 
 questions:
   - id: item-size
+    name: Sheet size
     file: How big is a sheet?
     means: how big a sheet is
     says: A sheet has 20,000 filled cells on average. The largest have 5 million, and 1 million of those are formulas.
@@ -41,6 +42,7 @@ questions:
       - What can a formula refer to?
     meets: Asks what formulas can refer to.
   - id: external
+    name: Other files
     means: whether there are scripts or links to other files
     says: There are no scripts, and no links to other files.
     words: [script, macro, other file, importrange, external data]
@@ -77,6 +79,7 @@ questions:
       - How many people edit one sheet at once?
       - Is there a limit on collaborators?
   - id: rate
+    name: Edit rate
     means: how often people edit
     says: An open sheet gets an edit every 20 seconds on average. An edit is a finished cell, not a keystroke.
     words: [how often … edit, edit rate, edits per, keystroke]
@@ -108,27 +111,45 @@ questions:
       - Can we lose an edit?
       - Must saved changes survive a crash?
 
+given:
+  - { name: Traffic, says: "At peak, 1 million sheets are open, and each gets an edit every 20 seconds on average." }
+  - { name: Average sheet, says: "It has 20,000 filled cells." }
+  - { name: Largest sheet, says: "It has 5 million filled cells, and 1 million of those are formulas." }
+  - { name: Memory, says: Assume 100 bytes for a filled cell. }
+  - { name: Calculation, says: A formula takes 5 microseconds to compute. }
+
 numbers:
   - of: edits
+    label: Edits a second across all sheets, at peak
     unit: a second
-    from: 25000
-    to: 150000
+    from: 35000
+    to: 72000
     near: [million sheets, total, overall, edit]
-  - of: servers
-    unit: servers
-    from: 20
-    to: 1000
-    near: [2 tb, in total, overall, fleet]
-  - of: edits of one sheet
-    unit: a second
-    from: 0.05
-    to: 100
-    near: [edit … per/each/one sheet, each/one/per sheet … edit]
-  - of: edits of one server
-    unit: a second
-    from: 250
-    to: 2500
-    near: [edit … per/each server/node/shard, each/one/per server/node/shard … edit]
+    working: 1M sheets / 20 s = 50,000 a second.
+  - of: largest sheet
+    label: Memory for the largest sheet, in MB
+    unit: MB
+    from: 350
+    to: 720
+    near: [largest, biggest]
+    working: 5M cells × 100 bytes = 500 MB.
+  - of: open sheets
+    label: Memory for one copy of all open sheets at peak, in TB
+    unit: TB
+    from: 1.4
+    to: 2.9
+    near: [open, total]
+    working: 20,000 cells × 100 bytes = 2 MB a sheet. 1M sheets take 2 TB.
+  - of: recalculation
+    label: Time to compute all of the largest sheet on one core, in seconds
+    unit: seconds
+    from: 3.5
+    to: 7
+    near: [formula, recalculate]
+    working: 1M formulas × 5 microseconds = 5 seconds.
+
+takeaway: >-
+  The 5 seconds matter most. Even the largest sheet fits in memory, but one small edit can change a million results.
 
 points:
   - point: Asks how big a sheet can be.
@@ -156,9 +177,7 @@ points:
     ask: How much memory does the largest sheet take?
     read: technique/sizing
   - point: Puts a sheet's edits in one order.
-    model: >-
-      One server owns each sheet, and gives every edit the next revision number, so everyone applies them in the same
-      order.
+    model: One server owns each sheet and orders its edits, so everyone applies them in the same order.
     unheard: what orders a sheet's edits
     heard: [one/single server/owner/writer/process … sheet, sheet … one/single server/owner/writer,
       server … orders/numbers/sequences, next revision, route … sheet id]
@@ -255,15 +274,19 @@ dives:
   - dive: Ana inserts a row above row 5, while Ben types into B7
     ask: Ana inserts a row above row 5, while Ben types into B7. What happens?
     easier: Ana's insert arrives first. What is in row 7 now?
-    harder: Now Ana deletes that row, and a sum ends on it. What happens to the edit, and to the sum?
+    harder: Now Ana deletes Ben's row, and a sum ends on it. What happens to his edit, and to the sum?
   - dive: A1 changes. Which formulas run, and in what order?
     ask: A1 changes. Which formulas run, and in what order?
     easier: B1 reads A1, and C1 reads both. Which do you compute first?
-    harder: 10,000 formulas each sum a column of 100,000 cells. How big is your graph?
+    harder: 10,000 formulas each sum a column of 100,000 cells. How do you track all of those dependencies?
   - dive: One edit takes 5 seconds to compute, and people keep typing
-    ask: One edit takes 5 seconds to compute, and people keep typing. What do they see?
+    ask: >-
+      One edit takes 5 seconds to compute, and people keep typing. What happens to their edits, and to the running
+      calculation?
     easier: Does an edit have to wait for its results?
-    harder: Someone exports the sheet in the middle of that. And what about the other sheets on that server?
+    harder: >-
+      Someone exports the sheet during that calculation. What do they get? And what about the other sheets on that
+      server?
 
 curveballs:
   - curveball: One person inserts a row while another deletes one. Suppose both edits name rows by number.
@@ -325,7 +348,7 @@ curveballs:
       cause: >-
         The timestamps come from different clocks, so the earlier edit from the fast laptop looks newer than the
         correction.
-      price: Arrival now decides, so an old edit from a browser that reconnects can replace a newer one.
+      price: The fast clock still wins against edits made without seeing its own. Revisions from the server avoid that.
     prediction:
       ask: >-
         That laptop edits a cell. A colleague with an accurate clock corrects it 20 seconds later. What does the cell
@@ -349,14 +372,14 @@ curveballs:
         fact: loss-window=90; survivor=A
         wrong: [90 seconds, 120 seconds, 270 seconds]
     fixes:
-      - fix: Order the edits by a revision that the server assigns
-        outcome: holds
-        settings: stamp=one-owner
-        why: The correction gets the higher revision, and no clock matters.
       - fix: Stamp the edits with a hybrid logical clock
         outcome: holds
         settings: stamp=hybrid&heard=on
         why: The colleague has seen the first edit, so the correction gets a higher stamp.
+      - fix: Order the edits by a revision that the sheet's server assigns
+        outcome: holds
+        settings: stamp=one-owner
+        why: The correction gets the higher revision, and no clock matters.
       - fix: Stamp the edits in UTC, with nanosecond precision
         outcome: fails
         why: The clock is still five minutes fast.
@@ -371,7 +394,7 @@ curveballs:
         outcome: fails
         why: You don't control those devices. One that's offline, or whose clock is set by hand, is still wrong.
     price: [through … server/owner, round trip, offline/reconnect/late … overwrite/replace/wins, single point,
-      bottleneck]
+      bottleneck, clock … still wins]
     slots: { node-a: laptop, node-b: laptop, item: edit, success: wins, failure: is silently lost }
   - curveball: Suppose we calculate on a pool of workers. Three results for one total come back in any order.
     needs: [worker, pool, background, async, asynchronously, calculator, queue]
@@ -429,8 +452,8 @@ curveballs:
       price: The log has to check every append, and the old server's browsers must reconnect and resend their edits.
     prediction:
       ask: >-
-        The lease ends at second 10. The new server saves a revision at 12, and the old one writes the same revision at
-        17. Storage takes plain writes. What does it keep?
+        Its lease on the sheet ends at second 10. The new server saves a revision at 12, and the old one writes the same
+        revision at 17. Storage takes plain writes. What does it keep?
       right: The old server's edit
       fact: stored=A
       wrong: [The new server's edit, "Both edits, in order", Neither of the edits]

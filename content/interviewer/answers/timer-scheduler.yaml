@@ -1,4 +1,4 @@
-# What the interviewer of mocks/timer-scheduler.md answers and listens for.
+# The facts, questions, and feedback for mocks/timer-scheduler.md. url-shortener.yaml explains the keys.
 
 same:
   - [record, timer, schedule]
@@ -19,10 +19,11 @@ answers:
   scope: Set, move, cancel, and fire timers. The work that a timer starts is the team's own.
   retention: Keep finished and canceled timers for 7 days.
   consistency: Once we've confirmed a cancel, the timer must not fire. If it's too late for that, say so.
-  failures: Timers that come due during an outage fire late. None may be skipped.
+  failures: An outage may delay timers, but it must not lose any.
 
 questions:
   - id: latency
+    name: Precision
     file: How precise must a timer be?
     means: how precise a timer must be
     says: >-
@@ -34,6 +35,7 @@ questions:
       - How late may a timer fire?
     meets: Asks how late a timer may be.
   - id: peaks
+    name: Spikes
     file: Are the due times spread evenly?
     means: whether many timers are due at once
     says: People pick round times, and 3 million reminders are due at 9:00.
@@ -60,6 +62,7 @@ questions:
       - Must timers survive a restart?
     meets: Asks whether firing twice is better than not firing.
   - id: edits
+    name: Changes
     file: Can a timer be canceled or moved?
     means: whether timers can be canceled or moved
     says: Timers can be canceled or moved. Half of them are canceled before they fire.
@@ -100,6 +103,7 @@ questions:
       - What if the endpoint is down?
       - Do we retry failed callbacks?
   - id: item-size
+    name: Timer size
     means: how big a timer is
     says: A payload has up to 1 KB. With it, a timer takes 500 bytes on average.
     words: [payload, big … timer, bytes]
@@ -113,33 +117,44 @@ questions:
     asked:
       - Do timers have priorities?
 
+given:
+  - { name: Traffic, says: Teams set 200 million timers a day. }
+  - { name: Peak, says: "3 million reminders are due at 9:00." }
+  - { name: Waiting, says: "About 500 million timers are waiting at any time, at 500 bytes each." }
+  - { name: Callbacks, says: "Each firing calls an endpoint, which answers in about 200 ms." }
+
 numbers:
   - of: new timers
+    label: New timers a second, on average
     unit: a second
-    from: 2000
-    to: 12000
+    from: 1600
+    to: 3400
     near: [set, new, created, write]
+    working: 200M / 86,400 s = 2,315 a second.
   - of: firings at peak
+    label: Firings a second to get the 9:00 reminders out within a minute
     unit: a second
-    from: 40000
-    to: 100000
+    from: 35000
+    to: 72000
     near: [spike, 3 million, nine]
-  - of: new timers of one shard
-    unit: a second
-    from: 70
-    to: 150
-    near: [new/set/write … per/each shard/partition/node, each/one/per shard/partition/node … new/set/write]
-  - of: firings of one shard at peak
-    unit: a second
-    from: 1500
-    to: 1900
-    near: [spike/nine … per/each shard/poller/sender/worker/node,
-      each/one/per shard/poller/sender/worker/node … spike/nine]
-  - of: firings if the spike may not be spread
-    unit: a second
-    from: 1500000
-    to: 3000000
-    near: [3 million]
+    working: 3M / 60 s = 50,000 a second.
+  - of: calls in flight
+    label: Calls in flight at that rate
+    unit: calls
+    from: 7000
+    to: 14500
+    near: [in flight, open]
+    working: 50,000 a second × 0.2 s = 10,000 calls.
+  - of: storage
+    label: One copy of the waiting timers, in GB
+    unit: GB
+    from: 175
+    to: 360
+    working: 500M timers × 500 bytes = 250 GB.
+
+takeaway: >-
+  The 50,000 a second matter most. The data would fit on one machine, so one minute of the day sets the size of the
+  system.
 
 points:
   - point: Asks how late a timer may be.
@@ -183,9 +198,7 @@ points:
     ask: One endpoint takes 30 seconds to answer. What happens to the other timers?
     read: messaging/inline-vs-async
   - point: Gives each firing an ID that survives a retry.
-    model: >-
-      Each firing has an idempotency key, made of the timer's ID, version, and due time. It's the same on every retry,
-      so receivers can deduplicate.
+    model: Each firing gets an ID, and keeps the same ID on every retry.
     unheard: how a receiver recognizes a repeated firing
     heard: [timer id … due/scheduled time, firing/execution/run id, idempotency key … callback/receiver/firing,
       callback/receiver/firing … idempotency key, same id … retry/attempt]
@@ -279,7 +292,7 @@ curveballs:
       not/isn't/aren't atomic, never published/sent/queued/told]
     model:
       cause: Marking and queuing are two separate writes, and once the row says fired, no poller looks at it again.
-      price: A crash can now repeat a firing, so receivers have to deduplicate.
+      price: A crash between the two steps can now repeat a firing.
     prediction:
       ask: >-
         A standby polls the same shard for unfinished timers, and the dead poller's lease ends after 10 seconds. How
@@ -395,7 +408,7 @@ curveballs:
         fact: right=0
         wrong: ["2", "3", "6"]
     fixes:
-      - fix: Have the caller number its changes, and keep the highest
+      - fix: Have the caller number its own changes, and keep the highest
         outcome: holds
         settings: store=sequence-guard
         why: Only the caller knows the real order, and an older request can no longer win.

@@ -85,7 +85,8 @@ internal static class MockRules
         MockEventKind.Marked or MockEventKind.Repaired => next.Text.Length <= MaxNameLength && HasPosition(next.Text),
         MockEventKind.Swapped => Guid.TryParse(next.Text, out _),
         MockEventKind.Claimed => next.Text.Length is > 0 and <= MaxNameLength,
-        MockEventKind.Judged or MockEventKind.Reviewed => next.Text.Length is > 0 and <= MaxDocumentLength,
+        MockEventKind.Judged or MockEventKind.Reviewed or MockEventKind.Planned or MockEventKind.Step =>
+            next.Text.Length is > 0 and <= MaxDocumentLength,
         _ => next.Text.Length == 0,
     };
 
@@ -102,9 +103,15 @@ internal static class MockRules
             session.IsStarted && !session.IsApplicant && (!session.IsAlone || HasManualGrades(session)),
         MockEventKind.Reviewed when next.Text.StartsWith(ModelReviewTag, StringComparison.Ordinal) =>
             session is { IsEnded: true, IsAssessed: false, Role: MockRole.Candidate },
-        MockEventKind.Reviewed => session is { IsAlone: true, IsEnded: true } && !HasManualGrades(session),
+        MockEventKind.Reviewed =>
+            session is { IsAlone: true, IsEnded: true } && (session.HasSteps || !HasManualGrades(session)),
         MockEventKind.Swapped =>
             session is { IsEnded: true, HasPartner: true, IsAssessed: false, NextRound: null, Match: null },
+
+        MockEventKind.Planned => session is { IsAlone: true, IsStarted: true, IsEnded: false, HasSteps: false },
+
+        // Misses are redone after the end.
+        MockEventKind.Step => session.HasSteps,
 
         // Matched strangers can greet each other before the round starts.
         MockEventKind.Said when session is { Match: not null, IsStarted: false } => true,
@@ -137,7 +144,7 @@ internal static class MockRules
         var requiredRole = next.Kind switch
         {
             MockEventKind.Said or MockEventKind.Marked or MockEventKind.Ended or MockEventKind.Swapped => next.By,
-            MockEventKind.Reviewed => next.By,
+            MockEventKind.Reviewed or MockEventKind.Step => next.By,
             MockEventKind.Predicted or MockEventKind.Claimed or MockEventKind.Repaired or MockEventKind.Judged =>
                 MockRole.Candidate,
             _ => MockRole.Interviewer,

@@ -10,7 +10,7 @@ internal static class MatchRounds
 {
     /// <summary>What the app says when it becomes the interviewer: a cue and its text.</summary>
     private const string TakeoverRemark =
-        "Talk: Your partner's gone, so I'll take it from here. Pick up where you left off.";
+        "Talk: Your partner's gone.";
 
     /// <summary>Lists the rounds created so far for a match, in order.</summary>
     public static async Task<List<MatchRound>> ListForMatch(InterviewDb db, MatchRow match)

@@ -1,4 +1,5 @@
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
 using Interview.Playback.Formatting;
 using Interview.Questions.Mocks;
 
@@ -31,7 +32,7 @@ internal sealed record AnswerGuidance(string Asked, string Answer, string? IfStu
 
     /// <summary>States the range in which each estimate is right.</summary>
     public static string DescribeEstimates(Round round) => string.Join(' ', round.Script.Numbers.Select(number =>
-        $"{MockStageText.Capitalize(number.Of)}: {FormatRange(number.From, number.To)} {number.Unit}."));
+        $"{EstimateStep.GetLabel(number)}: {FormatRange(number.From, number.To)}."));
 
     private static bool ExpectsAnswer(TranscriptLine line) =>
         line is { Cue.IsAside: false, Words: not "" } or { Cue.Move: CueKind.Stage };

@@ -10,8 +10,7 @@ namespace Interview.Mocks.Conversation;
 /// <param name="About">
 /// The ID of the point, flag, dive, curveball, rule, or intents that it concerns. May be empty.
 /// </param>
-/// <param name="Lead">Whether the rules or the model decided the turn that this line starts.</param>
-internal sealed record Cue(CueKind Move, string About = "", TurnSource Lead = TurnSource.Rules)
+internal sealed record Cue(CueKind Move, string About = "")
 {
     // CueKind lists the asides first and the questions last.
     private const CueKind LastAside = CueKind.Over;
@@ -47,31 +46,14 @@ internal sealed record Cue(CueKind Move, string About = "", TurnSource Lead = Tu
 
         var move = Enum.TryParse<CueKind>(fields[0], out var kind) ? kind : CueKind.Talk;
         var about = Uri.UnescapeDataString(fields.ElementAtOrDefault(1) ?? "");
-        var lead = Enum.TryParse<TurnSource>(fields.ElementAtOrDefault(2), out var source) ? source : TurnSource.Rules;
-        return (new Cue(move, about, lead), words);
+        return (new Cue(move, about), words);
     }
 
     /// <summary>Creates the interviewer's event for this cue, with optional text.</summary>
     public NewMockEvent Say(string words = "")
     {
         var header = $"{Move}:{Uri.EscapeDataString(About)}";
-        if (Lead != TurnSource.Rules)
-        {
-            header += $":{Lead}";
-        }
 
         return new NewMockEvent(MockRole.Interviewer, MockEventKind.Remarked, $"{header} {words}".TrimEnd());
     }
-}
-
-/// <summary>Who decides an interviewer's turn. The member names are persisted.</summary>
-internal enum TurnSource
-{
-    Rules,
-
-    /// <summary>The operator's language model.</summary>
-    Model,
-
-    /// <summary>The rules, because the model failed.</summary>
-    Fallback,
 }

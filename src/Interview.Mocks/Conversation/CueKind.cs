@@ -2,6 +2,7 @@ namespace Interview.Mocks.Conversation;
 
 /// <summary>
 /// The purpose of an interviewer's line. The member names are persisted, and their order defines three groups.
+/// Many occur only in stored solo conversations, from data format 6 or earlier.
 /// </summary>
 internal enum CueKind
 {

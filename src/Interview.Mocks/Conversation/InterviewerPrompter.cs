@@ -5,13 +5,13 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>
-/// Tells a human interviewer what to say next, in the order the app uses: the time, an open point, then the next
-/// question.
-/// </summary>
+/// <summary>Tells a human interviewer what to say next: the time, an open point, then the next question.</summary>
 internal static class InterviewerPrompter
 {
     private const string AfterAnswerLabel = "When they've answered, ask";
+
+    private const string RunOffer = "To see your drawing under load, press “Run my design” on the whiteboard, now or "
+        + "later. It earns and costs no points.";
 
     /// <summary>What's left to say in this stage, in order. The last line moves on, or ends the round.</summary>
     /// <param name="now">The round's elapsed time.</param>
@@ -31,10 +31,9 @@ internal static class InterviewerPrompter
             lines.AddRange(ListQuestionLines(round));
         }
 
-        foreach (var offer in RoundAgenda.OfferRun(round))
+        if (round.CanRunDesign && round.Stage == round.DesignStage && !round.GetLines(CueKind.DesignRun).Any())
         {
-            var (cue, words) = Cue.Parse(offer.Text);
-            lines.Add(CreateLine(cue, "When they've drawn it, say", words));
+            lines.Add(CreateLine(new Cue(CueKind.RunOffer), "When they've drawn it, say", RunOffer));
         }
 
         lines.Add(GetTransitionLine(round));
@@ -61,7 +60,7 @@ internal static class InterviewerPrompter
     {
         if (point.Dive is { } dive)
         {
-            return round.GetLines(CueKind.Dive).Any(line => line.Cue!.Number == dive && line.Words.Length > 0);
+            return WasDiveAsked(round, dive);
         }
 
         if (point.Stage == round.LastStage)
@@ -71,6 +70,13 @@ internal static class InterviewerPrompter
 
         return point.Stage <= round.Stage;
     }
+
+    private static bool WasDiveAsked(Round round, int dive) =>
+        round.GetLines(CueKind.Dive).Any(line => line.Cue!.Number == dive && line.Words.Length > 0);
+
+    /// <summary>Whether the candidate has already discussed a drill's failure in a deep dive.</summary>
+    private static bool RepeatsDive(Round round, int drill) =>
+        round.Script.Curveballs[drill].Dive is { } dive && WasDiveAsked(round, dive);
 
     private static ScriptLine? CreateLine(Cue cue, string when, string? words) =>
         words is null ? null : new(cue, when, words, [cue.Say(words)]);
@@ -116,7 +122,7 @@ internal static class InterviewerPrompter
             return null;
         }
 
-        return CreateLine(new Cue(CueKind.Change), "Their drawing failed its run, so ask", FailedRuns.Question);
+        return CreateLine(new Cue(CueKind.Change), "Their drawing failed its run, so ask", "What do you change?");
     }
 
     private static IEnumerable<ScriptLine?> ListQuestionLines(Round round)
@@ -154,7 +160,7 @@ internal static class InterviewerPrompter
             }
         }
 
-        foreach (var dive in DeepDives.ListRemaining(round))
+        foreach (var dive in RoundAgenda.ListDives(round).Where(dive => !round.HasCue(new Cue(CueKind.Dive, dive))))
         {
             yield return new(
                 new Cue(CueKind.Dive, dive),
@@ -184,7 +190,7 @@ internal static class InterviewerPrompter
                 new Cue(CueKind.Price, open), "If they haven't mentioned the cost, ask", "What does that cost us?");
         }
 
-        foreach (var (number, prompt) in prompts.Index().Where(entry => !Curveballs.RepeatsDive(round, entry.Index)))
+        foreach (var (number, prompt) in prompts.Index().Where(entry => !RepeatsDive(round, entry.Index)))
         {
             yield return new(
                 new Cue(CueKind.Curveball, number),
@@ -202,7 +208,7 @@ internal static class InterviewerPrompter
         }
 
         var next = round.Stage + 1;
-        var name = round.Mock.Stages[next].Name;
+        var name = round.Mock.Stages[next].Title;
         var defaultWords = next == round.LastStage
             ? "Let's see what happens when something goes wrong."
             : "I have a few questions about the details.";
@@ -211,7 +217,7 @@ internal static class InterviewerPrompter
             new Cue(CueKind.Stage, next),
             $"Next stage: {name}. When they're ready, say",
             words,
-            RoundAgenda.BeginStage(round, next));
+            RoundAgenda.BeginStage(next));
     }
 
     private static ScriptLine GetClosingLine(Round round, string when) =>

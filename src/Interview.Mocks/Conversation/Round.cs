@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Designs;
 using Interview.Mocks.Listening;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Whiteboards;
@@ -56,7 +55,7 @@ internal sealed class Round
     private string? GradingVersion =>
         Session.Events.FirstOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Started)?.Text;
 
-    /// <summary>Whether the candidate's own AI assistant conducts it, with the app's clock and runs.</summary>
+    /// <summary>Whether it's a round from data format 6 that the candidate's own AI assistant conducted.</summary>
     public bool IsAssistantLed => GetLines(CueKind.Assistant).Any();
 
     public ImmutableArray<TranscriptLine> Lines { get; }
@@ -78,38 +77,20 @@ internal sealed class Round
     /// <summary>The stage in which the candidate presents the design.</summary>
     public int DesignStage => DiveStage - 1;
 
-    /// <summary>What the candidate has said since the interviewer's last turn.</summary>
-    public ImmutableArray<TranscriptLine> Unanswered =>
-        [.. Dialogue.Reverse().TakeWhile(line => line.IsCandidates).Reverse()];
-
     /// <summary>The lines without those about running the drawing, which come at any time and answer nothing.</summary>
     public IEnumerable<TranscriptLine> Dialogue =>
         Lines.Where(line => line.Cue?.Move is not (CueKind.DesignRun or CueKind.RunOffer));
 
     public Whiteboard Board => field ??= Whiteboard.Parse(GetDocumentText(MockDocument.Board));
 
-    /// <summary>The drawing under the mock's workload, or null if this round has no runs.</summary>
-    public DrawnDesign? Design
-    {
-        get
-        {
-            if (!HasDesignRuns)
-            {
-                return null;
-            }
-
-            return field ??= new(Mock.Workload!, Bank.Capacities, Board);
-        }
-    }
-
-    public bool HasDesignRuns => Mock.Workload is not null && !Session.IsAssessed;
+    public bool HasDesignRuns => Mock.Workload is { IsOfferedInRounds: true } && !Session.IsAssessed;
 
     /// <summary>A run shows the workload, which would give away the answers of the earlier stages.</summary>
-    public bool CanRunDesign => IsRunOffered && (Stage >= DesignStage || IsAssistantLed) && !Session.IsEnded;
+    public bool CanRunDesign => IsRunOffered && Stage >= DesignStage && !Session.IsEnded;
 
     /// <summary>Whether the bank's version of the mock, which the run's page uses, still has a run.</summary>
-    public bool IsRunOffered =>
-        HasDesignRuns && Bank.Mocks.Any(mock => mock.Slug == Mock.Slug && mock.Workload is not null);
+    public bool IsRunOffered => HasDesignRuns
+        && Bank.Mocks.Any(mock => mock.Slug == Mock.Slug && mock.Workload is { IsOfferedInRounds: true });
 
     /// <summary>The notes, the estimates, and the words on the board.</summary>
     public ImmutableArray<Utterance> Written
@@ -131,10 +112,6 @@ internal sealed class Round
         GetDocumentText(MockDocument.Results) is { Length: > 0 } results
             ? results
             : GetDocumentText(MockDocument.Sizing);
-
-    /// <summary>All that the candidate has stated, written, or drawn.</summary>
-    public IEnumerable<Utterance> OwnWords =>
-        Lines.Where(line => line.IsCandidates).Select(line => line.Stated).Concat(Written);
 
     /// <summary>
     /// Creates a round from a session, or returns null if it has no mock. Omitted documents count as empty.
@@ -162,18 +139,14 @@ internal sealed class Round
     /// <summary>The indexes of the dives or curveballs that were asked, in that order.</summary>
     public List<int> ListAsked(CueKind kind) => [.. GetLines(kind).Select(line => line.Cue!.Number).Distinct()];
 
-    public string GetDocumentText(MockDocument kind) => _documents.GetValueOrDefault(kind)?.Text ?? "";
+    public DocumentText GetDocument(MockDocument kind) => _documents.GetValueOrDefault(kind) ?? new("", Number: 0);
+
+    public string GetDocumentText(MockDocument kind) => GetDocument(kind).Text;
 
     /// <summary>The interviewer's lines with any of the given cue kinds.</summary>
     public IEnumerable<TranscriptLine> GetLines(params CueKind[] moves) =>
         Lines.Where(line => line.Cue is { } cue && moves.Contains(cue.Move));
 
-    /// <summary>
-    /// Whether the interviewer has used this kind of cue on this subject, through either the rules or a model.
-    /// </summary>
+    /// <summary>Whether the interviewer has used this kind of cue on this subject.</summary>
     public bool HasCue(Cue cue) => GetLines(cue.Move).Any(line => line.Cue!.About == cue.About);
-
-    /// <summary>Picks the first of the least-used phrasings.</summary>
-    public string PickLeastUsed(params IEnumerable<string> ways) => ways.MinBy(phrasing =>
-        Lines.Count(line => !line.IsCandidates && line.Words.Contains(phrasing, StringComparison.Ordinal)))!;
 }

@@ -1,4 +1,3 @@
-using Interview.Mocks.Estimates;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
@@ -9,6 +8,8 @@ namespace Interview.Mocks.Conversation;
 /// </summary>
 internal static class RoundAgenda
 {
+    private const int MidLevelDiveCount = 2;
+
     /// <summary>The events that start the round at its first stage.</summary>
     public static NewMockEvent[] StartEvents =>
     [
@@ -16,82 +17,11 @@ internal static class RoundAgenda
         new(MockRole.Interviewer, MockEventKind.Stage, "0"),
     ];
 
-    /// <summary>
-    /// Handles the candidate's request to move on. A wrong estimate or an open point can delay that once.
-    /// </summary>
-    public static NewMockEvent[] RequestStage(Round round, int stage)
-    {
-        // The button was pressed in two tabs.
-        if (stage == round.Stage)
-        {
-            return [];
-        }
+    public static NewMockEvent[] BeginStage(int stage) => [new(MockRole.Interviewer, MockEventKind.Stage, $"{stage}")];
 
-        if (!CanDelayStage(round, stage))
-        {
-            return BeginStage(round, stage);
-        }
-
-        if (StatementResponder.ChallengeEstimate(round, new Utterance(round.Estimates)) is { } challenge)
-        {
-            return challenge;
-        }
-
-        if (AskAboutOpenPoint(round, CueKind.LastPoint) is { } question)
-        {
-            return [question];
-        }
-
-        return BeginStage(round, stage);
-    }
-
-    /// <summary>Begins a stage, with its first question if the interviewer leads it.</summary>
-    public static NewMockEvent[] BeginStage(Round round, int stage)
-    {
-        var stageEvent = new NewMockEvent(MockRole.Interviewer, MockEventKind.Stage, $"{stage}");
-        if (!round.Session.IsAlone)
-        {
-            return [stageEvent];
-        }
-
-        if (stage == round.DiveStage)
-        {
-            return [.. OfferRun(round), stageEvent, .. AskNextQuestion(round, stage)];
-        }
-
-        return [stageEvent, .. AskNextQuestion(round, stage)];
-    }
-
-    /// <summary>Offers the run once, as an aside that needs no answer. A partner can see what's drawn.</summary>
-    public static NewMockEvent[] OfferRun(Round round)
-    {
-        var isDue = round.CanRunDesign && round.Stage == round.DesignStage
-            && !round.GetLines(CueKind.RunOffer, CueKind.DesignRun).Any();
-        if (!isDue || (round.Session.IsAlone && round.Board.Arrows.IsEmpty))
-        {
-            return [];
-        }
-
-        var offer = "To see your drawing under load, press “Run my design” on the "
-            + "whiteboard, now or later. It earns and costs no points.";
-        return [new Cue(CueKind.RunOffer).Say(offer)];
-    }
-
-    /// <summary>Asks a stage's next prompt at the candidate's request. Empty if none is left.</summary>
-    public static NewMockEvent[] AskNextQuestion(Round round, int stage)
-    {
-        if (stage == round.LastStage)
-        {
-            return Curveballs.Throw(round);
-        }
-
-        if (stage == round.DiveStage)
-        {
-            return [.. DeepDives.ListRemaining(round).Take(1).Select(dive => Ask(stage, dive))];
-        }
-
-        return [];
-    }
+    /// <summary>The deep dives at the candidate's level.</summary>
+    public static IEnumerable<int> ListDives(Round round) => Enumerable.Range(0, round.Script.Dives.Length)
+        .Take(round.Session.Level == InterviewLevel.Mid ? MidLevelDiveCount : int.MaxValue);
 
     public static NewMockEvent Ask(int stage, int number) =>
         new(MockRole.Interviewer, MockEventKind.Asked, $"{new MockPlace(stage, number)}");
@@ -122,12 +52,6 @@ internal static class RoundAgenda
             asked.Exists(line => line.Cue!.About == $"{RuleFindings.GetPosition(point)}");
     }
 
-    /// <summary>Asks about the first open point. Returns null if there is none.</summary>
-    public static NewMockEvent? AskAboutOpenPoint(Round round, CueKind move) => ListOpenPoints(round)
-        .Select(point =>
-            new Cue(move, $"{RuleFindings.GetPosition(point)}").Say(Introduce(round, move, point) + point.Ask))
-        .FirstOrDefault();
-
     /// <summary>The point that a question asks about, or null.</summary>
     public static RubricPoint? FindPoint(Round round, Cue? question)
     {
@@ -137,40 +61,5 @@ internal static class RoundAgenda
         }
 
         return round.Script.Points.FirstOrDefault(point => $"{RuleFindings.GetPosition(point)}" == question.About);
-    }
-
-    /// <summary>Introduces a question that the candidate may have answered in words that the rules missed.</summary>
-    public static string AdmitMissing(Round round) => round.PickLeastUsed(
-        "I may have missed this. ", "Tell me if you've covered this. ", "You may have said this already. ");
-
-    private static bool CanDelayStage(Round round, int stage)
-    {
-        if (!round.Session.IsAlone || stage != round.Stage + 1)
-        {
-            return false;
-        }
-
-        var wasDelayed = round.GetLines(CueKind.LastPoint).Any(line => line.Stage == round.Stage);
-        return round.Dive is null && !wasDelayed;
-    }
-
-    private static string Introduce(Round round, CueKind move, RubricPoint point)
-    {
-        var delay = move == CueKind.LastPoint
-            ? round.PickLeastUsed("One thing first. ", "One more before you move on. ", "A quick question first. ")
-            : "";
-        var incorrect = point.Numbers.Select(number => EstimateChecker.FindIncorrect(round, number)).OfType<Estimate>();
-        if (incorrect.FirstOrDefault() is { } estimate)
-        {
-            return $"{delay}I heard {estimate.Text}, but I can't match that to my numbers. ";
-        }
-
-        var isStuck = round.Unanswered is [.., var last] && MessagePatterns.IsStuck(last.Stated);
-        if (isStuck || round.OwnWords.All(text => text.IsEmpty))
-        {
-            return delay;
-        }
-
-        return delay + AdmitMissing(round);
     }
 }

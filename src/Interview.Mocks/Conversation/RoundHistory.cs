@@ -35,30 +35,11 @@ internal static class RoundHistory
             question == prompt.Question || (run is not null && run == prompt.Run);
     }
 
-    /// <summary>Says that the interview or the next curveball is a repeat, if it is.</summary>
-    public static IEnumerable<NewMockEvent> Announce(Round round, int curveball)
-    {
-        if (!round.Session.OtherRounds.IsEmpty && !IsRepeated(round))
-        {
-            yield return new Cue(CueKind.Repeated).Say(
-                "You've done this interview before, so I'll test you only on what's new to you.");
-        }
-
-        var count = CountRoundsWith(round, curveball);
-        if (count > 0)
-        {
-            var effect = count < round.Script.Curveballs[curveball].Predictions.Length
-                ? "I'll vary it, and only your prediction counts."
-                : "It's practice, and doesn't count.";
-            yield return new Cue(CueKind.Repeated, $"{curveball}+{count}").Say($"You've seen the next one. {effect}");
-        }
-    }
-
     /// <summary>Whether the candidate has done the whole mock before, not only one of its curveballs.</summary>
     public static bool IsRepeated(Round round) => round.HasCue(new Cue(CueKind.Repeated));
 
     /// <summary>In how many rounds the candidate had seen a curveball when this round threw it.</summary>
-    /// <remarks><see cref="Announce"/> stores the count as the cue's second number, its option.</remarks>
+    /// <remarks>The count is stored as the cue's second number, its option.</remarks>
     public static int GetTimesSeen(Round round, int curveball) =>
         round.GetLines(CueKind.Repeated).FirstOrDefault(line => line.Cue!.Number == curveball)?.Cue!.Option ?? 0;
 

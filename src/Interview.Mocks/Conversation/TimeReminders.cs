@@ -21,12 +21,6 @@ internal static class TimeReminders
     public static TimeSpan GetRemainingTime(Round round, TimeSpan now) =>
         TimeSpan.FromMinutes(round.Session.Minutes) - now;
 
-    public static string DescribeRemainingTime(Round round, TimeSpan now)
-    {
-        var left = GetRemainingTime(round, now);
-        return left > TimeSpan.Zero ? $"We have {FormatMinutes(left)} left." : "We're out of time.";
-    }
-
     /// <summary>When a stage should be over, by the round's clock.</summary>
     public static TimeSpan GetStageEnd(Round round, int stage)
     {
@@ -37,17 +31,6 @@ internal static class TimeReminders
         }
 
         return end;
-    }
-
-    /// <summary>Announces that the round is over, whatever is in progress. Returns null before then.</summary>
-    public static NewMockEvent? AnnounceTimeUp(Round round, TimeSpan now)
-    {
-        if (GetRemainingTime(round, now) > TimeSpan.Zero)
-        {
-            return null;
-        }
-
-        return new Cue(CueKind.Over).Say("That's our time. Thanks, I enjoyed this.");
     }
 
     /// <summary>The reminder that's due, or null.</summary>

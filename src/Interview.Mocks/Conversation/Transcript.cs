@@ -6,7 +6,7 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>Reads the events of a round as a conversation.</summary>
+/// <summary>Reads the events of a round as a conversation, up to where its steps begin.</summary>
 internal sealed class Transcript
 {
     private readonly MockInterview _mock;
@@ -22,7 +22,7 @@ internal sealed class Transcript
         var clock = TimeSpan.Zero;
         DateTimeOffset? runningSince = null;
         var stage = 0;
-        foreach (var mockEvent in session.Events)
+        foreach (var mockEvent in session.Events.TakeWhile(next => next.Kind != MockEventKind.Planned))
         {
             if (runningSince is not null)
             {

@@ -5,50 +5,51 @@ using Interview.Simulation.Designs;
 
 namespace Interview.Mocks.Designs;
 
-/// <summary>Writes a design as a whiteboard's JSON, with everything confirmed.</summary>
+/// <summary>Writes a whiteboard's JSON, with no more than a user draws.</summary>
 internal static class BoardWriter
 {
     private const int BoxWidth = 132;
     private const int BoxHeight = 66;
     private const int BoxSpacing = 220;
 
-    public static string Write(MockWorkload workload, Design design)
+    /// <summary>The drawing that a challenge starts from.</summary>
+    public static string Starter { get; } = DrawingFields.Apply(
+        Write(["Client -> Server -> Database"], answer: null),
+        [new("run.copies.b2", "1"), new("run.shards.b3", "1"), new("run.copies.b3", "1")]);
+
+    /// <summary>Draws chains of labels, such as <c>Browser -> API -> Postgres</c>.</summary>
+    public static string Write(IEnumerable<string> chains, string? answer, Func<string, string?>? getShape = null)
     {
-        var ids = design.Boxes.Index()
-            .ToDictionary(box => box.Item.Id, box => $"b{box.Index + 1}", StringComparer.Ordinal);
-        var run = new Dictionary<string, string?>(StringComparer.Ordinal) { ["choice"] = design.Choice };
-        foreach (var box in design.Boxes)
+        var paths = chains.Select(chain => chain.Split("->", StringSplitOptions.TrimEntries)).ToList();
+        var labels = paths.SelectMany(path => path).Distinct(StringComparer.Ordinal).ToList();
+        var boxes = labels.Select((text, index) => new
         {
-            run[$"kind.{ids[box.Id]}"] = box.SameAs is { } owner ? DrawnDesign.GroupPrefix + ids[owner] : $"{box.Kind}";
-            run[$"shards.{ids[box.Id]}"] = $"{box.Shards}";
-            run[$"copies.{ids[box.Id]}"] = $"{box.Copies}";
-            run[$"fifo.{ids[box.Id]}"] = DrawnDesign.FormatAnswer(box.IsFifo);
-        }
+            id = GetId(text),
+            x = index * BoxSpacing,
+            y = 0,
+            w = BoxWidth,
+            h = BoxHeight,
+            text,
+            shape = getShape?.Invoke(text),
+        });
+        var arrows = paths.SelectMany(path => path.Zip(path.Skip(1)))
+            .Distinct()
+            .Select(pair => new { from = GetId(pair.First), to = GetId(pair.Second) });
+        return DrawingFields.Apply(
+            JsonSerializer.Serialize(new { boxes, arrows }),
+            [new(DrawingFields.Prefix + DrawingFields.Answer, answer ?? "")]);
 
-        foreach (var (flow, path) in design.Paths)
-        {
-            run[$"home.{flow}"] = path is [.., var home] ? ids[home] : "";
-            run[$"path.{flow}"] = string.Join(' ', path.Select(id => ids[id]));
-        }
-
-        var boxes = design.Boxes.Select((box, index) =>
-            new { id = ids[box.Id], x = index * BoxSpacing, y = 0, w = BoxWidth, h = BoxHeight, text = box.Name });
-        var arrows = design.Arrows.Select(arrow => new { from = ids[arrow.From], to = ids[arrow.To] });
-
-        // Confirm one step's proposals at a time, until the setup is complete.
-        while (true)
-        {
-            var json = JsonSerializer.Serialize(new { boxes, arrows, run });
-            var drawn = new DrawnDesign(workload, capacities: [], Whiteboard.Parse(json));
-            if (drawn.NextStep == SetupStep.Result)
-            {
-                return json;
-            }
-
-            foreach (var proposal in drawn.Proposals.Where(proposal => proposal.Step == drawn.NextStep))
-            {
-                run[proposal.Field] = proposal.Value;
-            }
-        }
+        string GetId(string label) => $"b{labels.IndexOf(label) + 1}";
     }
+
+    public static string WriteWorkedDesign(MockWorkload workload) => Write(
+        workload.Worked.Arrows.Select(arrow => $"{arrow.From} -> {arrow.To}"),
+        workload.Worked.Choice ?? MockWorkload.LanesAnswer,
+        name => workload.Worked.Find(name)?.Kind switch
+        {
+            BoxKind.Database or BoxKind.Series or BoxKind.Objects => BoardShapes.Database,
+            BoxKind.Queue => BoardShapes.Queue,
+            BoxKind.Cache => BoardShapes.Cache,
+            _ => null,
+        });
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Interview.Mocks.Whiteboards;
 using Interview.Playback.Diagrams;
 using Interview.Questions.Mocks;
 using Interview.Simulation.Designs;
@@ -13,6 +14,8 @@ internal static class DesignLayout
 
     private const int MaxArrowsToUntangle = 30;
     private const int PlacementAttempts = 3;
+    private const int BoxHeight = 58;
+    private const int MaxNameLength = 26;
 
     public static List<DesignBox> ListBoxes(DesignModel model)
     {
@@ -37,6 +40,22 @@ internal static class DesignLayout
         });
 
         int IndexOf(string id) => boxes.IndexOf(model.Design.Resolve(id));
+    }
+
+    /// <summary>Moves a whiteboard's boxes onto a grid, and leaves out its notes and the arrows' labels.</summary>
+    public static Whiteboard Rearrange(Whiteboard board, DiagramViewport screen)
+    {
+        var diagram = new MockDiagram(
+            [.. board.Boxes.Select(_ => new DiagramPart(Name: "", PartShape.Service, Mentions: []))],
+            [.. board.Arrows.Select(arrow => ToArrow(board.Boxes.IndexOf(arrow.From), board.Boxes.IndexOf(arrow.To)))],
+            Steps: []);
+        var bare = board with { Texts = [], Arrows = [.. board.Arrows.Select(arrow => arrow with { Text = "" })] };
+        return bare.WithBoxes(board.Boxes.Zip(Place(diagram, screen), (box, cell) =>
+        {
+            var x = cell[0] * (screen.PartWidth + screen.ColumnGap);
+            var area = new BoardArea(x, cell[1] * (BoxHeight + screen.RowGap), screen.PartWidth, BoxHeight);
+            return BoardLabel.CreateInBox(area, box.Shorten(MaxNameLength), box.Shape) with { Id = box.Id };
+        }));
     }
 
     private static DiagramPart ToPart(DesignBox box) =>

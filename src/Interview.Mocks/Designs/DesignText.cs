@@ -6,9 +6,9 @@ namespace Interview.Mocks.Designs;
 /// <summary>Puts a design's run into plain text. It never calls a design good.</summary>
 internal static class DesignText
 {
-    /// <summary>The worst finding at the declared peak, or else the bottleneck, with its arithmetic.</summary>
-    public static (string Sentence, string Detail) Summarize(DesignModel model) => Summarize(model, new Conditions());
+    public const string QuotaAdvice = "Someone else sets that limit, so more machines won't help.";
 
+    /// <summary>The worst finding, or else the bottleneck, with its arithmetic.</summary>
     public static (string Sentence, string Detail) Summarize(DesignModel model, Conditions conditions)
     {
         var findings = model.ListFindings(conditions).ToList();
@@ -19,17 +19,17 @@ internal static class DesignText
 
         if (findings is [{ Rule: DesignRule.MayBeBlocked } blocked, ..])
         {
-            return (Describe(blocked), ExplainWait(model, blocked.Flow!));
+            return (Describe(blocked), FormatWait(model, blocked.Flow!));
+        }
+
+        if (findings.Count > 0)
+        {
+            return (DescribeOpenPoint(model, findings[0], conditions), "");
         }
 
         var run = model.Run(conditions);
         var busiest = run.Boxes.Where(box => box.Worst.Utilization > 0).MaxBy(box => box.Worst.Utilization);
         var bottleneck = busiest is null ? NeedText.DescribeLargestNeed(run) : DescribeBottleneck(busiest);
-        if (findings.Count > 0)
-        {
-            return (DescribeOpenPoint(model, findings[0], conditions), bottleneck);
-        }
-
         return busiest switch
         {
             null => ("There's nothing here that I can put a number on.", bottleneck),
@@ -101,10 +101,6 @@ internal static class DesignText
             : "No box on a path has machines.";
     }
 
-    /// <summary>A sentence for everything that the run didn't judge.</summary>
-    public static IEnumerable<string> ListUnjudged(DesignModel model) =>
-        model.Findings.Where(finding => !finding.IsFault).Select(Describe).Concat(DescribeUnusedBoxes(model));
-
     public static IEnumerable<string> DescribeUnusedBoxes(DesignModel model)
     {
         var names = model.UnusedBoxes.Select(box => box.Name).ToList();
@@ -141,6 +137,14 @@ internal static class DesignText
         _ => $"{kind}".ToLowerInvariant(),
     };
 
+    public static string DescribeKind(DesignBox box) => box.Kind switch
+    {
+        BoxKind.Database => box.IsSingleServer ? "one database server" : "a sharded database",
+        BoxKind.Objects => GetName(box.Kind),
+        BoxKind.Other => "something else",
+        _ => $"a {GetName(box.Kind)}",
+    };
+
     private static string DescribeBottleneck(BoxResult busiest)
     {
         var atBest = busiest.Best.IsBatched ? "At best, with batches" : "At best";
@@ -150,7 +154,7 @@ internal static class DesignText
     }
 
     /// <summary>Leads with the size that an overloaded box needs, unless only a failure overloads it.</summary>
-    private static string DescribeFault(DesignModel model, DesignFinding fault)
+    public static string DescribeFault(DesignModel model, DesignFinding fault)
     {
         if (fault.Rule == DesignRule.Blocked)
         {
@@ -187,12 +191,11 @@ internal static class DesignText
             : $"{NeedText.DescribeNeed(largest)}. Give it a size, and I'll judge it.";
     }
 
-    private static string ExplainWait(DesignModel model, Flow urgent)
+    public static string FormatWait(DesignModel model, Flow urgent)
     {
         var backlog = BacklogCheck.FindBacklogPath(model.Paths)!.Flow.Backlog!;
         return $"{Prose.FormatNumber(backlog.Items)} ÷ a limit of {Prose.FormatNumber(backlog.Quota)}/s ≈ "
-            + $"{LoadText.FormatWait(backlog.Seconds)} > {LoadText.FormatWait(urgent.Deadline!.Value)}\n"
-            + "Someone else sets that limit, so more machines won't help.";
+            + $"{LoadText.FormatWait(backlog.Seconds)} > {LoadText.FormatWait(urgent.Deadline!.Value)}";
     }
 
     private static string Explain(DesignModel model, DesignFinding fault)
@@ -205,7 +208,7 @@ internal static class DesignText
         {
             DesignRule.OnlyCopy => "1 copy − 1 down = 0\nThat machine had the only copy.",
             DesignRule.Stops => "1 copy − 1 down = 0\nNothing can take over.",
-            DesignRule.Blocked => ExplainWait(model, fault.Flow!),
+            DesignRule.Blocked => $"{FormatWait(model, fault.Flow!)}\n{QuotaAdvice}",
             DesignRule.NeverStored => $"It ends at {fault.Box!.Name}, which forgets it in a restart.",
             DesignRule.Budget => $"{Prose.FormatCount(model.Machines, "machine")} > "
                 + $"a budget of {Prose.FormatNumber(model.Workload.Budget)}",

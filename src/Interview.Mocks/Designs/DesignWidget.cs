@@ -86,7 +86,7 @@ internal sealed class DesignWidget(
         {
             Shards = shards,
             Copies = Read(name: "copies", slider: box.Kind == BoxKind.Service ? "machines" : "copies", box.Copies),
-            IsSizedByDrawing = box.IsSizedByDrawing && shards == box.Shards,
+            IsSingleServer = box.IsSingleServer && shards == box.Shards,
         };
 
         int? Read(string name, string slider, int? drawn)

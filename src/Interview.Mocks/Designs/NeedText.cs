@@ -6,20 +6,6 @@ namespace Interview.Mocks.Designs;
 /// <summary>Says how many shards or machines a box needs.</summary>
 internal static class NeedText
 {
-    /// <summary>
-    /// Says what an overloaded box needs, or else the largest unsized one. Null if one shard or machine could do.
-    /// </summary>
-    public static string? FindLargestNeed(DesignModel model)
-    {
-        if (model.AtPeak.Findings.FirstOrDefault(finding => finding.IsOverload) is { } overload)
-        {
-            return DescribeOverload(model.AtPeak.Boxes.First(result => result.Box == overload.Box));
-        }
-
-        var largest = model.AtPeak.Boxes.Where(IsUnsized).MaxBy(result => result.Best.Need);
-        return largest is { Best.Need: > 1 } ? $"{DescribeNeed(largest)}." : null;
-    }
-
     public static bool IsUnsized(BoxResult result) => result.Box is { Shards: null } or { Copies: null };
 
     /// <summary>Names the data or the bandwidth, too, if that's what decides the need.</summary>
@@ -48,7 +34,7 @@ internal static class NeedText
             : "No box on a path has a size to check.";
 
     /// <summary>The shards or machines that a box needs, from the best case to the worst.</summary>
-    private static string FormatNeed(BoxResult result)
+    public static string FormatNeed(BoxResult result)
     {
         var most = Prose.FormatCount(result.Worst.Need, LoadText.GetSizeUnit(result.Box));
         return result.Best.Need == result.Worst.Need ? most : $"{Prose.FormatNumber(result.Best.Need)} to {most}";
@@ -56,7 +42,7 @@ internal static class NeedText
 
     private static string DescribeSize(DesignBox box)
     {
-        if (box.IsSizedByDrawing)
+        if (box.IsSingleServer)
         {
             return "You drew one.";
         }

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Whiteboards;
@@ -40,16 +38,21 @@ internal sealed record RecordedRun(string Result, string Unjudged)
     /// <summary>Runs the stored drawing. If the result is the same, only the drawing's hash is recorded.</summary>
     public static NewMockEvent[] Record(Round round)
     {
-        if (!round.CanRunDesign || round.Design is not { HasResult: true, Model: var model } || IsCurrent(round))
+        if (!round.CanRunDesign || IsCurrent(round))
         {
             return [];
         }
 
-        var (sentence, detail) = DesignText.Summarize(model);
-        var unjudged = string.Join('\n', DesignText.ListUnjudged(model));
-        var run = new RecordedRun($"{sentence}\n{detail}", Truncate(unjudged));
+        var result = DrawingRun.Create(round.Bank, round.Mock, round.GetDocumentText(MockDocument.Board));
+        if (result.Outcome == DrawingOutcome.Unread)
+        {
+            return [];
+        }
+
+        var unjudged = string.Concat(DesignText.DescribeUnusedBoxes(result.Model));
+        var run = new RecordedRun($"{result.Summary}\n{result.Detail}".TrimEnd(), Truncate(unjudged));
         var words = run == List(round).LastOrDefault() ? "" : run.Result + Separator + run.Unjudged;
-        var subject = model.FirstFault is null ? Hash(round.Board) : $"{Hash(round.Board)}+{FailureTag}";
+        var subject = result.Outcome == DrawingOutcome.Fits ? Hash(round.Board) : $"{Hash(round.Board)}+{FailureTag}";
         return [new Cue(CueKind.DesignRun, subject).Say(words)];
     }
 
@@ -60,10 +63,5 @@ internal sealed record RecordedRun(string Result, string Unjudged)
     }
 
     private static string Hash(Whiteboard board) =>
-        Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(new
-        {
-            Boxes = board.Boxes.Select(box => $"{box.Id} {box.Shape} {box.Name}").Order(StringComparer.Ordinal),
-            Arrows = board.Arrows.Select(arrow => $"{arrow.From.Id} {arrow.To.Id}").Order(StringComparer.Ordinal),
-            Setup = board.Confirmations.OrderBy(field => field.Key, StringComparer.Ordinal),
-        })));
+        DrawingFields.Hash(board, board.Confirmations.OrderBy(field => field.Key, StringComparer.Ordinal));
 }

@@ -20,9 +20,9 @@ internal static class SingleMessageRound
             InviteKey: null, HasPartner: false, ScheduledFor: null, now, ShareKey: null, Events: []);
 
         var round = Append(RoundAgenda.StartEvents);
-        Append(RoundAgenda.BeginStage(round, round.DesignStage));
+        Append(RoundAgenda.BeginStage(round.DesignStage));
         round = Append([new NewMockEvent(MockRole.Candidate, MockEventKind.Said, message)]);
-        return Append(QuestionResponder.ReplyTo(round, new Utterance(message)) ?? []);
+        return Append(Answer(round.Script, new Utterance(message)));
 
         Round Append(NewMockEvent[] events)
         {
@@ -34,5 +34,26 @@ internal static class SingleMessageRound
 
             return Round.Of(bank, session)!;
         }
+    }
+
+    /// <summary>Answers the questions that end a message. Earlier ones are people thinking aloud.</summary>
+    private static NewMockEvent[] Answer(MockScript script, Utterance message)
+    {
+        var questions = message.Sentences.Reverse().TakeWhile(QuestionPatterns.IsDirectQuestion).Reverse().ToList();
+        var hasQuestionMark = questions.Count > 0 && questions[^1].Text.EndsWith('?');
+        if (!hasQuestionMark && !questions.Exists(QuestionPatterns.AsksInterviewer))
+        {
+            return [];
+        }
+
+        var answers = script.Understand(string.Join(' ', questions.Select(question => question.Text))).Answers;
+        var asksForFeedback = answers.Any(intent => intent.Id is "hint" or "confirm" or "summary");
+        if (asksForFeedback || (answers.IsEmpty && !hasQuestionMark))
+        {
+            return [];
+        }
+
+        var cue = new Cue(CueKind.Answer, string.Join('+', answers.Select(intent => intent.Id)));
+        return [cue.Say(string.Join(' ', answers.Select(intent => intent.Says)))];
     }
 }

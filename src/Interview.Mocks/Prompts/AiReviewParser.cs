@@ -40,7 +40,9 @@ internal sealed class AiReviewParser(Round round)
             return review with { IsPasted = true, Text = text };
         }
 
-        if (string.IsNullOrWhiteSpace(text) || text.Contains(ReviewFormat.Request, StringComparison.Ordinal))
+        var isPrompt = text.Contains(ReviewFormat.Request, StringComparison.Ordinal)
+            || text.Contains(CritiquePrompt.Request, StringComparison.Ordinal);
+        if (isPrompt || string.IsNullOrWhiteSpace(text))
         {
             return null;
         }
@@ -126,7 +128,7 @@ internal sealed class AiReviewParser(Round round)
         return
         [
             .. from index in Enumerable.Range(0, count)
-               let id = MockBrief.FormatId(kind, index)
+               let id = ReviewFormat.FormatId(kind, index)
                let entry = entries.Find(entry => id.Equals(entry.Id, StringComparison.OrdinalIgnoreCase))
                where entry is not null
                let level = entry.Level.Split('-', ' ')[0].ToUpperInvariant()
@@ -143,7 +145,7 @@ internal sealed class AiReviewParser(Round round)
             return quote.Length > 0 ? new(Line: null, quote, IsHelped: false, EvidenceSource.Model) : null;
         }
 
-        if (CandidatePassage.CountWords(quote) < CandidatePassage.MinWords)
+        if (RoundGrader.CountWords(quote) < RoundGrader.MinWords)
         {
             return null;
         }

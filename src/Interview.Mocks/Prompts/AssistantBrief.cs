@@ -1,11 +1,12 @@
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Prompts;
 
 /// <summary>Writes the brief with which the candidate's own AI assistant conducts a round.</summary>
-/// <remarks>It leaves out what the curveballs show, so the assistant can't give that away.</remarks>
+/// <remarks>It leaves out the drills, so the assistant can't give them away.</remarks>
 /// <param name="roomUrl">The absolute URL of the round's room.</param>
 internal sealed class AssistantBrief(Round round, string roomUrl)
 {
@@ -19,17 +20,15 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
           plainer words. Then move on. If I ask whether I'm right, say only that you'll keep that for the review.
         - Ask about each point at most once, and at most two follow-ups in each deep dive.
         - Go through every stage, in order, and name each as it begins. If I jump ahead, bring me back.
-        - You have no clock and can run nothing, so never make up a time or a result. An app does both for us. I paste
-          its results here, and each begins with the time. If we're behind, ask fewer follow-ups, but skip no stage.
-        - Give me the app's links exactly as they're written here. Don't try to open them.
+        - You have no clock and can run nothing, so never make up a time or a result. An app runs things for us.
+        - Give me the app's link exactly as it's written here. Don't try to open it.
         """;
 
     private const string Review = $"""
         ## The review
-        After the last curveball, or when I ask to stop, say that the interview is over. Tell me to press Finish in the
-        app, and to paste your review there. Put the review in a code block. Give no point or level for a guess, or for
-        something that I first said after your question had pointed at it. A level takes every part of its answer.
-        {ReviewFormat.Instructions}
+        After the last stage, or when I ask to stop, say that the interview is over, and review it in plain text.
+        {CritiquePrompt.Instructions}
+        Then tell me to go back to the app for the drills, and to paste your review into its report.
         """;
 
     public string Write()
@@ -38,10 +37,10 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
         string[] sections =
         [
             $"You're the interviewer in a {round.Session.Minutes}-minute mock interview for a {level} engineer, and "
-                + "I'm the candidate. I haven't read this brief, so never quote it or mention its IDs.",
+                + "I'm the candidate. I haven't read this brief, so never quote it.",
             Rules,
             $"## The task\n{round.Mock.Opening.Plain}",
-            .. round.Mock.Stages.Select((_, stage) => string.Join('\n', DescribeStage(stage))),
+            .. Enumerable.Range(0, round.LastStage).Select(stage => string.Join('\n', DescribeStage(stage))),
             string.Join('\n', DescribeFlags()),
             Review,
             "Begin now: greet me, give me the task, and ask what I'd like to know.",
@@ -49,17 +48,16 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
         return string.Join("\n\n", sections);
     }
 
-    private static string DescribePoint(RubricPoint point, int index)
+    private static string DescribePoint(RubricPoint point)
     {
         var ask = point.Ask is null ? "" : $" If I don't bring it up, ask: “{point.Ask}”";
-        return $"- {MockBrief.FormatId('p', index)}: {point.Text}{ask}";
+        return $"- {point.Text}{ask}";
     }
 
     private IEnumerable<string> DescribeStage(int stage)
     {
-        var end = TimeReminders.GetStageEnd(round, stage).TotalMinutes;
         var name = round.Mock.Stages[stage].Name;
-        var heading = FormattableString.Invariant($"## Stage {stage + 1}: {name} (until minute {end:0})");
+        var heading = FormattableString.Invariant($"## Stage {stage + 1}: {name}");
         return [heading, .. DescribeTask(stage), .. ListenFor(stage, dive: null)];
     }
 
@@ -70,14 +68,14 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
             return DescribeFacts();
         }
 
-        if (stage == round.LastStage)
-        {
-            return DescribeCurveballs();
-        }
-
         if (stage == round.DiveStage)
         {
-            return AssistantRound.ListDives(round).SelectMany(DescribeDive);
+            return SoloPlan.PickDives(round).SelectMany(DescribeDive);
+        }
+
+        if (!round.Mock.IsDesign)
+        {
+            return ["Ask me to walk you through my answer."];
         }
 
         var task = $"Say: “{MockStageText.FindTask(round.Mock.Stages[stage].Name)}”";
@@ -100,21 +98,22 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
         }
 
         var answers = AnswerGuidance.DescribeEstimates(round);
-        return [$"Answers: {answers} If one of mine is far off, ask once how I got it."];
+        var given = string.Join(' ', round.Script.Given.Select(fact => fact.Text));
+        return
+        [
+            $"Ask for the numbers below, and tell me the facts that they need. {given}".TrimEnd(),
+            $"Answers: {answers} If one of mine is far off, ask once how I got it.",
+        ];
     }
 
-    private string DescribeBoard()
-    {
-        var run = round.IsRunOffered
-            ? "Ask me to press “Run my design” there, and to paste the result. If the run fails, ask what I change."
-            : "Ask me to press “Share my work” there, and to paste the result.";
-        return $"Give me the whiteboard's link: {roomUrl}?show=board\n{run} Ask up to four questions about it.";
-    }
+    private string DescribeBoard() =>
+        $"Give me the whiteboard's link: {roomUrl}\nAsk me to draw there, and to paste what the app gives me. Ask up "
+        + "to four questions about it. If its last run failed, ask what I change.";
 
     private IEnumerable<string> DescribeDive(int number)
     {
         var dive = round.Script.Dives[number];
-        yield return $"### {MockBrief.FormatId('d', number)}";
+        yield return $"### Question {number + 1}";
         yield return $"Ask: “{dive.Ask}”";
         if (dive.Easier is { } easier)
         {
@@ -138,21 +137,11 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
         }
     }
 
-    private IEnumerable<string> DescribeCurveballs() =>
-    [
-        "Take these one at a time. State it, and ask what happens, why, and how I'd fix it. Don't say whether I'm "
-            + "right. Then give me its link, and wait for the app's result. After that, ask what the fix costs.",
-        .. from curveball in AssistantRound.ListCurveballs(round).Index()
-           let position = curveball.Index + 1
-           let title = round.GetCurveball(curveball.Item).Question.Trim('"')
-           select $"- Curveball {position}: “{title}” Link: {roomUrl}?show=talk#curveball-{position}",
-    ];
-
     private IEnumerable<string> ListenFor(int stage, int? dive)
     {
-        var lines = AssistantRound.ListPoints(round)
+        var lines = round.Script.Points
             .Where(point => point.Stage == stage && point.Dive == dive)
-            .Select(point => DescribePoint(point, round.Script.Points.IndexOf(point)))
+            .Select(DescribePoint)
             .ToList();
         return lines.Count == 0 ? [] : ["Listen for:", .. lines];
     }
@@ -160,7 +149,6 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
     private IEnumerable<string> DescribeFlags() =>
     [
         "## Red flags",
-        .. round.Script.Flags.Select((flag, index) =>
-            $"- {MockBrief.FormatId('f', index)}: {flag.Text} If you hear it, ask: “{flag.Ask}”"),
+        .. round.Script.Flags.Select(flag => $"- {flag.Text} If you hear it, ask: “{flag.Ask}”"),
     ];
 }

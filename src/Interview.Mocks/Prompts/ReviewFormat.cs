@@ -33,4 +33,7 @@ internal static class ReviewFormat
           "critique": {"type": "array", "items": {"type": "string"} }, "opinion": {"type": "string"},
           "points": {{EntriesSchema}}, "flags": {{EntriesSchema}}, "dives": {{EntriesSchema}} } }
         """;
+
+    /// <summary>The ID of a point, flag, or dive, such as <c>p1</c> for the script's first point.</summary>
+    public static string FormatId(char kind, int index) => $"{kind}{index + 1}";
 }

@@ -33,6 +33,16 @@ internal static class ReviewPrompt
     /// <summary>The same prompt as one message, for a chat app.</summary>
     public static string BuildText(Round round) => $"{Instructions}\n\n{Describe(round, points: null)}";
 
+    public static string JoinSections(params (string Title, IEnumerable<string> Lines)[] sections) => string.Join(
+        "\n\n",
+        sections.Select(section => $"## {section.Title}\n{string.Join('\n', section.Lines.DefaultIfEmpty("None."))}"));
+
+    public static IEnumerable<string> DescribeDrawing(Round round) =>
+        round.Board.Area is null ? [] : ["```mermaid", .. MermaidWriter.Write(round.Board), "```"];
+
+    public static IEnumerable<string> QuoteDocument(string text) => Truncate(text, MaxDocumentLength)
+        .Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => $"> {line}");
+
     private static string Describe(Round round, IEnumerable<RubricPoint>? points)
     {
         var script = round.Script;
@@ -43,22 +53,21 @@ internal static class ReviewPrompt
         [
             ("Task", [round.Mock.Opening.Plain, $"Level: {LevelLabels.GetInlineLabel(round.Session.Level)}"]),
             ("Rubric points", points.Select(point =>
-                $"{MockBrief.FormatId('p', script.Points.IndexOf(point))}: {point.Text} {point.Model}")),
-            ("Red flags", script.Flags.Select((flag, index) => $"{MockBrief.FormatId('f', index)}: {flag.Text}")),
+                $"{ReviewFormat.FormatId('p', script.Points.IndexOf(point))}: {point.Text} {point.Model}")),
+            ("Red flags", script.Flags.Select((flag, index) => $"{ReviewFormat.FormatId('f', index)}: {flag.Text}")),
             ("Deep dives", review.Dives.SelectMany(dive => DescribeDive(round, dive.Number))),
             ("Test results", DescribeTests(round, review)),
-            ("Drawing", round.Board.Area is null ? [] : ["```mermaid", .. MermaidWriter.Write(round.Board), "```"]),
+            ("Drawing", DescribeDrawing(round)),
             ("Notes", QuoteDocument(round.GetDocumentText(MockDocument.Notes))),
             ("Estimates", QuoteDocument(round.Estimates)),
             (round.Session.IsAlone ? "Transcript" : "Transcript, without what was said aloud", DescribeLines(round)),
         ];
-        return string.Join("\n\n", sections.Select(section =>
-            $"## {section.Title}\n{string.Join('\n', section.Lines.DefaultIfEmpty("None."))}"));
+        return JoinSections(sections);
     }
 
     private static IEnumerable<string> DescribeDive(Round round, int dive) => round.Mock.Stages[round.DiveStage]
         .Prompts[dive].Levels.Select(level => $"- {level.Level}: {level.Answer.Plain}")
-        .Prepend($"{MockBrief.FormatId('d', dive)}: {round.Script.Dives[dive].Ask}");
+        .Prepend($"{ReviewFormat.FormatId('d', dive)}: {round.Script.Dives[dive].Ask}");
 
     private static List<string> DescribeTests(Round round, RoundReview review)
     {
@@ -102,8 +111,6 @@ internal static class ReviewPrompt
                select $"{speaker}: {words}";
     }
 
-    private static IEnumerable<string> QuoteDocument(string text) => Truncate(text, MaxDocumentLength)
-        .Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => $"> {line}");
-
-    private static string Truncate(string text, int maxLength) => text[..Math.Min(text.Length, maxLength)];
+    private static string Truncate(string text, int maxLength) =>
+        text.Length <= maxLength ? text : $"{text[..maxLength]} [The rest is left out.]";
 }

@@ -35,15 +35,6 @@ public sealed record MockReport(
     /// <summary>The mock's page, or the list of mocks if it's gone.</summary>
     public string MockUrl => IsInBank ? $"/mock/{Mock.Slug}" : "/mock";
 
-    /// <summary>The indexes of the parts of the mock's diagram whose kind the candidate's drawing lacks.</summary>
-    public ImmutableArray<int> MissingParts { get; init; } = [];
-
-    /// <summary>A question that the drawing raises, and that wasn't asked; may be null.</summary>
-    public string? BoardQuestion { get; init; }
-
-    /// <summary>How many of the interviewer's turns a model led, and how many there were.</summary>
-    public (int Count, int Of) LedByModel { get; init; }
-
     /// <summary>The number of rubric points that were graded, and how many were met.</summary>
     public Tally Marked =>
         MockGrades.Sum(Stages.SelectMany(stage => stage.Points).Select(point => point.EffectiveGrade));

@@ -14,17 +14,10 @@ namespace Interview.Mocks.Reports;
 internal sealed class RoundAnalysis
 {
     private RoundVerdict? _verdict;
-    private RoundReview? _review;
-    private IReadOnlyList<PointComparison>? _comparisons;
     private IReadOnlyList<ImmutableArray<PointSuggestion>>? _suggestions;
     private string? _prompt;
 
     public RoundVerdict GetVerdict(Round round) => _verdict ??= RoundVerdict.Load(round, new(round.Session.Events));
-
-    public RoundReview GetReview(Round round) => _review ??= RoundGrader.Grade(round, new(round.Session.Events));
-
-    public IReadOnlyList<PointComparison> GetComparisons(Round round) =>
-        _comparisons ??= PointComparison.List(round, GetReview(round));
 
     /// <summary>Suggests to the graders which rubric points were made in each stage.</summary>
     public IReadOnlyList<ImmutableArray<PointSuggestion>> GetSuggestions(Round round) =>

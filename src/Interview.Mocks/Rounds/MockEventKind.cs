@@ -55,8 +55,14 @@ public enum MockEventKind
     Remarked,
 
     /// <summary>
-    /// A step in the review of a finished solo round. The text is a tag and its payload. The <c>result</c> tag holds
-    /// the current outcome.
+    /// A part of a finished round's review. The text is a tag and its payload. The <c>result</c> tag holds the current
+    /// outcome.
     /// </summary>
     Reviewed,
+
+    /// <summary>A solo round's steps are chosen. The text is the plan as JSON.</summary>
+    Planned,
+
+    /// <summary>Something happens in one of those steps. The text is JSON.</summary>
+    Step,
 }

@@ -27,7 +27,7 @@ public sealed record MockSession(
     ImmutableArray<MockEvent> Events)
 {
     /// <summary>
-    /// The version of the grading rules for new rounds, recorded so that later releases can preserve their grades.
+    /// The version of the grading rules for rounds in a room, recorded so that later releases can keep their grades.
     /// </summary>
     public const string GradingVersion = "3";
 
@@ -55,10 +55,13 @@ public sealed record MockSession(
     public bool IsApplicant => IsAssessed && Role == MockRole.Candidate;
 
     /// <summary>Whether the person may read the report, which has the rubric and the model answers.</summary>
-    public bool ShowsReport => IsAlone || Role == MockRole.Interviewer || (IsEnded && !IsApplicant);
+    public bool ShowsReport => (IsAlone && !HasSteps) || Role == MockRole.Interviewer || (IsEnded && !IsApplicant);
 
     /// <summary>Whether this is a solo round with the built-in interviewer.</summary>
     public bool IsAlone => InviteKey is null;
+
+    /// <summary>Whether it's taken in steps. Up to data format 6, a solo round was a conversation.</summary>
+    public bool HasSteps => Has(MockEventKind.Planned);
 
     /// <summary>Whether the interview has ended.</summary>
     public bool IsEnded => Has(MockEventKind.Ended);

@@ -31,7 +31,7 @@ internal static class CurveballChecks
         var outcome = narrator.Verdict.Holds ? narrator.Summarize().Outcome : Outcome.Breaks;
         if (RunComparer.LookTheSame(claim.Run, curveball.Run))
         {
-            return "This fix's run looks the same as the curveball's. Omit settings that don't model the fix.";
+            return "This fix's run looks the same as the drill's. Omit settings that don't model the fix.";
         }
 
         var holds = claim.Holds.Value;

@@ -17,10 +17,13 @@ internal static class AssistantMarks
             return review;
         }
 
-        var dives = AssistantRound.ListDives(round);
+        var dives = RoundAgenda.ListDives(round).ToList();
+        var points = round.Script.Points
+            .Where(point => point.Curveballs != CurveballPart.Fix)
+            .Where(point => point.Dive is not { } dive || dives.Contains(dive));
         return review with
         {
-            Points = [.. AssistantRound.ListPoints(round).Select(point => GradePoint(point, model))],
+            Points = [.. points.Select(point => GradePoint(point, model))],
             Flags = [.. ListFlags(round, model)],
             Dives =
             [

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Verdicts;
@@ -17,12 +15,6 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
     private const string ModelTag = "model";
     private const string ResultTag = "result";
     private const string VerdictTag = "verdict";
-
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
-    {
-        IgnoreReadOnlyProperties = true,
-        Converters = { new JsonStringEnumConverter() },
-    };
 
     private readonly ILookup<string, MockEvent> _eventsByTag = events
         .Where(mockEvent => mockEvent.Kind == MockEventKind.Reviewed)
@@ -54,11 +46,6 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
         return latest is { IsUndone: false } ? latest : null;
     }
 
-    public static NewMockEvent CreateEvent(DivePick pick) => CreateEvent(MockRole.Candidate, PickTag, pick);
-
-    public static NewMockEvent CreateEvent(GradeCorrection correction) =>
-        CreateEvent(MockRole.Candidate, CorrectionTag, correction);
-
     public static NewMockEvent CreateEvent(ModelReview review) => CreateEvent(MockRole.Candidate, ModelTag, review);
 
     public static NewMockEvent CreateEvent(RoundResult result) => CreateEvent(MockRole.Interviewer, ResultTag, result);
@@ -69,10 +56,10 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
     public static NewMockEvent CreateRequestEvent() => new(MockRole.Interviewer, MockEventKind.Reviewed, AskedTag);
 
     private static NewMockEvent CreateEvent<T>(MockRole by, string tag, T payload) =>
-        new(by, MockEventKind.Reviewed, $"{tag} {JsonSerializer.Serialize(payload, Json)}");
+        new(by, MockEventKind.Reviewed, $"{tag} {EventJson.Write(payload)}");
 
     private IEnumerable<T> ReadAll<T>(string tag) =>
-        _eventsByTag[tag].Select(mockEvent => JsonSerializer.Deserialize<T>(mockEvent.Text[tag.Length..], Json)!);
+        _eventsByTag[tag].Select(mockEvent => EventJson.Read<T>(mockEvent.Text[tag.Length..]));
 }
 
 /// <summary>The model answers that the candidate covered in a deep dive.</summary>

@@ -6,16 +6,18 @@ using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Verdicts;
 
-/// <summary>Grades a solo round from its tests, the detected evidence, and the candidate's confirmations.</summary>
+/// <summary>Grades a solo conversation from data format 6 or earlier, by its tests and its stored review.</summary>
 internal sealed class RoundGrader
 {
+    /// <summary>The fewest words that count as an answer to a deep dive, or as a model's quote.</summary>
+    public const int MinWords = 5;
+
     /// <summary>Under the earlier rules, this many deep dives count even if they weren't asked.</summary>
     private const int EarlierMinDives = 2;
 
     private readonly Round _round;
     private readonly RuleFindings _findings;
     private readonly ReviewLog _log;
-    private readonly bool _hasPassages;
     private readonly ImmutableArray<TestedAnswer> _curveballTests;
 
     private RoundGrader(Round round, ReviewLog log)
@@ -23,17 +25,20 @@ internal sealed class RoundGrader
         _round = round;
         _findings = round.Findings;
         _log = log;
-        _hasPassages = !CandidatePassage.ListForRound(round).IsEmpty;
         _curveballTests = log.Verdict?.Review.Tests.RemoveAll(test => test.Kind == TestKind.Estimate)
             ?? [.. TestedAnswer.ListForCurveballs(round)];
     }
 
     /// <summary>Whether a round is graded from its text. Rounds with a partner or legacy grades aren't.</summary>
     public static bool CanGrade(MockSession session) =>
-        session.IsAlone && !session.Events.Any(mockEvent => mockEvent.Kind == MockEventKind.Marked);
+        session is { IsAlone: true, HasSteps: false }
+        && !session.Events.Any(mockEvent => mockEvent.Kind == MockEventKind.Marked);
 
     public static RoundReview Grade(Round round, ReviewLog log) =>
         round.IsAssistantLed ? AssistantMarks.ToReview(round, log) : new RoundGrader(round, log).BuildReview();
+
+    public static int CountWords(string text) =>
+        text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length;
 
     public static string FormatFlagId(int number) => FormattableString.Invariant($"flag-{number}");
 
@@ -109,8 +114,8 @@ internal sealed class RoundGrader
         }
 
         var isWeighed = point.Stage > 0;
-        var isReviewOpen = _hasPassages && _log.Result is null;
-        return graded with { IsWeighed = isWeighed, IsPending = isWeighed && correction is null && isReviewOpen };
+        var isPending = isWeighed && correction is null && _log.Result is null;
+        return graded with { IsWeighed = isWeighed, IsPending = isPending };
     }
 
     /// <summary>Grades a point by a test, or returns null if the candidate has to assess it.</summary>
@@ -171,11 +176,11 @@ internal sealed class RoundGrader
 
     private GradedDive GradeDive(int dive)
     {
-        var words = ListAnswers(_round, dive).Sum(line => CandidatePassage.CountWords(line.Words));
+        var words = ListAnswers(_round, dive).Sum(line => CountWords(line.Words));
         var pick = _log.FindPick(dive);
         return new GradedDive(dive)
         {
-            CanPick = words >= CandidatePassage.MinWords,
+            CanPick = words >= MinWords,
             Pick = pick?.Level,
             Picks = pick?.Levels ?? [],
             Depth = pick?.Level ?? GradedDive.None,

@@ -11,8 +11,22 @@ namespace Interview.Mocks.Verdicts;
 internal sealed record RoundResult(
     string Headline, double Points, int OutOf, ImmutableArray<RoundNextStep> Next, bool IsPlanned)
 {
-    /// <summary>Whether the candidate's own assistant conducted the round, which then has no points.</summary>
+    /// <summary>Whether it's an assistant's round from data format 6, which has no points.</summary>
     public bool IsAssistantLed { get; init; }
+
+    /// <summary>Whether only the drills were taken, which doesn't complete a plan's mock.</summary>
+    public bool IsDrillsOnly { get; init; }
+
+    /// <summary>Whether the points are first tries. Up to data format 6, they included the candidate's marks.</summary>
+    public bool IsFirstTries { get; init; }
+
+    /// <summary>Whether another round had shown some of its answers, before it or while it ran.</summary>
+    public bool IsRetake { get; init; }
+
+    /// <summary>What has to be said beside the score, such as ", drills only". Usually empty.</summary>
+    public string Qualifier => (IsDrillsOnly ? ", drills only" : "") + (IsRetake ? ", retake" : "");
+
+    public string ScoreText => FormattableString.Invariant($"{Points} of {OutOf}{Qualifier}");
 }
 
 /// <summary>A recommended study task after a round.</summary>

@@ -27,9 +27,6 @@ public sealed record RoundReview(
     internal IEnumerable<GradedPoint> ReviewablePoints =>
         Points.Where(point => point is { IsTested: false, Place.Stage: > 0 } && point.Proof?.Quote != "");
 
-    internal bool IsPending => Points.Any(point => point.IsPending) || Flags.Any(flag => flag.IsPending)
-        || Dives.Any(dive => dive is { CanPick: true, Pick: null });
-
     /// <summary>The points available and earned, for one stage or all of them.</summary>
     public Tally ComputeScore(int? stage = null) =>
         Tally.Of(Points.Where(point => stage is null || point.Place.Stage == stage).Select(point => point.Score));

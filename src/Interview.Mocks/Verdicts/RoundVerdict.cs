@@ -25,7 +25,7 @@ public sealed record RoundVerdict(
     ImmutableArray<string> Overruns,
     ImmutableArray<RoundNextStep> Next)
 {
-    /// <summary>Whether the candidate has finished the review. Until then, the results aren't shown.</summary>
+    /// <summary>Whether the candidate assessed their own points, as earlier releases asked them to.</summary>
     public bool IsReviewed { get; init; }
 
     /// <summary>The stored outcome, or else a new one. Up to data format 4, only a summary was stored.</summary>
@@ -49,15 +49,18 @@ public sealed record RoundVerdict(
             round.IsAssistantLed ? [] : [.. DescribeOverruns(round)],
             [.. advice.ListSteps()])
         {
-            IsReviewed = log.Result is not null || !review.IsPending,
+            IsReviewed = log.Verdict?.IsReviewed ?? (log.Result is not null || round.IsLegacy),
         };
     }
 
-    internal RoundResult ToResult(Round round, bool isPlanned)
+    /// <summary>Creates the events that store it. A score that's already stored stays as it is.</summary>
+    internal NewMockEvent[] ToEvents(Round round, bool? isPlanned = null)
     {
-        // An assistant's marks are an opinion, so they don't join the candidate's scores.
-        var score = round.IsAssistantLed ? new(Count: 0, Sum: 0) : Review.ComputeScore();
-        return new(Headline, score.Sum, score.Count, Next, isPlanned) { IsAssistantLed = round.IsAssistantLed };
+        var score = round.IsLegacy ? Review.ComputeScore() : Review.Tested;
+        var result = new ReviewLog(round.Session.Events).Result
+            ?? new(Headline, score.Sum, score.Count, Next, IsPlanned: true) { IsFirstTries = !round.IsLegacy };
+        result = result with { Next = Next, IsPlanned = isPlanned ?? result.IsPlanned };
+        return [ReviewLog.CreateEvent(this), ReviewLog.CreateEvent(result)];
     }
 
     private static IEnumerable<string> DescribeOverruns(Round round)
@@ -68,7 +71,7 @@ public sealed record RoundVerdict(
                let planned = StageDurations.GetPlanned(round.Mock, round.Session, stage.Item)
                where taken >= 2 * planned
                select FormattableString.Invariant(
-                   $"“{stage.Item.Name}” took {taken.TotalMinutes:0} minutes instead of {planned.TotalMinutes:0}.");
+                   $"“{stage.Item.Title}” took {taken.TotalMinutes:0} minutes instead of {planned.TotalMinutes:0}.");
     }
 }
 

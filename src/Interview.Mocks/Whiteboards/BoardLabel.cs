@@ -30,6 +30,14 @@ internal sealed record BoardLabel(string Name, BoardArea Area, ImmutableArray<(s
     /// <summary>The x-coordinate on which the lines are centered.</summary>
     public double MiddleX => BoardShapes.GetLabelArea(Area, Shape).MiddleX;
 
+    /// <summary>The name for use in a sentence or a small box.</summary>
+    public string Shorten(int maxLength) => Name switch
+    {
+        "" => "Unnamed box",
+        _ when Name.Length > maxLength => $"{string.Concat(Name.EnumerateRunes().Take(maxLength)).TrimEnd()}…",
+        _ => Name,
+    };
+
     /// <summary>Creates a label centered in a box.</summary>
     public static BoardLabel CreateInBox(BoardArea area, string text, string? shape = null)
     {

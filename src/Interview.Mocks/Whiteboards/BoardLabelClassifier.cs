@@ -16,6 +16,28 @@ internal static partial class BoardLabelClassifier
         "elasticsearch",
     ];
 
+    /// <summary>A box's shape decides, unless its label is more specific.</summary>
+    public static BoardNodeKind Classify(BoardLabel box)
+    {
+        var named = Classify(box.Text) ?? BoardNodeKind.Unknown;
+        if (named is BoardNodeKind.Replica or BoardNodeKind.Files or BoardNodeKind.Index or BoardNodeKind.Cdn)
+        {
+            return named;
+        }
+
+        return box.Shape switch
+        {
+            BoardShapes.Queue => BoardNodeKind.Queue,
+            BoardShapes.Cache => BoardNodeKind.Cache,
+            BoardShapes.Database when named is BoardNodeKind.Queue or BoardNodeKind.Cache => named,
+            BoardShapes.Database => BoardNodeKind.Database,
+            _ => named,
+        };
+    }
+
+    /// <summary>Whether a label names something that does work, such as "Link extractor".</summary>
+    public static bool NamesAgent(string label) => AgentNoun.IsMatch(SplitWords(GetName(label)).LastOrDefault(""));
+
     /// <summary>The last matching word wins: a "job queue" is a queue, and a "queue worker" is a service.</summary>
     public static BoardNodeKind? Classify(string label)
     {

@@ -10,7 +10,7 @@ internal sealed record BoardTerm(BoardNodeKind Kind, BoardTermRole Role)
         (BoardNodeKind.Client,
             "client, browser",
             "user, app, phone, web, mobile, customer, owner, driver, rider, buyer, seller, viewer, visitor, "
-                + "sender, recipient, trader, advertiser, merchant, device, guest, admin",
+                + "sender, recipient, trader, advertiser, merchant, device, guest, admin, player, passenger",
             "ios, android"),
         (BoardNodeKind.Balancer,
             "balancer, load balancer, lb, gateway, api gateway, proxy",
@@ -27,17 +27,18 @@ internal sealed record BoardTerm(BoardNodeKind Kind, BoardTermRole Role)
             "database, db, data store, outbox, warehouse",
             "store, storage, table, primary",
             "sql, nosql, postgres, postgresql, mysql, dynamo, dynamodb, cassandra, mongo, mongodb, spanner, "
-                + "bigtable, clickhouse, hbase, rds, aurora"),
+                + "bigtable, clickhouse, hbase, rds, aurora, postgis, mariadb, sqlite, rdbms, scylla, scylladb, "
+                + "cockroachdb, bigquery, redshift"),
         (BoardNodeKind.Replica, "replica, read replica, standby", "follower", ""),
         (BoardNodeKind.Queue,
             "queue, mq, dlq, message broker",
             "stream, topic, log, bus",
-            "kafka, sqs, sns, rabbitmq, pubsub, kinesis"),
+            "kafka, sqs, sns, rabbitmq, pubsub, kinesis, nats, pulsar, activemq"),
         (BoardNodeKind.Files,
             "blob, blob store, blob storage, object storage, object store, file storage, file system, cold "
                 + "storage",
             "bucket",
-            "s3, s3 storage, gcs, hdfs, glacier"),
+            "s3, s3 storage, gcs, hdfs, glacier, minio"),
         (BoardNodeKind.Cdn, "cdn, edge cache, cdn cache", "edge", "cloudfront, cloudflare, fastly"),
         (BoardNodeKind.Index, "", "search, index", "elastic, elasticsearch, opensearch, lucene, solr"),
         (BoardNodeKind.ThirdParty,

@@ -18,7 +18,7 @@ internal sealed record Whiteboard(
 
     private static readonly Whiteboard Blank = new([], [], []);
 
-    /// <summary>The fields that the candidate submitted to set up a run, such as <c>kind.b1</c>.</summary>
+    /// <summary>The answer, corrections, and sizes for a run, such as <c>kind.b1</c>.</summary>
     public Dictionary<string, string?> Confirmations { get; init; } = [];
 
     /// <summary>The bounding area of the board's content, or null if it's empty.</summary>
@@ -48,6 +48,17 @@ internal sealed record Whiteboard(
             var arrows = string.Join(", ", Arrows.Select(arrow => $"{arrow.From.Name} to {arrow.To.Name}"));
             return arrows.Length == 0 ? $"Whiteboard: {names}" : $"Whiteboard: {names}. Arrows: {arrows}";
         }
+    }
+
+    /// <summary>Replaces each box with one that has the same ID. Its arrows follow it.</summary>
+    public Whiteboard WithBoxes(IEnumerable<BoardLabel> boxes)
+    {
+        var byId = boxes.ToDictionary(box => box.Id, StringComparer.Ordinal);
+        return this with
+        {
+            Boxes = [.. byId.Values],
+            Arrows = [.. Arrows.Select(arrow => arrow with { From = byId[arrow.From.Id], To = byId[arrow.To.Id] })],
+        };
     }
 
     /// <summary>Reads a drawing; a malformed one is blank.</summary>

@@ -61,7 +61,7 @@ internal static class ShortInterviewChecks
         {
             faults.Add(
                 line,
-                $"The mock \"{interview.Mock}\" has no curveball \"{title}\".",
+                $"The mock \"{interview.Mock}\" has no drill \"{title}\".",
                 "Copy a heading from its \"What if\" section.");
         }
     }

@@ -52,8 +52,9 @@ internal sealed class DesignChecks(MockWorkload run, IReadOnlyList<Capacity> cap
             yield return ("One server and one database pass this run.", CorrectRunAdvice);
         }
 
+        // A tempting design with a drawing is proved by running that drawing, as a round does.
         var tempting = run.Tempting;
-        if (tempting is null)
+        if (tempting is null || tempting.Drawing.Count > 0)
         {
             yield break;
         }
@@ -95,7 +96,7 @@ internal sealed class DesignChecks(MockWorkload run, IReadOnlyList<Capacity> cap
     }
 
     /// <summary>
-    /// Lists the largest versions of the starter that the budget allows, under every answer that the setup accepts.
+    /// Lists the largest versions of the starter that the budget allows, under every answer to the question.
     /// More shards or copies never hurt, so if none of these solves the challenge, no smaller one does.
     /// </summary>
     private IEnumerable<Design> ListStarterSizings()

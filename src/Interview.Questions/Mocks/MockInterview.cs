@@ -56,7 +56,11 @@ public sealed record MockStage(
     int Minutes,
     ImmutableArray<DocumentPart> Text,
     ImmutableArray<MockPrompt> Prompts,
-    ImmutableArray<RichText> Rubric);
+    ImmutableArray<RichText> Rubric)
+{
+    /// <summary>The name that pages show. Files, URLs, and downloads use <see cref="Name"/>.</summary>
+    internal string Title => MockPlan.GetTitle(Name);
+}
 
 /// <summary>A question from the candidate in the first stage, or from the interviewer in later ones.</summary>
 /// <param name="Question">The question.</param>

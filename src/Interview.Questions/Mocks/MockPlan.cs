@@ -14,6 +14,7 @@ internal sealed record MockPlan(string Kind, ImmutableArray<(string Name, int Mi
     public const string DeepDive = "Deep dive";
     public const string FollowUps = "Follow-ups";
     public const string WhatIf = "What if";
+    public const string Drills = "Drills";
     public const string Diagram = "Diagram";
     public const string Rubric = "Rubric";
     public const string RedFlags = "Red flags";
@@ -33,4 +34,7 @@ internal sealed record MockPlan(string Kind, ImmutableArray<(string Name, int Mi
     /// <summary>The headings of a file in order.</summary>
     public ImmutableArray<string> Headings =>
         [.. Stages.Select(stage => stage.Name), Rubric, RedFlags, Sources];
+
+    /// <summary>The name that pages show for a stage's heading.</summary>
+    public static string GetTitle(string stage) => stage == WhatIf ? Drills : stage;
 }

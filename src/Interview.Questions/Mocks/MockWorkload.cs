@@ -7,6 +7,23 @@ namespace Interview.Questions.Mocks;
 /// <param name="Worked">The worked design, without paths.</param>
 internal sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow, FlowHints> Hints, Design Worked)
 {
+    public const string FifoAnswer = "fifo";
+    public const string LanesAnswer = "lanes";
+
+    /// <summary>Whether candidates can run their drawing. The worked design runs either way.</summary>
+    public bool IsOfferedInRounds { get; init; }
+
+    /// <summary>Whether the task's question is about the order of its queue.</summary>
+    public bool AsksAboutOrder => Workload.Options.Count == 0 && Workload.Flows.Any(flow => flow.Backlog is not null);
+
+    /// <summary>The one question that a drawing can't answer, if the task has one.</summary>
+    public string? Question => AsksAboutOrder ? FifoPrompt ?? "Is work done in the order it arrives?" : ChoicePrompt;
+
+    /// <summary>The question's answers in alphabetical order, because a file lists the right one first.</summary>
+    public IEnumerable<WorkloadOption> Answers => AsksAboutOrder
+        ? [new(LanesAnswer, "No, some go ahead of others", []), new(FifoAnswer, "Yes, first in, first out", [])]
+        : Workload.Options.OrderBy(option => option.Name, StringComparer.OrdinalIgnoreCase);
+
     /// <summary>A sentence on which numbers aren't from the interview's prompt.</summary>
     public string? Assumed { get; init; }
 
@@ -75,14 +92,22 @@ internal sealed record MockWorkload(Workload Workload, IReadOnlyDictionary<Flow,
 /// <param name="Prompt">The question that asks for its home.</param>
 /// <param name="Words">Parts of the labels of boxes on its path.</param>
 /// <param name="HomeWords">Parts of its home's label.</param>
-internal sealed record FlowHints(string Prompt, string[] Words, string[] HomeWords, string[] WorkedPath);
+internal sealed record FlowHints(string Prompt, string[] Words, string[] HomeWords, string[] WorkedPath)
+{
+    public bool IsOnPath(string label) => Words.Any(word => label.Contains(word, StringComparison.OrdinalIgnoreCase));
 
-/// <summary>A wrong design, as changes to the worked one.</summary>
+    public int CountHomeWords(string label) =>
+        HomeWords.Count(word => label.Contains(word, StringComparison.OrdinalIgnoreCase));
+}
+
+/// <summary>A wrong design, as a drawing or as changes to the worked one.</summary>
 /// <param name="Rule">The rule that it fails.</param>
 /// <param name="Flow">The ID of the flow whose load makes it fail.</param>
+/// <param name="Drawing">Chains of labels, such as <c>Browser -> API -> Postgres</c>.</param>
 internal sealed record TemptingDesign(
     DesignRule Rule,
     string Flow,
     string? Choice,
+    IReadOnlyList<string> Drawing,
     IReadOnlyList<DesignBox> Boxes,
     IReadOnlyList<(string Flow, IReadOnlyList<string> Path)> Paths);

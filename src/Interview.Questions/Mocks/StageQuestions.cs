@@ -48,7 +48,7 @@ internal static class StageQuestions
         $"""
         ---
         id: {id}
-        title: {Quote($"{stage}: {mock.Title}")}
+        title: {Quote($"{MockPlan.GetTitle(stage)}: {mock.Title}")}
         kind: open
         topic: {mock.Topics[0]}
         level: 4

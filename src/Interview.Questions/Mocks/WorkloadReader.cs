@@ -14,12 +14,13 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
     [
         "id", "name", "ask", "rate", "peak", "items", "bytes", "hot", "connections", "hits", "durable", "may-pause",
         "bulk", "reads", "after", "asks", "note", "words", "home-words", "path", "size", "backlog", "deadline",
+        "updates",
     ];
 
     private static readonly string[] RunKeys =
     [
         "budget", "survives-zone", "assumed", "flows", "choice", "boxes", "servers-forward", "ask-fifo", "tempting",
-        "challenge",
+        "challenge", "skip-in-rounds",
     ];
 
     private static readonly Dictionary<string, DesignRule> RulesByReason = new(StringComparer.Ordinal)
@@ -66,6 +67,7 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
             FifoPrompt = fields.OptionalText("ask-fifo"),
             Tempting = fields.Map("tempting") is { } tempting ? ReadTempting(tempting, options) : null,
             HasChallenge = fields.IsTrue("challenge"),
+            IsOfferedInRounds = !fields.IsTrue("skip-in-rounds"),
             Line = map.Line,
         };
     }
@@ -96,12 +98,13 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
 
     private TemptingDesign ReadTempting(YamlMap map, WorkloadOption[] options)
     {
-        var fields = new Fields(map, faults, ["fails", "flow", "choice", "boxes", "flows"]);
+        var fields = new Fields(map, faults, ["fails", "flow", "choice", "drawing", "boxes", "flows"]);
         var reason = RequireKnown(fields.Text("fails"), RulesByReason.Keys, fields.LineOf("fails"));
         return new TemptingDesign(
             RulesByReason.GetValueOrDefault(reason),
             RequireKnown(fields.Text("flow"), _flows.Select(GetId), fields.LineOf("flow")),
             ReadReference(fields, "choice", options.Select(option => option.Id)),
+            [.. fields.Texts("drawing").Select(chain => chain.Value)],
             [.. fields.Maps("boxes").Select(ReadBox)],
             [.. fields.Maps("flows").Select(ReadChangedPath)]);
     }
@@ -143,6 +146,7 @@ internal sealed class WorkloadReader(MockDiagram diagram, FaultList faults)
             MayPause = fields.IsTrue("may-pause"),
             IsBulk = fields.IsTrue("bulk"),
             Reads = ReadReference(fields, "reads", _flows.Select(GetId)),
+            Updates = ReadReference(fields, "updates", _flows.Select(GetId)),
             After = ReadReference(fields, "after", _flows.Select(GetId)),
             Scenario = ReadReference(fields, "asks", ScenarioCatalog.All.Select(scenario => scenario.Id)),
             Note = fields.OptionalText("note"),

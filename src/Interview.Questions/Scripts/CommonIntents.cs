@@ -6,34 +6,27 @@ namespace Interview.Questions.Scripts;
 /// <summary>The questions that come up in nearly every mock, from <c>interviewer/intents.yaml</c>.</summary>
 /// <param name="Intents">The questions, each with an answer for mocks that have none.</param>
 /// <param name="Same">The synonym groups.</param>
-/// <param name="Replies">The interviewer's stock replies for when there is no new information.</param>
+/// <param name="UnknownReplies">The replies to a question with no known answer. Never empty.</param>
 /// <param name="Faults">The errors found in the file.</param>
 internal sealed record CommonIntents(
     ImmutableArray<Intent> Intents,
     ImmutableArray<ImmutableArray<string>> Same,
-    StockReplies Replies,
+    ImmutableArray<string> UnknownReplies,
     ImmutableArray<Fault> Faults)
 {
     public static CommonIntents Read(BankFile file)
     {
         var map = YamlReader.ReadFile(file) ?? new YamlMap(Line: 1, Entries: []);
+
+        // "more" and "again" are accepted so that older files load.
         var fields = new Fields(map, file.Faults, ["same", "intents", "unknown", "more", "again"]);
         var intents = fields.Maps("intents")
             .Select(entry => new Fields(entry, file.Faults, ["id", "means", "words", "asked", "not", "says"]))
             .Select(ReadIntent)
             .DistinctBy(intent => intent.Id, StringComparer.Ordinal)
             .ToImmutableArray();
-        var replies = new StockReplies(
-            ReadReplies("unknown", "That's up to you. State your assumption and move on."),
-            ReadReplies("more", "That's all I know about it."),
-            ReadReplies("again", "As I said: {answer}"));
-        return new CommonIntents(intents, ReadSynonyms(map, file.Faults), replies, file.Faults.ToImmutableArray());
-
-        ImmutableArray<string> ReadReplies(string key, string fallback)
-        {
-            var lines = ReadValues(fields, key);
-            return lines.IsEmpty ? [fallback] : lines;
-        }
+        var replies = ReadValues(fields, "unknown").DefaultIfEmpty("That's up to you. Assume something sensible.");
+        return new CommonIntents(intents, ReadSynonyms(map, file.Faults), [.. replies], file.Faults.ToImmutableArray());
     }
 
     /// <summary>Reads an entry, here or in the file of a mock.</summary>

@@ -37,9 +37,6 @@ internal sealed record Curveball
 
     public ImmutableArray<RunClaim> Claims { get; init; } = [];
 
-    /// <summary>The fix that the interviewer describes if there are no options.</summary>
-    public string? Way { get; init; }
-
     /// <summary>The mock's own words for the scenario's slots, by name.</summary>
     public IReadOnlyDictionary<string, string> Slots { get; init; } = ImmutableDictionary<string, string>.Empty;
 

@@ -141,7 +141,7 @@ internal sealed class CurveballReader(MockPrompt prompt, Fields entry, FaultList
     }
 
     private void ReportMissingRun(int line, string key) =>
-        faults.Add(line, $"This curveball has no run, which the key {key} needs.", "Remove it, or add a scenario.");
+        faults.Add(line, $"This drill has no run, which the key {key} needs.", "Remove it, or add a scenario.");
 
     private Fields? ReadMap(string key, params string[] keys) =>
         entry.Map(key) is { } map ? new Fields(map, faults, keys) : null;

@@ -9,6 +9,9 @@ namespace Interview.Questions.Scripts;
 /// <param name="IsFact">Whether the answer is specific to the mock. Others leave the decision to the candidate.</param>
 internal sealed record Intent(string Id, string Means, string Says, bool IsFact)
 {
+    /// <summary>Its heading in the list of requirements, if its ID doesn't make a good one.</summary>
+    public string? Name { get; init; }
+
     /// <summary>The index of the mock's matching clarifying question, or null if there is none.</summary>
     public int? Prompt { get; init; }
 
@@ -27,10 +30,3 @@ internal sealed record Intent(string Id, string Means, string Says, bool IsFact)
 /// <param name="Offers">The possible intents of an ambiguous part, likeliest first.</param>
 /// <param name="Questions">How many questions it has.</param>
 internal sealed record Understanding(ImmutableArray<Intent> Answers, ImmutableArray<Intent> Offers, int Questions);
-
-/// <summary>The interviewer's replies for when there is no new information. No list is empty.</summary>
-/// <param name="Unknown">The replies to a question with no known answer.</param>
-/// <param name="More">The replies to a follow-up on the previous answer.</param>
-/// <param name="Again">The replies to a repeated question, with an <c>{answer}</c> placeholder.</param>
-internal sealed record StockReplies(
-    ImmutableArray<string> Unknown, ImmutableArray<string> More, ImmutableArray<string> Again);

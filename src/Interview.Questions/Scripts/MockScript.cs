@@ -22,6 +22,12 @@ internal sealed class MockScript
     /// <summary>The expected results of the candidate's estimates.</summary>
     public ImmutableArray<ExpectedNumber> Numbers { get; init; }
 
+    /// <summary>The facts that the estimates need. Empty if the file doesn't say which those are.</summary>
+    public ImmutableArray<Requirement> Given { get; init; }
+
+    /// <summary>Which estimate matters most, and why, if the file says.</summary>
+    public string? Takeaway { get; init; }
+
     /// <summary>All points of the rubric, in its order.</summary>
     public ImmutableArray<RubricPoint> Points { get; init; }
 
@@ -34,8 +40,8 @@ internal sealed class MockScript
     /// <summary>The what-if scripts, one per prompt of the last stage.</summary>
     public ImmutableArray<Curveball> Curveballs { get; init; }
 
-    /// <summary>The interviewer's stock replies for when there is no new information.</summary>
-    public StockReplies Replies { get; init; } = null!;
+    /// <summary>The replies to a question with no known answer. Never empty.</summary>
+    public ImmutableArray<string> UnknownReplies { get; init; }
 
     /// <summary>Every number in the mock's text.</summary>
     public ImmutableArray<StatedNumber> StatedNumbers { get; init; }

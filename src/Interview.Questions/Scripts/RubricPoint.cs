@@ -60,5 +60,8 @@ internal sealed record DeepDive(string Ask, string? Easier, string? Harder);
 /// <param name="From">The minimum accepted value.</param>
 /// <param name="To">The maximum accepted value.</param>
 /// <param name="Near">The phrases expected in the same sentence, or none if the unit is enough.</param>
-/// <param name="IsExact">Whether any other number is wrong, rather than only one that's off by a factor of ten.</param>
-internal sealed record ExpectedNumber(string Of, string Unit, double From, double To, Phrases Near, bool IsExact);
+/// <param name="IsExact">Whether the range has no allowance for rounding.</param>
+/// <param name="Label">The label of its field, with the unit, if the file has one.</param>
+/// <param name="Working">The arithmetic that leads to it, if the file has that.</param>
+internal sealed record ExpectedNumber(
+    string Of, string Unit, double From, double To, Phrases Near, bool IsExact, string? Label, string? Working);

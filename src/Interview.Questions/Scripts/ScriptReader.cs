@@ -24,7 +24,9 @@ internal sealed class ScriptReader
         _faults = file.Faults;
         _map = YamlReader.ReadFile(file) ?? new YamlMap(Line: 1, Entries: []);
         _fields = new Fields(
-            _map, _faults, ["same", "answers", "questions", "numbers", "points", "flags", "dives", "curveballs"]);
+            _map,
+            _faults,
+            ["same", "answers", "questions", "given", "numbers", "takeaway", "points", "flags", "dives", "curveballs"]);
     }
 
     private ImmutableArray<MockPrompt> ClarifyingQuestions => _mock.Stages[0].Prompts;
@@ -40,16 +42,19 @@ internal sealed class ScriptReader
         CommonIntents common, Func<MockScript, ImmutableArray<ImmutableArray<string>>, QuestionMatcher> matcher)
     {
         var same = common.Same.AddRange(CommonIntents.ReadSynonyms(_map, _faults));
-        var numbers = ReadEntries("numbers", ["of", "unit", "from", "to", "near", "exact"]).Select(ReadNumber).ToList();
+        string[] numberKeys = ["of", "label", "unit", "from", "to", "near", "exact", "working"];
+        var numbers = ReadEntries("numbers", numberKeys).Select(ReadNumber).ToList();
         return new MockScript(script => matcher(script, same))
         {
             Intents = ReadIntents(common.Intents),
+            Given = [.. ReadEntries("given", ["name", "says"]).Select(ReadRequirement)],
             Numbers = [.. numbers],
+            Takeaway = ReadOptionalFact(_fields, "takeaway"),
             Points = ReadPoints(numbers),
             Flags = [.. ReadEntries("flags", ["flag", "heard", "unless", "ask", "open", "read"]).Select(ReadFlag)],
             Dives = ReadPrompts(DiveStage, "dive", ["ask", "easier", "harder"], ReadDive),
             Curveballs = ReadPrompts(CurveballStage, "curveball", CurveballReader.Keys, ReadCurveball),
-            Replies = common.Replies,
+            UnknownReplies = common.UnknownReplies,
             StatedNumbers = _statedNumbers,
         };
     }
@@ -67,7 +72,7 @@ internal sealed class ScriptReader
             }
         }
 
-        string[] keys = ["id", "file", "means", "words", "asked", "not", "says", "meets"];
+        string[] keys = ["id", "name", "file", "means", "words", "asked", "not", "says", "meets"];
         foreach (var question in ReadEntries("questions", keys))
         {
             var mockIntent = ReadQuestion(question);
@@ -82,7 +87,7 @@ internal sealed class ScriptReader
 
     private Intent ReadQuestion(Fields question)
     {
-        var own = CommonIntents.ReadIntent(question) with { IsFact = true };
+        var own = CommonIntents.ReadIntent(question) with { IsFact = true, Name = question.OptionalText("name") };
         var prompts = ClarifyingQuestions;
         var promptIndex = FindIndex(question, "file", prompts.Select(prompt => prompt.Question), "clarifying question");
         if (FindIndex(question, "meets", Rubric.Select(point => point.Text), "point of the rubric") is { } point)
@@ -109,6 +114,7 @@ internal sealed class ScriptReader
     private static Intent FromMock(int place, MockPrompt prompt) =>
         new($"question-{place + 1}", $"“{prompt.Question.TrimEnd('?')}”", prompt.Answer?.Plain ?? "", IsFact: true)
         {
+            Name = prompt.Question,
             Prompt = place,
             Asked = [prompt.Question],
         };
@@ -119,7 +125,11 @@ internal sealed class ScriptReader
         ReadValue(number, "from"),
         ReadValue(number, "to"),
         ReadPhrases(number, "near"),
-        number.IsTrue("exact"));
+        number.IsTrue("exact"),
+        number.OptionalText("label"),
+        number.OptionalText("working"));
+
+    private Requirement ReadRequirement(Fields fact) => new(fact.Text("name"), ReadFact(fact, "says"));
 
     private double ReadValue(Fields number, string key)
     {
@@ -202,7 +212,6 @@ internal sealed class ScriptReader
 
         return new CurveballReader(prompt, entry, _faults).Read() with
         {
-            Way = entry.Has("way") ? ReadFact(entry, "way") : null,
             Dive = ReadDiveIndex(entry),
         };
     }
@@ -246,6 +255,8 @@ internal sealed class ScriptReader
 
         return index;
     }
+
+    private string? ReadOptionalFact(Fields fields, string key) => fields.Has(key) ? ReadFact(fields, key) : null;
 
     private string ReadFact(Fields fields, string key)
     {

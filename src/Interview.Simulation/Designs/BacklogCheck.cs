@@ -31,10 +31,6 @@ internal static class BacklogCheck
         }
     }
 
-    /// <summary>Lists the queues whose order decides whether a deadline is met.</summary>
-    public static IEnumerable<DesignBox> ListSharedQueues(IReadOnlyList<RoutedFlow> paths) =>
-        FindBacklogPath(paths) is { } bulk ? paths.SelectMany(urgent => ListSharedQueues(bulk, urgent)) : [];
-
     public static RoutedFlow? FindBacklogPath(IReadOnlyList<RoutedFlow> paths) =>
         paths.FirstOrDefault(path => path.Flow.Backlog is not null && path.Home is not null);
 

@@ -37,8 +37,8 @@ internal sealed record DesignBox(string Id, string Name, BoxKind Kind)
     /// <summary>Whether a queue hands out all of its work in order of arrival, or null if that's unknown.</summary>
     public bool? IsFifo { get; init; }
 
-    /// <summary>Whether the number of shards comes from the drawing, because the user hasn't entered one.</summary>
-    public bool IsSizedByDrawing { get; init; }
+    /// <summary>Whether it's a database that's drawn as one server, and so has one shard.</summary>
+    public bool IsSingleServer { get; init; }
 
     /// <summary>The ID of the box that this one is part of, such as a replica's primary.</summary>
     public string? SameAs { get; init; }

@@ -72,6 +72,20 @@ internal sealed class DesignModel(Workload workload, IReadOnlyList<Capacity> cap
         return new(boxes, [.. findings.Select(finding => finding with { Conditions = conditions })]);
     }
 
+    /// <summary>Finds the path that adds the most to one of a box's limits.</summary>
+    public RoutedFlow? FindHeaviest(DesignBox box, DesignRule rule) => Paths.MaxBy(path => path
+        .ListDemands(new Conditions(), isBest: true)
+        .Where(entry => entry.Box == box)
+        .Sum(entry => rule switch
+        {
+            DesignRule.Space => entry.Demand.Bytes,
+            DesignRule.HotKey => entry.Demand.HotKeyRate / GetRateCapacity(box, entry.Demand, LoadUnit.Key),
+            _ => entry.Demand.Rate / GetRateCapacity(box, entry.Demand, LoadUnit.Write),
+        }));
+
+    private double GetRateCapacity(DesignBox box, Demand demand, LoadUnit writeUnit) =>
+        FindCapacity(box.Kind, demand.IsRead ? LoadUnit.Read : writeUnit)?.Best ?? double.PositiveInfinity;
+
     private static bool DependsOnTraffic(DesignRule rule) =>
         rule is DesignRule.Rate or DesignRule.HotKey or DesignRule.Connections or DesignRule.Bandwidth;
 

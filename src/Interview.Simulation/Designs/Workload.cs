@@ -59,6 +59,12 @@ internal sealed record Flow(string Id, string Name, double Rate)
     /// <summary>The ID of the flow whose data it reads. Null for a write.</summary>
     public string? Reads { get; init; }
 
+    /// <summary>The ID of the flow whose rows it changes.</summary>
+    public string? Updates { get; init; }
+
+    /// <summary>The ID of the flow whose home it shares.</summary>
+    public string? Source => Reads ?? Updates;
+
     /// <summary>The ID of the flow that it continues.</summary>
     public string? After { get; init; }
 

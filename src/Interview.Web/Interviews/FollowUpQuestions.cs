@@ -16,7 +16,7 @@ internal static class FollowUpQuestions
     }
 
     /// <summary>Questions on the given topics, grouped by topic, easiest first.</summary>
-    public static IEnumerable<OpenQuestion> ListForTopics(QuestionBank bank, IEnumerable<string> topics)
+    private static IEnumerable<OpenQuestion> ListForTopics(QuestionBank bank, IEnumerable<string> topics)
     {
         var easiestFirst = bank.Questions.OfType<OpenQuestion>()
             .Where(question => !question.IsBackground)

@@ -17,6 +17,7 @@ internal static class FormText
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Parses an enum value, or returns null if the text isn't one.</summary>
-    public static T? ParseEnum<T>(string? text)
-        where T : struct, Enum => Enum.TryParse<T>(text, out var chosen) && Enum.IsDefined(chosen) ? chosen : null;
+    public static T? ParseEnum<T>(string? text, bool ignoreCase = false)
+        where T : struct, Enum =>
+        Enum.TryParse<T>(text, ignoreCase, out var chosen) && Enum.IsDefined(chosen) ? chosen : null;
 }

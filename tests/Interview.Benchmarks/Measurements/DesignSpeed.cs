@@ -22,7 +22,7 @@ internal static class DesignSpeed
         await using var browser = await Chromium.Launch(playwright);
         foreach (var boxes in new[] { 150, 260 })
         {
-            var drawing = await Confirm(await browser.NewPageAsync(), app.Address, CreateBoard(boxes));
+            var drawing = CreateBoard(boxes);
             var times = new List<double>();
             while (times.Count < Runs)
             {
@@ -64,22 +64,6 @@ internal static class DesignSpeed
         }),
         arrows = Enumerable.Range(0, MaxShapes - boxes)
             .Select(index => new { from = $"b{index + 1}", to = $"b{((index + 1) % boxes) + 1}" }),
+        run = new { choice = "event" },
     });
-
-    private static async Task<string> Confirm(IPage page, Uri site, string drawing)
-    {
-        await page.GotoAsync(new Uri(site, "/designs/metrics-platform/challenge").ToString());
-        await page.WaitForSelectorAsync("scenario-widget");
-        var board = page.Locator("white-board");
-        await board.EvaluateAsync("(board, value) => { board.value = value; board.confirm({}); }", drawing);
-        foreach (var step in new[] { "Paths", "Counts", "Result" })
-        {
-            await page.ClickAsync($"[data-next-step={step}] [type=submit]");
-        }
-
-        await page.WaitForSelectorAsync("scenario-widget");
-        var confirmed = await board.EvaluateAsync<string>("board => board.value");
-        await page.CloseAsync();
-        return confirmed;
-    }
 }

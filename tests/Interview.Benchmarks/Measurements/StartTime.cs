@@ -61,8 +61,8 @@ internal static class StartTime
     {
         var page = await visitor.Load("/mock/rate-limiter", cancel);
         var room = await visitor.Submit(page, "/mock/start", new() { ["mock"] = "rate-limiter" }, cancel);
-        await visitor.Submit(
-            room, $"{room.Address.AbsolutePath}/act", new() { ["act"] = "say", ["text"] = "How many users?" }, cancel);
+        var question = new Dictionary<string, string> { ["version"] = "0.clarify-1.0", ["text"] = "How many users?" };
+        await visitor.Submit(room, $"{room.Address.AbsolutePath}/step", question, cancel);
     }
 
     private static async Task<double> Time(Func<Task> action)

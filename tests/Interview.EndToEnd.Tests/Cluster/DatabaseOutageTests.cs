@@ -1,7 +1,6 @@
 using System.Net;
 using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.Browser;
-using Interview.EndToEnd.Tests.Mocks;
 using Interview.EndToEnd.Tests.Pages;
 using HttpVisitor = Interview.Benchmarks.Circuits.Visitor;
 
@@ -15,24 +14,24 @@ public sealed class DatabaseOutageTests(Chromium chromium, Site site) : SiteTest
     public async Task Open_rooms_recover_after_a_database_restart()
     {
         var (interviewer, candidate) = await StartPartnerRound();
-        var solo = await RoomPage.Enter(await NewBrowser());
+        var (_, asker) = await StartPartnerRound();
 
         await Site.WhileDatabaseIsDown(async () =>
         {
             await candidate.Notes.FillAsync("One shared count");
-            await solo.Say.FillAsync(Question);
-            await solo.Say.PressAsync("Enter");
+            await asker.Say.FillAsync(Question);
+            await asker.Say.PressAsync("Enter");
             await interviewer.Page.EvaluateAsync("document.dispatchEvent(new Event('visibilitychange'))");
 
             await Expect(candidate.NotesState).ToContainTextAsync("We'll keep trying.");
-            await Expect(solo.Page.GetByText("Reconnecting…")).ToBeVisibleAsync();
+            await Expect(asker.Page.GetByText("Reconnecting…")).ToBeVisibleAsync();
             await Expect(interviewer.Page.GetByText("Reconnecting…")).ToBeVisibleAsync();
         });
 
         await Expect(interviewer.Page.Locator("#Notes .notes")).ToHaveTextAsync("One shared count");
-        await Expect(solo.Page.GetByText("Reconnecting…")).ToBeHiddenAsync();
-        await solo.Say.PressAsync("Enter");
-        await Expect(solo.Lines).ToContainTextAsync(Question);
+        await Expect(asker.Page.GetByText("Reconnecting…")).ToBeHiddenAsync();
+        await asker.Say.PressAsync("Enter");
+        await Expect(asker.Lines).ToContainTextAsync(Question);
     }
 
     [Fact]

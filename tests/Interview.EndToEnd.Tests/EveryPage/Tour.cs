@@ -136,6 +136,8 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/quiz/{}/{}/result"] = [$"/quiz/{QuizPage.Slug}/{over}/result"];
         _samples["/quiz/{}/{}/review"] = [$"/quiz/{QuizPage.Slug}/{over}/review"];
         _samples["/quiz/{}/{}/review/{}"] = [$"/quiz/{QuizPage.Slug}/{over}/review/1"];
+        _samples["/today/mistakes/{}"] = ["/today/mistakes/1"];
+        _samples["/today/mistakes/{}/{}"] = [$"/today/mistakes/{Missing}/{Missing}"];
         _samples["/quiz/{}/{}"] = [await Start(Open, QuizMode.Practice), await Start(Number, QuizMode.Exam)];
         var own = Written();
         Assert.Equal(OwnQuestionOutcome.Succeeded, await GetService<OwnQuestions>().Add(

@@ -30,16 +30,11 @@ public sealed class DesignChallengeTests(Chromium chromium, AppProcess app) : Br
         await Resize("Database", "shards", "900");
         await Expect(Runner).ToContainTextAsync("Not solved yet. This design is over the budget.");
 
-        await Runner.GetByText("Change kinds").ClickAsync();
-        await Runner.Locator("[name='kind.b3']").SelectOptionAsync("Series");
-        foreach (var step in new[] { "1 of 3", "2 of 3" })
-        {
-            await Expect(Runner).ToContainTextAsync(step);
-            await Runner.Locator("[type=submit]").ClickAsync();
-        }
-
-        await Runner.Locator("[name='shards.b3']").FillAsync("110");
-        await Runner.Locator("[type=submit]").ClickAsync();
+        await Runner.GetByText("That isn't what I drew").ClickAsync();
+        await Runner.Locator("[name='run.kind.b3']").SelectOptionAsync("A time-series store");
+        await Runner.GetByText("Run again").ClickAsync();
+        await Expect(Runner.GetByText("Run again")).ToBeHiddenAsync();
+        await Resize("Database", "shards", "110");
         await Expect(Runner).ToContainTextAsync("Solved.");
 
         await Page.ReloadAsync();
@@ -48,7 +43,7 @@ public sealed class DesignChallengeTests(Chromium chromium, AppProcess app) : Br
     }
 
     [Fact]
-    public async Task A_pasted_flowchart_runs_after_three_confirmations_and_its_labels_stay_text()
+    public async Task A_pasted_flowchart_runs_right_away_and_its_labels_stay_text()
     {
         await Page.GotoAsync("/designs/notifications/challenge");
         await Expect(Runner).ToContainTextAsync("Not solved yet.");
@@ -59,15 +54,11 @@ public sealed class DesignChallengeTests(Chromium chromium, AppProcess app) : Br
 
         await Page.Keyboard.PressAsync("b");
         await Page.Keyboard.InsertTextAsync("graph LR; Browser --> API --> d[(\"&lt;b&gt;MySQL\")]");
-        foreach (var step in new[] { "1 of 3", "2 of 3", "3 of 3" })
-        {
-            await Expect(Runner).ToContainTextAsync(step);
-            Assert.Empty(await Axe.Findings(Page, step));
-            await Runner.Locator("[type=submit]").ClickAsync();
-        }
 
         await Expect(Runner.Locator(".design-notes dd").First).ToHaveTextAsync("Browser → API → <b>MySQL");
+        await Runner.Locator(".widget-picture").ScrollIntoViewIfNeededAsync();
         await Expect(Runner.Locator(".widget-picture")).ToContainTextAsync("<b>MySQL");
+        Assert.Empty(await Axe.Findings(Page, "a challenge"));
     }
 
     private async Task Resize(string box, string control, string count)

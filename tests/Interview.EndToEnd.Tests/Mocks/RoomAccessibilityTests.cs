@@ -1,38 +1,34 @@
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
+using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Mocks;
 
 /// <summary>Runs axe from the setup page to the report, in both themes and screen sizes.</summary>
 public sealed class RoomAccessibilityTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
+    private static readonly string[] Stages = ["Clarify", "Sizing", "High-level design", "Deep dive", "Drills"];
+
     private readonly List<string> _findings = [];
 
     [Fact]
-    public async Task A_round_alone_has_no_finding_in_any_stage()
+    public async Task A_candidates_room_has_no_finding_in_any_stage()
     {
-        await Page.GotoAsync(RoomPage.SetupUrl);
-        await RunAxe("door");
-        var room = await RoomPage.Enter(Page);
-        await RunAxe("clarify");
-        foreach (var stage in new[] { "sizing", "high-level design", "deep dive", "what if" })
+        var room = new RoomPage(Page);
+        using var partner = await room.MeetInterviewer();
+        foreach (var (index, stage) in Stages.Index())
         {
-            await room.AdvanceTo(stage);
+            await partner.Act("stage", ("stage", $"{index}"));
+            await Expect(room.Stage).ToHaveTextAsync(stage);
             await RunAxe(stage);
         }
 
-        await room.Say.FillAsync("All of them get through.");
-        await room.Say.PressAsync("Enter");
-        await Expect(Page.Locator("#options")).ToBeVisibleAsync();
-        await RunAxe("a prediction");
-        await room.Button("I don't know").ClickAsync();
+        await partner.Act("answer", ("place", "4.0"));
         await Expect(room.Lines.Locator("scenario-widget")).ToBeVisibleAsync();
         await RunAxe("a run");
-        await room.Button("Finish").ClickAsync();
-        await Expect(Page.Locator("h1")).ToHaveTextAsync("Review your mock");
-        await RunAxe("review");
-        await room.Button("Save and see the report").ClickAsync();
-        await Expect(Page.Locator("h1")).ToContainTextAsync("tests passed");
+        await partner.Act("end");
+        await Page.GetByRole(AriaRole.Link, new() { Name = "See the report" }).ClickAsync();
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("Not graded yet");
         await RunAxe("report");
 
         Report();

@@ -25,16 +25,30 @@ internal sealed class RoomPage(IPage page)
 
     public ILocator Board => page.Locator("white-board .sheet");
 
-    /// <summary>Starts an interview.</summary>
-    /// <param name="who">The interviewer option, as labeled on the setup page.</param>
-    public static async Task<RoomPage> Enter(IPage page, string who = "The app", string setupUrl = SetupUrl)
+    /// <summary>Opens a room. An interviewer waits for a guest, and a candidate's round starts right away.</summary>
+    public static async Task<RoomPage> Enter(
+        IPage page, string who = "A partner interviews me", string setupUrl = SetupUrl)
     {
         var room = new RoomPage(page);
-        await page.GotoAsync(setupUrl);
-        await page.GetByText(who, new() { Exact = true }).ClickAsync();
-        await room.Button("Start").ClickAsync();
-        await room.IsReady();
+        if (who == "I interview a partner")
+        {
+            await room.Open(setupUrl, "I'll interview");
+        }
+        else
+        {
+            using var partner = await room.MeetInterviewer(setupUrl);
+        }
+
         return room;
+    }
+
+    /// <summary>Starts a round as the candidate.</summary>
+    public async Task<HttpPartner> MeetInterviewer(string setupUrl = SetupUrl)
+    {
+        await Open(setupUrl, "Start");
+        var partner = await HttpPartner.Join(await page.GetByLabel("Link for your partner").InputValueAsync());
+        await Expect(Say).ToBeAttachedAsync();
+        return partner;
     }
 
     /// <summary>Waits for the scripts: from then on, what is typed is saved.</summary>
@@ -43,18 +57,10 @@ internal sealed class RoomPage(IPage page)
 
     public ILocator Button(string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
-    /// <summary>Advances to the next stage, given its lowercase name.</summary>
-    /// <param name="press">How a button is pressed; null for a click.</param>
-    public async Task AdvanceTo(string stage, Func<ILocator, Task>? press = null)
+    /// <summary>Advances to the next stage as the interviewer, given its lowercase name.</summary>
+    public async Task AdvanceTo(string stage)
     {
-        // The interviewer may have one more question first.
-        var button = Button($"On to {stage}");
-        for (var presses = 0; presses < 2 && (presses == 0 || await button.IsVisibleAsync()); presses++)
-        {
-            await (press?.Invoke(button) ?? button.ClickAsync());
-            await Expect(page.Locator(".on [aria-busy]")).ToHaveCountAsync(0);
-        }
-
+        await Button($"On to {stage}").ClickAsync();
         await Expect(Stage).ToHaveTextAsync(stage, new() { IgnoreCase = true });
     }
 
@@ -65,5 +71,13 @@ internal sealed class RoomPage(IPage page)
         await Expect(page.GetByLabel("Box label")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync(label);
         await page.Keyboard.PressAsync("Enter");
+    }
+
+    private async Task Open(string setupUrl, string button)
+    {
+        await page.GotoAsync(setupUrl);
+        await page.GetByText("With a friend", new() { Exact = true }).ClickAsync();
+        await Button(button).ClickAsync();
+        await IsReady();
     }
 }

@@ -5,12 +5,12 @@ namespace Interview.EndToEnd.Tests.Mocks;
 
 public sealed class RoundDesignRunTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
-    private const string Failure = "<b>MySQL needs 21 to 2,001 shards.";
+    private const string Failure = "<b>MySQL can't take the hottest key";
 
     [Fact]
-    public async Task A_single_server_fails_in_front_of_the_partner_and_in_the_report()
+    public async Task A_counter_fails_in_front_of_the_partner_and_in_the_report()
     {
-        var interviewer = await RoomPage.Enter(Page, "I interview a partner", "/mock/metrics-platform");
+        var interviewer = await RoomPage.Enter(Page, "I interview a partner", "/mock/url-shortener");
         var candidate = new RoomPage((await CreateVisitor()).Page);
         await candidate.Page.GotoAsync(await Page.GetByLabel("Link for your partner").InputValueAsync());
         await candidate.Button("Join").ClickAsync();
@@ -30,40 +30,6 @@ public sealed class RoundDesignRunTests(Chromium chromium, AppProcess app) : Bro
         await Expect(Page.Locator("scenario-widget")).ToContainTextAsync(Failure);
     }
 
-    [Fact]
-    public async Task A_round_with_an_assistant_has_results_to_copy_and_ends_with_its_unverified_review()
-    {
-        var room = await RoomPage.Enter(Page, "Interview me in my assistant", "/mock/metrics-platform");
-        var result = Page.GetByLabel("Paste this into your assistant's chat");
-        var brief = await Page.Locator("#assistant-brief").InputValueAsync();
-        Assert.Contains($"{Page.Url}?show=talk#curveball-1", brief, StringComparison.Ordinal);
-
-        await DrawSingleServer(room);
-        await Run(room);
-        await Expect(result).ToBeVisibleAsync();
-        Assert.Contains(Failure, await result.InputValueAsync(), StringComparison.Ordinal);
-
-        await Page.GotoAsync($"{Page.Url}?show=talk#curveball-1");
-        await room.IsReady();
-        await room.Button("Curveball 1").ClickAsync();
-        await room.Button("I don't know").ClickAsync();
-        await room.Button("None of these").ClickAsync();
-        await Expect(result).ToBeVisibleAsync();
-        Assert.Contains("Fix, not passed", await result.InputValueAsync(), StringComparison.Ordinal);
-        Assert.Empty(await Axe.Findings(Page, "a result to copy"));
-
-        await Page.GetByText("Finish early").ClickAsync();
-        await room.Button("Finish").ClickAsync();
-        await Page.Locator("#assistant-reply").FillAsync("""
-            {"critique": ["It won't fit."], "opinion": "Not yet senior.", "flags": [{"id": "f3", "quote": "rows"}]}
-            """);
-        await room.Button("Add the reply").ClickAsync();
-        await Expect(Page.Locator(".opinion")).ToHaveTextAsync("Its opinion: Not yet senior.");
-        await Expect(Page.Locator(".red-flag")).ToContainTextAsync("Unverified");
-        await Expect(Page.Locator("h1")).ToHaveTextAsync("0 of 2 tests passed");
-        Assert.Empty(await Axe.Findings(Page, "the report"));
-    }
-
     private static async Task DrawSingleServer(RoomPage room) => await room.Page.Locator("white-board").EvaluateAsync(
         """
         board => {
@@ -80,7 +46,19 @@ public sealed class RoundDesignRunTests(Chromium chromium, AppProcess app) : Bro
     {
         await room.Page.WaitForFunctionAsync("() => Boolean(customElements.get('design-runner'))");
         await room.Button("Run my design").ClickAsync();
-        await Expect(room.Page.Locator("dialog scenario-widget")).ToContainTextAsync(Failure);
+        var dialog = room.Page.Locator("design-runner dialog");
+        await Expect(dialog).ToContainTextAsync("What does one click write?");
+        await Expect(dialog.Locator(":checked")).ToHaveCountAsync(0);
+        await dialog.GetByText("+1 on the link's row").ClickAsync();
+        await dialog.Locator(".primary").ClickAsync();
+        await Expect(dialog.Locator(".drawing-stage:visible")).ToContainTextAsync(Failure);
+
+        await dialog.Locator("[data-box=b2]:visible").ClickAsync();
+        Assert.Empty(await Axe.Findings(room.Page, "a failed run"));
+        await dialog.Locator("select:focus").SelectOptionAsync("A sharded database");
+        await room.Button("Run again").ClickAsync();
+        await Expect(room.Button("Run again")).ToBeHiddenAsync();
+        await Expect(dialog.Locator("[name='run.kind.b2'] :checked")).ToHaveTextAsync("A sharded database");
         await room.Button("Close").ClickAsync();
     }
 }

@@ -9,15 +9,11 @@ public sealed class RunWidgetTests(Chromium chromium, AppProcess app) : BrowserT
     public async Task A_run_that_is_added_to_the_conversation_shows_its_failure_and_can_be_replayed()
     {
         await Page.Clock.InstallAsync();
-        var room = await RoomPage.Enter(Page);
-        foreach (var stage in new[] { "sizing", "high-level design", "deep dive", "what if" })
-        {
-            await room.AdvanceTo(stage);
-        }
+        var room = new RoomPage(Page);
+        using var partner = await room.MeetInterviewer();
+        await partner.Act("stage", ("stage", "4"));
 
-        await room.Say.FillAsync("All of them get through.");
-        await room.Say.PressAsync("Enter");
-        await room.Button("I don't know").ClickAsync();
+        await partner.Act("answer", ("place", "4.0"));
 
         var widget = room.Lines.Locator("scenario-widget[data-outcome=breaks]");
         await Expect(widget.Locator(".widget-picture")).ToContainTextAsync("counts only 100");

@@ -128,7 +128,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
     [Fact]
     public async Task A_long_question_to_the_interviewer_gets_three_rows()
     {
-        await EnterRoom();
+        using var partner = await EnterRoom();
 
         await browser.Evaluate("document.querySelector('.say textarea').value = 'One\\nTwo\\nThree'");
 
@@ -139,20 +139,21 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
     public async Task Listen_jumps_to_where_a_stage_began_in_the_recording()
     {
         const string Sound = "document.querySelector('voice-playback audio')";
-        await EnterRoom();
+        using var partner = await EnterRoom();
         await browser.Click("voice-recorder button", "Record");
         await browser.Until("document.querySelector('voice-recorder[data-recording]')");
         await browser.Click("white-board .blank button", "Start with a basic design");
         await browser.Until("document.querySelector('.board saved-draft').textContent === 'Saved'");
         await browser.Until("document.querySelector('voice-recorder .time').textContent >= '0:03'");
-        await browser.Click("button", "On to sizing");
-        await browser.Until("document.body.innerText.includes('On to high-level design')");
+        await partner.Act("stage", ("stage", "1"));
+        await browser.Until("document.querySelector('[aria-current=step] span').textContent === 'Sizing'");
         var began = await browser.Evaluate("document.querySelector('voice-recorder .time').textContent");
         await browser.Click(
             "voice-recorder button",
             "Stop",
             heldUntil: $"document.querySelector('voice-recorder .time').textContent > '{began}'");
         await browser.Until("!document.querySelector('voice-recorder[data-recording]')");
+        await partner.Act("end");
         await browser.Open(new Uri($"{await browser.Evaluate("location.href")}/report"));
         await browser.Until($"{Sound}?.duration > 3");
         await browser.Evaluate($"{Sound}.onseeked = () => {{ window.heardFrom = {Sound}.currentTime; }}");
@@ -225,11 +226,15 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await browser.Type(text);
     }
 
-    private async Task EnterRoom()
+    private async Task<HttpPartner> EnterRoom()
     {
         await Open(RoomPage.SetupUrl);
+        await browser.Click(".mock-setup label", "With a friend");
         await browser.Click("form[action='/mock/start'] button", "Start");
         await browser.Until("customElements.get('mock-room') && document.readyState === 'complete'");
+        var partner = await HttpPartner.Join(await browser.Evaluate("document.querySelector('#invite').value"));
+        await browser.Until("document.querySelector('.say textarea')");
+        return partner;
     }
 
     /// <summary>Tests share a tab, so this waits until the previous page is gone.</summary>

@@ -27,11 +27,11 @@ public sealed class MatchTests(Chromium chromium, AppWithPartners app) : IClassF
         await ivy.Press("Look for someone now");
         await ivy.CheckAccessibility("line");
         app.Pass(TimeSpan.FromMinutes(3));
-        await Expect(ivy.Room.Lines).ToContainTextAsync("We have 45 minutes.");
+        await Expect(ivy.Heading).ToHaveTextAsync("What do you need to know?");
         await jo.Page.GotoAsync("/partners/now", new() { WaitUntil = WaitUntilState.Commit });
         await Expect(jo.Heading).ToHaveTextAsync("A senior engineer is waiting");
         await ivy.SendHeartbeatsUntil("A partner is here.");
-        await ivy.Press("See the match");
+        await ivy.Page.GetByText("See the match").ClickAsync();
         await ivy.Press("Only 2 × 25 min");
         await jo.Press("Start now");
         await ivy.Page.WaitForURLAsync("**/mock/sessions/*");

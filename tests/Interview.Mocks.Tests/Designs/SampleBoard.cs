@@ -1,55 +1,35 @@
-using System.Text.Json;
 using Interview.Architecture.Tests;
 using Interview.Mocks.Designs;
-using Interview.Mocks.Whiteboards;
+using Interview.Simulation.Designs;
 
 namespace Interview.Mocks.Tests.Designs;
 
-/// <summary>A drawing, written as chains such as <c>A>B>C B>D</c>. A label is its ID.</summary>
-internal sealed class SampleBoard(string chains, string slug = "url-shortener")
+/// <summary>A drawing, written as chains such as <c>A > B > C; B > D</c>, and the fields posted for it.</summary>
+internal sealed class SampleBoard(string slug, string chains, string? answer = null)
 {
+    private readonly List<KeyValuePair<string, string>> _fields = [];
+
     public string Chains { get; set; } = chains;
 
-    public Dictionary<string, string> Fields { get; } = new(StringComparer.Ordinal);
+    public string Json => DrawingFields.Apply(
+        BoardWriter.Write(Chains.Replace(">", "->", StringComparison.Ordinal).Split(';'), answer), _fields);
 
-    public DrawnDesign Read()
+    public DrawingRun Run(string? json = null) => DrawingRun.Create(
+        ShippedContent.Bank, ShippedContent.Bank.Mocks.Single(mock => mock.Slug == slug), json ?? Json);
+
+    public SampleBoard Post(string name, string value)
     {
-        var paths = Chains.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(chain => chain.Split('>')).ToList();
-        var json = JsonSerializer.Serialize(new
-        {
-            boxes = paths.SelectMany(path => path).Distinct(StringComparer.Ordinal)
-                .Select((id, index) => new { id, text = id, x = index * 200, y = 0, w = 100, h = 50 }),
-            arrows = paths.SelectMany(path => path.Zip(path.Skip(1), (from, to) => new { from, to })),
-            run = Fields,
-        });
-        var bank = ShippedContent.Bank;
-        var mock = bank.Mocks.Single(each => each.Slug == slug);
-        return new(mock.Workload!, bank.Capacities, Whiteboard.Parse(json));
+        _fields.Add(new(DrawingFields.Prefix + name, value));
+        return this;
     }
 
-    /// <summary>Submits each step as it's shown.</summary>
-    public DrawnDesign Confirm()
-    {
-        foreach (var step in Enum.GetValues<SetupStep>())
-        {
-            var drawn = Read();
-            foreach (var proposal in drawn.Proposals.Where(proposal => proposal.Step == step))
-            {
-                Fields[proposal.Field] = proposal.Value;
-            }
+    public SampleBoard ChooseHome(string flow, string box) => Post($"home.{flow}", DrawingFields.FormatHome(Find(box)));
 
-            foreach (var box in drawn.Model.Design.Boxes)
-            {
-                Fields[$"kind.{box.Id}"] = DrawnDesign.FormatKind(box);
-            }
+    public SampleBoard Correct(string box, BoxKind kind) => Post(
+        DrawingFields.GetKindField(Find(box)), DrawingFields.FormatKind(new DesignBox(Find(box).Id, box, kind)));
 
-            foreach (var (flow, path) in drawn.Model.Design.Paths.Where(_ => step == SetupStep.Paths))
-            {
-                Fields[$"home.{flow}"] = path is [.., var home] ? home : "";
-                Fields[$"path.{flow}"] = string.Join(' ', path.SkipLast(1));
-            }
-        }
+    public DesignBox Find(string name) => Run().Model.Design.Boxes.Single(box => box.Name == name);
 
-        return Read();
-    }
+    public string GetPath(string flow) =>
+        string.Join(" > ", Run().Model.Paths.Single(path => path.Flow.Id == flow).Stops.Select(box => box.Name));
 }

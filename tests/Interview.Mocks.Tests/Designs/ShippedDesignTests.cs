@@ -1,9 +1,7 @@
 using System.Globalization;
 using Interview.Architecture.Tests;
 using Interview.Mocks.Designs;
-using Interview.Mocks.Whiteboards;
 using Interview.Questions;
-using Interview.Questions.Mocks;
 using Interview.Simulation.Designs;
 
 namespace Interview.Mocks.Tests.Designs;
@@ -11,29 +9,50 @@ namespace Interview.Mocks.Tests.Designs;
 public sealed class ShippedDesignTests
 {
     public static TheoryData<string> Slugs =>
-        [.. Bank.Mocks.Where(mock => mock.Workload is not null).Select(mock => mock.Slug)];
+        [.. Bank.Mocks.Where(mock => mock.Workload is { IsOfferedInRounds: true }).Select(mock => mock.Slug)];
 
     private static QuestionBank Bank => ShippedContent.Bank;
 
     [Theory]
     [MemberData(nameof(Slugs))]
-    public void The_tempting_design_fails_on_the_whiteboard_too(string slug)
+    public void The_tempting_design_fails_and_the_worked_one_fits_as_a_user_draws_them(string slug)
     {
-        var run = Bank.Mocks.Single(mock => mock.Slug == slug).Workload!;
+        var mock = Bank.Mocks.Single(mock => mock.Slug == slug);
 
-        Assert.Contains(
-            Draw(run, run.GetTemptingDesign(run.Tempting!)).Findings, finding => finding.Rule == run.Tempting!.Rule);
-        Assert.Null(Draw(run, run.GetWorkedDesign()).FirstFault);
+        var worked = DrawingRun.Create(Bank, mock, BoardWriter.WriteWorkedDesign(mock.Workload!));
+
+        Assert.Empty(DrawingChecks.ListProblems(Bank, mock));
+        Assert.Equal("No fault found at the peak.", worked.Summary);
     }
 
     [Fact]
-    public void A_challenge_starts_with_a_fault_and_the_worked_design_solves_it()
+    public void A_tempting_drawing_that_fits_is_reported()
     {
-        var runs = Bank.Mocks.Select(mock => mock.Workload).Where(run => run is { HasChallenge: true }).ToList();
+        var mock = Bank.Mocks.Single(mock => mock.Slug == "ad-clicks");
+        var tempting = mock.Workload!.Tempting! with { Drawing = ["Browser -> API -> Cassandra"] };
 
-        Assert.NotEmpty(runs);
-        Assert.All(runs, run => Assert.NotNull(Draw(run!, run!.SingleServer).FirstFault));
-        Assert.All(runs, run => Assert.Null(DesignText.FindChallengeHint(Draw(run!, run!.GetWorkedDesign()))));
+        mock = mock with { Workload = mock.Workload with { Tempting = tempting } };
+
+        Assert.Single(DrawingChecks.ListProblems(Bank, mock));
+    }
+
+    [Theory]
+    [InlineData("metrics-platform", "Agent > API > InfluxDB", null, 120)]
+    [InlineData("notifications", "Client > API > Database; API > Queue > Worker > Database", "lanes", 12)]
+    [InlineData("web-crawler", "Seeds > Frontier > Fetcher > S3; Fetcher > URL DB", "lanes", 12)]
+    [InlineData("video-streaming", "Viewer > API > MySQL; API > S3 > CDN > Viewer", null, 1)]
+    [InlineData("file-sync", "Laptop > API > MySQL; Laptop > S3; API > Notification service", "notify", 32)]
+    public void A_challenge_starts_with_a_fault_and_a_drawing_with_sizes_solves_it(
+        string slug, string chains, string? answer, int shards)
+    {
+        var board = new SampleBoard(slug, chains, answer);
+        foreach (var box in board.Run().Drawn.BoxesAsRead.Where(box => box.Kind != BoxKind.Service))
+        {
+            board.Post($"shards.{box.Id}", $"{shards}").Post($"copies.{box.Id}", "3");
+        }
+
+        Assert.NotNull(board.Run(BoardWriter.Starter).Drawn.Model.FirstFault);
+        Assert.Null(DesignText.FindChallengeHint(board.Run().Drawn.Model));
     }
 
     [Fact]
@@ -59,7 +78,4 @@ public sealed class ShippedDesignTests
             Assert.Contains(expected, cells[column], StringComparison.Ordinal);
         }
     }
-
-    private static DesignModel Draw(MockWorkload run, Design design) =>
-        new DrawnDesign(run, Bank.Capacities, Whiteboard.Parse(BoardWriter.Write(run, design))).Model;
 }

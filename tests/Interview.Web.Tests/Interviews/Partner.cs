@@ -68,6 +68,13 @@ internal sealed class Partner(HttpClient browser)
         await Show(response);
     }
 
+    /// <summary>Sends a form in the background, as the page's script would.</summary>
+    public async Task Submit(string form, params (string Name, string Value)[] fields)
+    {
+        using var response = await browser.Submit(_url, form, fields);
+        Assert.InRange((int)response.StatusCode, 200, 399);
+    }
+
     /// <summary>Sends the page's heartbeat, as its script would, and reloads the page.</summary>
     public async Task SendHeartbeat()
     {

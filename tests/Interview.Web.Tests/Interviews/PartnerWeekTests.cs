@@ -1,3 +1,4 @@
+using Interview.Mocks.Designs;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews;
@@ -107,14 +108,24 @@ public sealed class PartnerWeekTests(AppWithPartners app) : IClassFixture<AppWit
     private async Task LoseInterviewer(Partner eli, Partner fay, DateOnly day)
     {
         await Meet(eli, fay, day);
+        await fay.Press("Send", ("text", "Who are the users?"));
+        await fay.Submit("form[data-paper=Notes]", ("text", "My Notes"));
+        await fay.Submit("form[data-paper=Sizing]", ("text", "My Sizing"));
+        await fay.Submit("form[data-paper=Board]", ("text", BoardWriter.Write(["My box"], answer: null)));
+        await eli.Submit("#heard [data-mark=met]", ("mark", "met"));
         app.Pass(TimeSpan.FromMinutes(2));
         await fay.SendHeartbeat();
         fay.AssertSees("Eli got disconnected.");
         app.Pass(TimeSpan.FromMinutes(3));
         await fay.SendHeartbeat();
-        fay.AssertSees("I'll take it from here.");
-        await fay.Press("Send", ("text", "Do links expire?"));
+        fay.AssertSees("Your partner's gone.");
+        await fay.Press("Continue step by step");
+        await fay.Press("Ask", ("text", "Do links expire?"));
         fay.AssertSees("Links don't expire by default");
+        await fay.Press("Finish now");
+        fay.AssertSees("Right on the first try.");
+        Assert.All(["Who are the users?", "My Notes", "My Sizing", "My box", "Interviewer: met"], fay.AssertSees);
+        Assert.NotNull(fay.Page.QuerySelector("voice-playback"));
     }
 
     private async Task Report(Partner gus, Partner hal, DateOnly day)

@@ -20,7 +20,7 @@ public sealed class DesignTests(DesignTests.DesignedApp app) : IClassFixture<Des
         var page = await _browser.Page(Address);
 
         Assert.Equal(
-            ["Clarify", "Answer", "Follow-ups", "What if", "Red flags"],
+            ["Clarify", "Answer", "Follow-ups", "Drills", "Red flags"],
             page.QuerySelectorAll("main h2").Select(heading => heading.TextContent));
         Assert.Equal("Three of them.", page.QuerySelector("div.asked > div")!.TextContent);
         Assert.Equal(4, page.QuerySelectorAll("details.rubric:not([open])").Length);
@@ -54,7 +54,7 @@ public sealed class DesignTests(DesignTests.DesignedApp app) : IClassFixture<Des
         var list = await _browser.Page("/mock");
 
         Assert.EndsWith("/mock", old.Target(), StringComparison.Ordinal);
-        Assert.Equal("/mock/lost-read", list.QuerySelector(".mock-next .primary")!.GetAttribute("href"));
+        Assert.Equal("lost-read", list.QuerySelector(".mock-start [name=mock]")!.GetAttribute("value"));
         Assert.Equal(
             [Address, "/mock/lost-read"],
             list.QuerySelectorAll("td > .mock-ways a").Select(link => link.GetAttribute("href")));

@@ -8,6 +8,8 @@ using Interview.Web.Hiring.Integrations;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.Reports;
 using Interview.Web.Hiring.Sets;
+using Interview.Web.Interviews.Room;
+using Interview.Web.Interviews.Solo;
 using Interview.Web.Library.Search;
 using Interview.Web.Study.History;
 using Interview.Web.Study.Progress;
@@ -80,9 +82,16 @@ public sealed class PromisedQueryTests(App app)
         from query in property.GetCustomAttributes<SupplyParameterFromQueryAttribute>()
         select $"{route}?{JsonNamingPolicy.CamelCase.ConvertName(query.Name ?? property.Name)}=";
 
-    /// <summary>The history reads its own parameters, and Progress passes them on.</summary>
-    private static Type[] ListQueryReaders(Type page) =>
-        page == typeof(ProgressPage) || page == typeof(SessionsPage) ? [typeof(SessionHistory)] : [];
+    /// <summary>The components that read a page's parameters for it.</summary>
+    private static Type[] ListQueryReaders(Type page)
+    {
+        if (page == typeof(RoomPage))
+        {
+            return [typeof(SoloRunner)];
+        }
+
+        return page == typeof(ProgressPage) || page == typeof(SessionsPage) ? [typeof(SessionHistory)] : [];
+    }
 
     private static IEnumerable<Type> Ancestry(Type? type)
     {

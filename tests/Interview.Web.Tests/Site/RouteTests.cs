@@ -38,7 +38,7 @@ public sealed class RouteTests(App app)
     [InlineData("/progress", "Progress")]
     [InlineData("/guides", "Guides")]
     [InlineData("/guides/replication", "Replication and quorums")]
-    [InlineData("/mock", "Mock interviews")]
+    [InlineData("/mock", "Design a URL shortener")]
     [InlineData("/designs/url-shortener", "Design a URL shortener")]
     [InlineData("/glossary", "Glossary")]
     [InlineData("/sources", "Sources")]

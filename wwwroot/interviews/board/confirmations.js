@@ -1,5 +1,5 @@
 // @ts-check
-// What the candidate confirmed for a run is saved with the drawing, under "run". DrawnDesign.cs reads it.
+// A run's answer, corrections, and sizes are saved with the drawing, under "run". DrawnDesign.cs reads them.
 
 /** @param {string} drawing @returns {Record<string, string> | undefined} */
 export function readConfirmations(drawing) {

@@ -39,7 +39,7 @@ export function remove(drawing, key) {
 // A new box mustn't inherit what was confirmed about a deleted one.
 export function newId({ drawing, confirmations = {} }, letter) {
   let number = 1;
-  while (find(drawing, letter + number) || `kind.${letter}${number}` in confirmations) {
+  while (find(drawing, letter + number) || `copies.${letter}${number}` in confirmations) {
     number++;
   }
 

@@ -6,7 +6,6 @@ import "./clock.js";
 import { Layout } from "./layout.js";
 import { replace, shape, tokens } from "./parts.js";
 import { attendScript } from "./script.js";
-import { Turns } from "./turns.js";
 import { openVersions } from "./versions.js";
 
 const parts = [
@@ -16,7 +15,6 @@ const parts = [
 const togetherMs = 100; // changes that come within it are fetched together
 const retryMs = 3000;
 const waiting = "No connection. Reconnecting… Your work is safe.";
-const turnMostMs = 20000;
 const latestRun = "#lines > li:has(scenario-widget):has(+ .bubble:not(.mine):last-child)"; // its question stays in view
 
 const isUnavailable = (answer) => answer === null || answer.status >= 500;
@@ -32,7 +30,6 @@ class MockRoom extends HTMLElement {
   #isStale = false;
   #isRefreshing = false;
   #changes = null;
-  #turns;
   #layout;
 
   connectedCallback() {
@@ -52,7 +49,6 @@ class MockRoom extends HTMLElement {
     attendScript(this, () => this.#refresh(), signal);
     this.#tieBoard(signal);
     this.#layout = new Layout(this.querySelector(".room"), () => this.#scroll(), signal);
-    this.#turns = new Turns(this, (address, body) => this.#turn(address, body), signal);
     const seconds = setInterval(() => this.#tick(), 1000);
     signal.addEventListener("abort", () => clearInterval(seconds));
     if (this.dataset.follows) {
@@ -140,9 +136,6 @@ class MockRoom extends HTMLElement {
     } else if (answer?.ok) {
       form.closest("#claims, #fixes")?.removeAttribute("open");
       this.#show(answer.page);
-      if (words) {
-        this.#turns.take();
-      }
 
       if (form.matches("#code")) {
         this.#layout.show("talk");
@@ -168,14 +161,6 @@ class MockRoom extends HTMLElement {
     const field = this.querySelector(".say textarea");
     if (words && field) {
       type(field, [words, field.value].filter(Boolean).join("\n"));
-    }
-  }
-
-  // An interviewer who has nothing to say answers without a page.
-  async #turn(address, body) {
-    const answer = await fetchPage(address, { method: "POST", body, signal: AbortSignal.timeout(turnMostMs) });
-    if (answer?.status === 200 && this.isConnected) {
-      this.#show(answer.page);
     }
   }
 
@@ -269,7 +254,6 @@ class MockRoom extends HTMLElement {
     if (added.length > 0) {
       this.querySelector("#lines").append(...added);
       this.#layout.heard();
-      this.dispatchEvent(new CustomEvent("lines", { detail: added }));
       this.#scroll(added.map((line) => line.querySelector("scenario-widget")?.closest(".bubble")).find(Boolean));
     }
 

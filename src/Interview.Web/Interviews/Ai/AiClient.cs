@@ -73,7 +73,7 @@ internal sealed partial class AiClient(AiSettings? settings, TimeProvider time, 
         var reply = await Send(request, cancel);
         if (reply is not null)
         {
-            UpdateStatus(status => status with { IsReplyMalformed = TurnDecision.Parse(reply) is null });
+            UpdateStatus(status => status with { IsReplyMalformed = FollowUpPrompt.Parse(reply) is null });
         }
 
         return reply;

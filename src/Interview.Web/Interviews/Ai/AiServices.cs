@@ -1,5 +1,4 @@
 using Interview.Mocks.Ai;
-using Interview.Web.Interviews.Ai.Turns;
 using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Ai;

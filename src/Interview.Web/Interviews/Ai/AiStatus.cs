@@ -15,7 +15,7 @@ internal sealed record AiStatus
     /// <summary>How long the latest turn took, or null before the first.</summary>
     public TimeSpan? Latency { get; init; }
 
-    /// <summary>Whether the reply to the latest turn or warm-up wasn't a decision.</summary>
+    /// <summary>Whether the reply to the latest turn or warm-up wasn't in the requested format.</summary>
     public bool IsReplyMalformed { get; init; }
 
     /// <summary>The number of consecutive turns whose reply failed validation.</summary>
@@ -30,7 +30,7 @@ internal sealed record AiStatus
         _ => "warming up",
     };
 
-    /// <summary>What keeps the model from leading a round, if anything.</summary>
+    /// <summary>What keeps the model from being used, if anything.</summary>
     public string? Problem => this switch
     {
         { Error: not null } => Error,
@@ -40,7 +40,7 @@ internal sealed record AiStatus
         { RejectedTurns: >= MaxRejectedTurns } =>
             $"The app rejected the model's last {RejectedTurns} replies, and logged why. Use a more capable model.",
         _ when Latency > AiClient.TurnTimeout =>
-            $"The model {Summary}, but a turn waits only {AiClient.TurnTimeout.Seconds} seconds. If this keeps "
+            $"The model {Summary}, but a follow-up waits only {AiClient.TurnTimeout.Seconds} seconds. If this keeps "
             + "happening, use a faster model. For one that always reasons, set Interviewer:ReasoningEffort to low.",
         _ => null,
     };

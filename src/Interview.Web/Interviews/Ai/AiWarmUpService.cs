@@ -1,33 +1,28 @@
-using Interview.Mocks.Conversation;
-using Interview.Mocks.Listening;
+using Interview.Mocks.Ai;
 using Interview.Mocks.Prompts;
-using Interview.Questions;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Web.Interviews.Ai;
 
-/// <summary>Loads the model in the background: at startup, and when a round begins.</summary>
-internal sealed class AiWarmUpService(AiClient client, AiRateLimiter limits, IServiceScopeFactory scopes)
-    : BackgroundService
+/// <summary>Loads the model in the background: at startup, and when a round's deep dives begin.</summary>
+internal sealed class AiWarmUpService(AiClient client, AiRateLimiter limits) : BackgroundService
 {
-    /// <summary>How often the startup message repeats its sentence, to equal about 25 minutes of speech.</summary>
-    private const int SentenceRepeats = 400;
+    /// <summary>How often the startup message repeats its sentence, to equal a long round.</summary>
+    private const int SentenceRepeats = 700;
 
     private static readonly TimeSpan RoundLifetime = TimeSpan.FromHours(2);
 
     private readonly MemoryCache _warmUps = new(new MemoryCacheOptions());
 
-    public bool IsWarmingUp(Round round) => _warmUps.Get<Task>(round.Session.Id) is { IsCompleted: false };
-
-    /// <summary>Sends a round's prompt once, ahead of its first turn. Callers don't have to wait for it.</summary>
-    public Task WarmUp(Round round, HttpContext visitor)
+    /// <summary>Sends one request for a round, ahead of its first follow-up. Callers don't have to wait.</summary>
+    public Task WarmUp(Guid roundId, HttpContext visitor)
     {
         if (!client.IsOn)
         {
             return Task.CompletedTask;
         }
 
-        return _warmUps.GetOrCreate(round.Session.Id, entry =>
+        return _warmUps.GetOrCreate(roundId, entry =>
         {
             entry.SlidingExpiration = RoundLifetime;
             if (!limits.Allow(visitor))
@@ -35,7 +30,7 @@ internal sealed class AiWarmUpService(AiClient client, AiRateLimiter limits, ISe
                 return Task.CompletedTask;
             }
 
-            return client.WarmUp(TurnPrompt.BuildWarmUp(round), CancellationToken.None);
+            return client.WarmUp(BuildRequest(repeats: 1), CancellationToken.None);
         })!;
     }
 
@@ -52,15 +47,14 @@ internal sealed class AiWarmUpService(AiClient client, AiRateLimiter limits, ISe
             return;
         }
 
-        await using var scope = scopes.CreateAsyncScope();
-        var bank = scope.ServiceProvider.GetRequiredService<QuestionBank>();
-        if (bank.Mocks is [var mock, ..])
-        {
-            // A first turn can fit a context that's too small for a round, so this sends a long message.
-            var sentences = Enumerable.Repeat("I'd start with one service and a database.", SentenceRepeats);
-            var message = string.Join(' ', sentences);
-            var round = SingleMessageRound.Create(bank, mock, message);
-            await client.WarmUp(TurnPrompt.BuildWarmUp(round) with { HasUserText = false }, stoppingToken);
-        }
+        // A follow-up can fit a context that's too small for a critique, so this sends a long answer.
+        await client.WarmUp(BuildRequest(SentenceRepeats), stoppingToken);
+    }
+
+    private static ChatRequest BuildRequest(int repeats)
+    {
+        var answer = string.Join(' ', Enumerable.Repeat("I'd start with one service and a database.", repeats));
+        var prompt = new FollowUpPrompt("Design a blog.", "Where do you start?", answer, "What breaks first?");
+        return prompt.Build() with { HasUserText = false };
     }
 }

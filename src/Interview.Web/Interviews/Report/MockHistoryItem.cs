@@ -18,6 +18,8 @@ public sealed record MockHistoryItem(MockSummary Session, MockInterview Mock, Ta
     /// <summary>The stored summary of a reviewed solo round, if any.</summary>
     internal RoundResult? Result { get; init; }
 
+    internal DateTimeOffset? ScoredAt { get; init; }
+
     /// <summary>The fraction of rubric points met, from 0 to 1, or null until most are graded.</summary>
     public double? Share => IsMostlyGraded ? Marked.Share : null;
 
@@ -34,12 +36,14 @@ public sealed record MockHistoryItem(MockSummary Session, MockInterview Mock, Ta
         { Session.Role: MockRole.Interviewer } => "You were the interviewer",
         { Session.IsAssessed: true } => "With a hiring team",
         { Result.IsAssistantLed: true } => "With your assistant",
-        { Marked.Count: 0 } => "Not reviewed yet",
+        { Marked.Count: 0 } => "Not scored",
+        { Result: { IsFirstTries: true } result } => result.ScoreText,
         { Share: { } share } => $"{ReportVerdict.FormatScore(Marked)} points, {Numbers.FormatPercent(share)}",
         _ => $"{ReportVerdict.FormatScore(Marked)} graded points",
     };
 
-    private bool IsMostlyGraded => Marked.Count * 2 > Mock.Stages.Sum(stage => stage.Rubric.Length);
+    private bool IsMostlyGraded =>
+        Result is { IsFirstTries: true } || Marked.Count * 2 > Mock.Stages.Sum(stage => stage.Rubric.Length);
 
     /// <summary>Builds a history, skipping coding rounds.</summary>
     /// <param name="sessions">The interviews in their order.</param>
@@ -55,9 +59,10 @@ public sealed record MockHistoryItem(MockSummary Session, MockInterview Mock, Ta
 
     private static MockHistoryItem Create(MockSummary session, MockInterview mock, IEnumerable<MockEvent> marks)
     {
-        if (new ReviewLog(marks).Result is { } result)
+        if (new ReviewLog(marks) is { Result: { } result } log)
         {
-            return new MockHistoryItem(session, mock, new Tally(result.OutOf, result.Points)) { Result = result };
+            var score = new Tally(result.OutOf, result.Points);
+            return new MockHistoryItem(session, mock, score) { Result = result, ScoredAt = log.SettledAt };
         }
 
         return new MockHistoryItem(session, mock, MockGrades.Of(marks).ComputeScore(mock));

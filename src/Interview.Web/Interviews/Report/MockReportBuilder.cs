@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Designs;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
 using Interview.Mocks.Verdicts;
-using Interview.Mocks.Whiteboards;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 
@@ -32,29 +30,22 @@ internal sealed class MockReportBuilder(
             return null;
         }
 
-        // A turn's lines are stored together, so they share a timestamp.
-        var turns = round.Lines.Where(line => line.Cue is { Move: not (CueKind.Open or CueKind.Stage) })
-            .GroupBy(line => line.Event.At)
-            .ToList();
-        var modelTurnCount = turns.Count(turn => turn.Any(line => line.Cue!.Lead == TurnSource.Model));
+        var isInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock);
+        if (session.HasSteps && !round.GetLines(CueKind.Stage).Any())
+        {
+            // No conversation came before the steps, so there are no stages to grade.
+            return new(round.Mock, session, Taken: default, Stages: [], texts) { Round = round, IsInBank = isInBank };
+        }
+
         var analysis = analyses.Get(session, texts);
         return BuildGradedReport(round, analysis, texts) with
         {
             Verdict = session.IsStarted && RoundGrader.CanGrade(session) ? analysis.GetVerdict(round) : null,
             Round = round,
             Analysis = analysis,
-            IsInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock),
-            MissingParts = [.. ListMissingParts(round)],
-            BoardQuestion = BoardRules.Ask(round) is { } question ? Cue.Parse(question.Text).Words : null,
-            LedByModel = (modelTurnCount, turns.Count),
+            IsInBank = isInBank,
         };
     }
-
-    /// <summary>Lists the indexes of the diagram's parts that the candidate's drawing lacks.</summary>
-    private static IEnumerable<int> ListMissingParts(Round round) =>
-        from part in round.Mock.Diagram.Parts.Index()
-        where ConfirmedDesign.ListMissingBoxes(round).Any(box => box.Name == part.Item.Name)
-        select part.Index;
 
     private MockReport BuildGradedReport(
         Round round, RoundAnalysis analysis, IReadOnlyDictionary<MockDocument, DocumentText> documents)

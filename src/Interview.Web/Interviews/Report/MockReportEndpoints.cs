@@ -16,7 +16,7 @@ internal static class MockReportEndpoints
 {
     public static IServiceCollection AddMockReports(this IServiceCollection services) =>
         services.AddPerBank<LegacyFixRuns>().AddPerBank<MockReportBuilder>().AddPerBank<RoundAnalysisCache>()
-            .AddPerBank<InterviewerTurnRunner>().AddPerBank<RunWidgetFactory>()
+            .AddPerBank<RunWidgetFactory>()
             .AddPerBank<RoundReviewEditor>()
             .AddHostedService<SnapshotBackfillService>();
 

@@ -27,21 +27,9 @@ internal sealed class RoomCommand
     [FromForm]
     public string? Mark { get; init; }
 
-    /// <summary>Which of the interviewer's offers the candidate means.</summary>
-    [FromForm]
-    public string? Intent { get; init; }
-
     /// <summary>The label of the chosen prediction or fix.</summary>
     [FromForm]
     public string? Option { get; init; }
-
-    /// <summary>The sizing sheet with its results, which only the browser computes.</summary>
-    [FromForm]
-    public string? Results { get; init; }
-
-    /// <summary>For how many seconds the candidate hasn't typed, drawn, or spoken.</summary>
-    [FromForm]
-    public string? Idle { get; init; }
 
     /// <summary>The ID of the candidate's claim.</summary>
     [FromForm]

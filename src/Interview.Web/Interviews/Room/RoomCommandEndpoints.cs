@@ -1,8 +1,11 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
+using Interview.Mocks.Designs;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
+using Interview.Mocks.Solo;
+using Interview.Mocks.Verdicts;
 using Interview.Questions;
 using Interview.Web.Interviews.Coding;
 using Interview.Web.Interviews.Partners.Meeting;
@@ -10,10 +13,11 @@ using Interview.Web.Interviews.Report;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Interviews.Room;
 
-/// <summary>Handles the room's buttons and decides when the interviewer takes a turn.</summary>
+/// <summary>Handles the room's buttons.</summary>
 internal static class RoomCommandEndpoints
 {
     public static async Task<IResult> Execute(
@@ -22,7 +26,6 @@ internal static class RoomCommandEndpoints
         QuestionBank bank,
         MockSessions sessions,
         MockDocuments documents,
-        InterviewerTurnRunner turns,
         TimeProvider time,
         HttpContext context)
     {
@@ -38,8 +41,8 @@ internal static class RoomCommandEndpoints
             return TypedResults.NotFound();
         }
 
-        var papers = await SaveAndLoadDocuments(documents, user, session, command, cancel);
-        if (FindHandler(round, command, papers, bank, time, cancel) is not { } handler)
+        var papers = await documents.Load(session, cancel: cancel);
+        if (session.HasSteps || FindHandler(round, command, papers, bank, time, cancel) is not { } handler)
         {
             return MockRefusals.ToConflict(MockOutcome.WrongState);
         }
@@ -56,63 +59,17 @@ internal static class RoomCommandEndpoints
             return MockRefusals.ToConflict(outcome);
         }
 
-        // The page's script shows the candidate's message first, and then requests a slow reply separately.
-        var isFromScript = context.Request.Headers["Sec-Fetch-Mode"] == "cors";
-        var defersReply = command.Act == "say" && turns.CanBeSlow && isFromScript;
-        if (!defersReply)
-        {
-            await turns.TakeTurn(user, id, TimeSpan.Zero, cancel);
-        }
-
         return TypedResults.LocalRedirect(command.Act == "end" ? GetUrlAfterEnd(session) : RoomEndpoints.GetUrl(id));
     }
 
-    /// <summary>Redirects to the room if the interviewer said something. Otherwise, returns no content.</summary>
-    public static async Task<IResult> TakeTurn(
-        Guid id,
-        [AsParameters] RoomCommand command,
-        MockSessions sessions,
-        MockDocuments documents,
-        InterviewerTurnRunner turns,
-        HttpContext context)
+    /// <summary>Pages of earlier releases poll for the interviewer's turn. The room says that none will come.</summary>
+    public static async Task<IResult> RedirectTurn(
+        Guid id, [FromForm] string? _, MockSessions sessions, HttpContext context)
     {
-        var cancel = context.RequestAborted;
-        if (context.User.GetVisitorId() is not { } user
-            || await sessions.Find(user, id, cancel) is not { IsAlone: true } session)
-        {
-            return TypedResults.NotFound();
-        }
-
-        await SaveAndLoadDocuments(documents, user, session, command, cancel);
-        if (session.IsEnded)
-        {
-            return TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id));
-        }
-
-        var idle = TimeSpan.FromSeconds(FormText.ParseInt(command.Idle) ?? 0);
-        var hasChanged = await turns.TakeTurn(user, id, idle, cancel);
-        return hasChanged ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id)) : TypedResults.NoContent();
-    }
-
-    /// <summary>Saves the results posted with the form, then returns the documents.</summary>
-    private static async Task<IReadOnlyDictionary<MockDocument, DocumentText>> SaveAndLoadDocuments(
-        MockDocuments documents, Guid user, MockSession session, RoomCommand command, CancellationToken cancel)
-    {
-        var papers = await documents.Load(session, cancel: cancel);
-        var results = command.Results?.ReplaceLineEndings("\n");
-        var storedResults = papers.GetValueOrDefault(MockDocument.Results)?.Text ?? "";
-        if (session.IsEnded || results is null || results == storedResults)
-        {
-            return papers;
-        }
-
-        var saved = await documents.Write(user, session.Id, MockDocument.Results, results, basedOn: null, cancel);
-        if (saved.Outcome == MockOutcome.Succeeded)
-        {
-            return await documents.Load(session, cancel: cancel);
-        }
-
-        return papers;
+        var session = await sessions.Find(context.User.GetVisitorId(), id, context.RequestAborted);
+        return session is { IsAlone: true }
+            ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id))
+            : TypedResults.NotFound();
     }
 
     private static string GetUrlAfterEnd(MockSession session)
@@ -145,7 +102,6 @@ internal static class RoomCommandEndpoints
         // A partner's script depends on the grades, not on the documents.
         var usedDocuments = round.Session.Role == MockRole.Candidate ? documents : null;
         var handler = FindScriptHandler(round, command, time)
-            ?? FindAssistantHandler(command)
             ?? FindDesignHandler(round, command, bank, time, cancel);
         if (handler is null)
         {
@@ -179,15 +135,6 @@ internal static class RoomCommandEndpoints
         return command.Act == "said" ? line.Events : line.Skipped;
     }
 
-    /// <summary>The handler for a button that only a round with an assistant has, or null for any other.</summary>
-    private static Func<Round, NewMockEvent[]>? FindAssistantHandler(RoomCommand command) => command.Act switch
-    {
-        "share" => AssistantRound.Share,
-        "curveball" when MockPlace.Read(command.Place ?? "") is { } place =>
-            round => AssistantRound.Throw(round, place.Number),
-        _ => null,
-    };
-
     /// <summary>The handler for a clock button, or null for any other button.</summary>
     private static Func<MockSession, IEnumerable<NewMockEvent>>? FindClockHandler(string? act) => act switch
     {
@@ -207,18 +154,16 @@ internal static class RoomCommandEndpoints
         return command.Act switch
         {
             "say" when FormText.NormalizeLines(command.Text) is { Length: > 0 } words =>
-                round => ScriptedInterviewer.RecordMessage(round, words),
-            "choose" => round => ScriptedInterviewer.ReplyToChoice(round, command.Intent),
-            "option" when place is not null => round => CurveballChoice.Choose(round, place, command.Option ?? ""),
-            "run-design" => FailedRuns.RecordAndAsk,
-            "next" => round => RoundAgenda.AskNextQuestion(round, round.Stage),
-            _ when RemarkButton.List(loadedRound).FirstOrDefault(button => button.Act == command.Act) is { } remark =>
-                round => round.Session.IsAlone ? [new(MockRole.Candidate, MockEventKind.Said, remark.Message)] : [],
-            "interrupt" => InterruptDive,
+                round => [new(round.Session.Role, MockEventKind.Said, words)],
+            "option" when place is not null => round => FixOptions.Choose(round, place, command.Option ?? ""),
+            "continue" => SoloRound.Continue,
+            "run-design" => RecordedRun.Record,
+            "end" when loadedRound.Session.IsStarted && RoundGrader.CanGrade(loadedRound.Session) => EndConversation,
             "stage" when FormText.ParseInt(command.Stage) is { } stage && stage >= 0 && stage < mock.Stages.Length =>
-                round => RoundAgenda.RequestStage(round, stage),
+                round => stage == round.Stage ? [] : RoundAgenda.BeginStage(stage),
             "ask" when mock.FindPrompt(place) is not null => _ => [RoundAgenda.Ask(place!.Stage, place.Number)],
-            "answer" when mock.FindPrompt(place) is not null => round => AnswerPrompt(round, place!),
+            "answer" when mock.FindPrompt(place) is not null =>
+                _ => [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}")],
             "mark" when mock.FindPoint(place) is not null && MockGrades.IsValidGrade(command.Mark ?? "") =>
                 round => [new(round.Session.Role, MockEventKind.Marked, $"{place} {command.Mark}")],
             "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == command.Claim) is { } claim =>
@@ -232,30 +177,12 @@ internal static class RoomCommandEndpoints
         };
     }
 
-    private static NewMockEvent[] InterruptDive(Round round)
-    {
-        if (round.Stage != round.DiveStage || round.GetLines(CueKind.Curveball).Any())
-        {
-            return [];
-        }
-
-        return Curveballs.Throw(round);
-    }
-
-    private static NewMockEvent[] AnswerPrompt(Round round, MockPlace place)
-    {
-        if (!round.Session.IsAlone)
-        {
-            return [new(MockRole.Interviewer, MockEventKind.Answered, $"{place}")];
-        }
-
-        if (place.Stage != round.LastStage || round.Session.Has(MockEventKind.Answered, place))
-        {
-            return [];
-        }
-
-        return Curveballs.AskForPrediction(round, place.Number);
-    }
+    /// <summary>Ends a conversation that has no interviewer, and stores its result.</summary>
+    private static NewMockEvent[] EndConversation(Round round) =>
+    [
+        new(MockRole.Interviewer, MockEventKind.Ended),
+        .. RoundVerdict.Compute(round, new ReviewLog(round.Session.Events)).ToEvents(round),
+    ];
 
     private static Func<Round, NewMockEvent[]> CreateCandidateHandler(MockEventKind kind, object content) =>
         _ => [new(MockRole.Candidate, kind, $"{content}")];

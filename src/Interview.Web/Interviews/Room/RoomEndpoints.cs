@@ -1,11 +1,14 @@
 using System.Collections.Immutable;
 using Interview.Data.Mocks;
+using Interview.Data.Preferences;
 using Interview.Data.Visitors;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Web.Interviews.Coding;
+using Interview.Web.Interviews.Solo;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Drafts;
 using Interview.Web.Shared.Visitors;
@@ -16,16 +19,14 @@ namespace Interview.Web.Interviews.Room;
 /// <summary>A mock interview's form endpoints.</summary>
 internal static class RoomEndpoints
 {
-    /// <summary>The setup form's value for a round that the candidate's own AI assistant conducts.</summary>
-    public const string Assistant = "assistant";
-
     public static void MapMocks(this IEndpointRouteBuilder routes)
     {
         routes.MapPost("/mock/start", Start);
         routes.MapPost("/mock/room/{key}/join", Join);
         routes.MapPost("/mock/sessions/{id:guid}/act", RoomCommandEndpoints.Execute);
-        routes.MapPost("/mock/sessions/{id:guid}/turn", RoomCommandEndpoints.TakeTurn);
-        routes.MapPost("/mock/sessions/{id:guid}/follow-up", RoomCommandEndpoints.TakeTurn);
+        routes.MapPost("/mock/sessions/{id:guid}/step", SoloEndpoints.Execute);
+        routes.MapPost("/mock/sessions/{id:guid}/turn", RoomCommandEndpoints.RedirectTurn);
+        routes.MapPost("/mock/sessions/{id:guid}/follow-up", RoomCommandEndpoints.RedirectTurn);
         routes.MapPost("/mock/sessions/{id:guid}/papers/{paper}", SaveDocument);
         routes.MapPut("/mock/sessions/{id:guid}/papers/{paper}", SaveDraft).WithMetadata(DraftEndpoints.SizeLimit);
         routes.MapPost("/mock/sessions/{id:guid}/swap", SwapRoles);
@@ -35,6 +36,8 @@ internal static class RoomEndpoints
 
     /// <summary>The URL of an interview's room.</summary>
     public static string GetUrl(Guid id) => $"/mock/sessions/{id}";
+
+    public static string GetDocumentUrl(Guid id, MockDocument document) => $"{GetUrl(id)}/papers/{document}";
 
     /// <summary>
     /// The partner that a form requests, based on the user's own role. Null if the app is the interviewer.
@@ -52,19 +55,13 @@ internal static class RoomEndpoints
     public static async Task<IResult> CreateRoom(
         MockSessions sessions, Guid user, string mock, InterviewLevel level, int minutes, Partner? partner)
     {
-        var id = partner is null
-            ? await sessions.StartSolo(user, mock, level, minutes)
-            : await sessions.Create(user, mock, level, minutes, partner);
-        return TypedResults.LocalRedirect(GetUrl(id));
-    }
+        var id = await sessions.Create(user, mock, level, minutes, partner);
+        if (partner is null)
+        {
+            await sessions.Add(user, id, _ => RoundAgenda.StartEvents);
+        }
 
-    /// <summary>Starts an interview with the app as the interviewer and returns its ID.</summary>
-    public static async Task<Guid> StartSolo(
-        this MockSessions sessions, Guid user, string mock, InterviewLevel level, int minutes)
-    {
-        var id = await sessions.Create(user, mock, level, minutes, partner: null);
-        await sessions.Add(user, id, _ => RoundAgenda.StartEvents);
-        return id;
+        return TypedResults.LocalRedirect(GetUrl(id));
     }
 
     private static async Task<IResult> Start(
@@ -73,8 +70,10 @@ internal static class RoomEndpoints
         [FromForm] string? minutes,
         [FromForm] string? when,
         [FromForm(Name = "partner")] string? role,
+        [FromForm(Name = "start")] string? button,
         QuestionBank bank,
         MockSessions sessions,
+        SavedSettings settings,
         VisitorAccounts visitors,
         TimeProvider time,
         HttpContext context)
@@ -84,20 +83,21 @@ internal static class RoomEndpoints
             return TypedResults.NotFound();
         }
 
-        var chosenLevel = FormText.ParseEnum<InterviewLevel>(level) ?? InterviewLevel.Senior;
-        var length = ParseLength(minutes) ?? mock.Minutes;
         var user = await context.EnsureVisitor(visitors);
-        if (role == Assistant)
+        var saved = await settings.Get(user, context.RequestAborted);
+        var chosenLevel = FormText.ParseEnum<InterviewLevel>(level) ?? saved.Level ?? InterviewLevel.Senior;
+        var length = ParseLength(minutes) ?? mock.Minutes;
+
+        // "Drills only" and "I'll be the interviewer" win over the choice of who interviews.
+        var way = button ?? role;
+        if (ParsePartner(way, AppointmentParser.Parse(when, time.GetUtcNow())) is { } partner)
         {
-            var id = await sessions.Create(user, mock.Slug, chosenLevel, length, partner: null);
-            await sessions.Add(user, id, session => AssistantRound.Start(Round.Of(bank, session)!));
-            return TypedResults.LocalRedirect(GetUrl(id));
+            return await CreateRoom(sessions, user, mock.Slug, chosenLevel, length, partner);
         }
 
-        // Train the question matcher in the background while the candidate reads the task.
-        _ = Task.Run(() => bank.Scripts.GetScript(mock).Learn(), CancellationToken.None);
-        var partner = ParsePartner(role, AppointmentParser.Parse(when, time.GetUtcNow()));
-        return await CreateRoom(sessions, user, mock.Slug, chosenLevel, length, partner);
+        var mode = FormText.ParseEnum<SoloMode>(way, ignoreCase: true) ?? SoloMode.Alone;
+        var id = await sessions.StartSolo(bank, user, mock.Slug, chosenLevel, length, mode);
+        return TypedResults.LocalRedirect(GetUrl(id));
     }
 
     /// <summary>Parses a round's length in minutes. Returns null unless it's one of the offered lengths.</summary>

@@ -21,7 +21,7 @@ public sealed partial class RoomPage
     /// <summary>Set if the user stays in the partner queue during this round.</summary>
     [SupplyParameterFromQuery] public string? Line { get; set; }
 
-    /// <summary>The pane that a link in an assistant's brief opens: <c>board</c> or <c>talk</c>.</summary>
+    /// <summary>The pane that a link in an earlier release's brief opens: <c>board</c> or <c>talk</c>.</summary>
     [SupplyParameterFromQuery] public string? Show { get; set; }
 
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
@@ -45,12 +45,10 @@ public sealed partial class RoomPage
 
     private string Url => RoomEndpoints.GetUrl(Id);
 
-    private bool IsAssistantLed => _round is { IsAssistantLed: true };
-
     private bool IsWaitingForPartner => Line is not null && _session is { IsAlone: true, IsEnded: false };
 
     private bool CanUseVoice =>
-        _session is { Role: MockRole.Candidate, IsEnded: false, IsAssessed: false } && !IsAssistantLed;
+        _session is { Role: MockRole.Candidate, IsEnded: false, IsAssessed: false, IsAlone: false };
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
@@ -62,10 +60,10 @@ public sealed partial class RoomPage
             return;
         }
 
-        _round = Round.Of(Bank, _session);
+        _documents = await Documents.Load(_session, cancel: Context.RequestAborted);
+        _round = Round.Of(Bank, _session, _documents);
         _mock = _round?.Mock;
         _times = MockTimes.Compute(_session, Time.GetUtcNow());
-        _documents = await Documents.Load(_session, cancel: Context.RequestAborted);
         if (_session.Match is { } match)
         {
             _match = await Matches.Find(user!.Value, match);
@@ -87,22 +85,6 @@ public sealed partial class RoomPage
         }
 
         return mock.Title;
-    }
-
-    private RoomFocus GetFocus(MockInterview mock, MockSession session)
-    {
-        var focus = RoomFocus.Of(mock, session);
-        if (!IsAssistantLed)
-        {
-            return focus;
-        }
-
-        // Only the assistant knows the stage, so the whiteboard is the largest pane until a curveball runs.
-        return focus with
-        {
-            Large = session.Stage == 0 ? "board" : focus.Large,
-            Shown = Show == "board" ? "board" : "talk",
-        };
     }
 
     private DocumentText GetDocument(MockDocument kind) =>

@@ -2,6 +2,7 @@ using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Prompts;
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
 using Interview.Questions;
 using Interview.Web.Interviews.Ai;
@@ -22,32 +23,18 @@ internal sealed class RoundReviewEditor(
     public static bool AllowsAiReview(Round round) =>
         round is { IsLegacy: false, Session: { IsEnded: true, IsAssessed: false, Role: MockRole.Candidate } };
 
-    /// <summary>Saves the candidate's answers for points, red flags, and deep dives.</summary>
-    public Task<bool> Save(Guid user, Guid id, Dictionary<string, string[]> answers) =>
-        Update(user, id, (round, _) => ReviewAnswers.ToEvents(round, answers));
-
-    /// <summary>Undoes a correction in a legacy round, restoring the automatic grade.</summary>
-    public Task<bool> Undo(Guid user, Guid id, string mark) => Update(user, id, (round, log) =>
+    /// <summary>Whether the configured model has anything to critique, and hasn't done so yet.</summary>
+    public static bool CanRequestCritique(SoloRound solo)
     {
-        if (!round.IsLegacy || log.FindCorrection(mark) is not { } correction)
-        {
-            return null;
-        }
-
-        return ReviewAnswers.WithVerdict(round, [ReviewLog.CreateEvent(correction with { IsUndone = true })]);
-    });
+        var hasWork = solo.Round.Board.Area is not null
+            || solo.Events.OfType<TextAnswered>().Any(answer => answer.Text.Length > 0);
+        var isDue = new ReviewLog(solo.Round.Session.Events) is { Model: null, TimesAsked: < MaxRequests };
+        return solo.Plan.Mode == SoloMode.Alone && hasWork && isDue;
+    }
 
     /// <summary>Adds the next steps to the coach's list, or removes them.</summary>
     public Task<bool> SetPlanned(Guid user, Guid id, bool isPlanned) => Update(user, id, (round, log) =>
-    {
-        var verdict = RoundVerdict.Load(round, log);
-        if (verdict is not { IsReviewed: true })
-        {
-            return null;
-        }
-
-        return [ReviewLog.CreateEvent(verdict), ReviewLog.CreateEvent(verdict.ToResult(round, isPlanned))];
-    });
+        round.Session.HasSteps ? null : RoundVerdict.Load(round, log).ToEvents(round, isPlanned));
 
     /// <summary>Stores the reply of the candidate's own assistant. It changes no test result.</summary>
     public Task<bool> SaveReply(Guid user, Guid id, string reply) => Update(user, id, (round, _) =>
@@ -57,9 +44,15 @@ internal sealed class RoundReviewEditor(
             return null;
         }
 
-        // A round that the assistant conducted has no other review.
-        NewMockEvent[] events = [ReviewLog.CreateEvent(review)];
-        return round.IsAssistantLed ? ReviewAnswers.WithVerdict(round, events) : events;
+        var stored = ReviewLog.CreateEvent(review);
+        if (!round.IsAssistantLed)
+        {
+            return [stored];
+        }
+
+        // An assistant's round from data format 6 takes its marks from the reply.
+        var added = new MockEvent(Number: 0, At: default, stored.By, stored.Kind, stored.Text);
+        return [stored, .. RoundVerdict.Compute(round, new ReviewLog(round.Session.Events.Add(added))).ToEvents(round)];
     });
 
     /// <summary>Has the model review the round. Returns false only if no request was made.</summary>
@@ -76,13 +69,11 @@ internal sealed class RoundReviewEditor(
             return false;
         }
 
-        Round? roundToReview = null;
+        SoloRound? solo = null;
         var isRequested = await Update(user, id, (round, log) =>
         {
-            roundToReview = round;
-            var allowsReview = AllowsAiReview(round) && !round.IsAssistantLed;
-            var canRequest = log is { Model: null, TimesAsked: < MaxRequests };
-            if (allowsReview && canRequest && log.TimesAsked == timesAsked)
+            solo = SoloRound.Of(round);
+            if (solo is not null && CanRequestCritique(solo) && log.TimesAsked == timesAsked)
             {
                 return [ReviewLog.CreateRequestEvent()];
             }
@@ -96,7 +87,7 @@ internal sealed class RoundReviewEditor(
         }
 
         // Leaving the page doesn't cancel the request, because the operator has already paid for the answer.
-        var review = await model.Review(roundToReview!, visitor, CancellationToken.None);
+        var review = await model.Review(solo!, visitor, CancellationToken.None);
         if (review is not null)
         {
             await Update(user, id, (_, log) => log.Model is null ? [ReviewLog.CreateEvent(review)] : null);

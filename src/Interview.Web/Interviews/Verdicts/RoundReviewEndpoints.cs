@@ -7,7 +7,6 @@ using Interview.Web.Shared.Drafts;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;
-using Microsoft.Extensions.Primitives;
 
 namespace Interview.Web.Interviews.Verdicts;
 
@@ -29,9 +28,7 @@ internal static class RoundReviewEndpoints
     private static async Task<IResult> Review(
         Guid id,
         [FromForm] string? act,
-        [FromForm] string? about,
         [FromForm] string? value,
-        IFormCollection form,
         RoundReviewEditor reviews,
         MockSessions sessions,
         HttpContext context)
@@ -49,14 +46,8 @@ internal static class RoundReviewEndpoints
                 $"A reply can have up to {Numbers.FormatCount(AiReviewParser.MaxLength)} characters.", reply);
         }
 
-        var mark = about ?? "";
         var isDone = await (act switch
         {
-            "save" => Save(ReadAnswers(form)),
-            "pick" => Save(($"dive-{mark}", value)),
-            "claim" => Save((mark, value)),
-            "remove" => Save((mark, StringValues.Empty)),
-            "undo" => reviews.Undo(user, id, mark),
             "plan" => reviews.SetPlanned(user, id, value == "on"),
             "reply" => reviews.SaveReply(user, id, reply),
             null => reviews.RequestAiReview(user, id, FormText.ParseInt(value) ?? 0, context),
@@ -68,17 +59,7 @@ internal static class RoundReviewEndpoints
         }
 
         return TypedResults.LocalRedirect(MockReportEndpoints.GetUrl(id) + GetUrlSuffix(act, isDone));
-
-        Task<bool> Save(params (string Id, StringValues Values)[] answers) =>
-            reviews.Save(user, id, answers.ToDictionary(answer => answer.Id, ReadValues, StringComparer.Ordinal));
     }
-
-    /// <summary>Each <c>item</c> value is the ID of a point, flag, or dive, and names its answer's field.</summary>
-    private static (string Id, StringValues Values)[] ReadAnswers(IFormCollection form) =>
-        [.. form["item"].Distinct(StringComparer.Ordinal).Select(item => (item!, form[item!]))];
-
-    private static string[] ReadValues((string Id, StringValues Values) answer) =>
-        [.. answer.Values.Select(FormText.NormalizeLines).Where(text => text.Length > 0)];
 
     private static string GetUrlSuffix(string? act, bool isDone) => (act, isDone) switch
     {

@@ -12,17 +12,12 @@ public sealed partial class VerdictHeader
     /// <summary>The round's report.</summary>
     [Parameter, EditorRequired] public required MockReport Report { get; set; }
 
-    /// <summary>Whether the review form is shown instead of the results.</summary>
-    [Parameter] public bool IsReviewing { get; set; }
-
     [SupplyParameterFromQuery(Name = RoundReviewEndpoints.Stale)] private string? Stale { get; set; }
     [CascadingParameter] private MockReportContext Page { get; set; } = null!;
 
     private RoundVerdict Verdict => Report.Verdict!;
 
     private bool IsStale => Stale is not null && Page.IsOwn;
-
-    private bool CanChangeReview => Page.CanCorrect && !Page.IsAssistantLed && Verdict.Review.ReviewablePoints.Any();
 
     private string TimeTaken => TimeText.FormatDuration(Report.Taken);
 
@@ -44,7 +39,7 @@ public sealed partial class VerdictHeader
             yield return "The drawing failed its last run.";
         }
 
-        if (!Page.IsAssistantLed && Verdict.Review.SelfAssessed is { Count: > 0 } points)
+        if (Verdict.IsReviewed && !Page.IsAssistantLed && Verdict.Review.SelfAssessed is { Count: > 0 } points)
         {
             yield return $"Self-assessed: {ReportVerdict.FormatScore(points)} points.";
         }

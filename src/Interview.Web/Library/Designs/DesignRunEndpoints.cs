@@ -2,6 +2,7 @@ using Interview.Data.Mocks;
 using Interview.Mocks.Designs;
 using Interview.Questions;
 using Interview.Web.Simulations.Widgets;
+using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -22,17 +23,23 @@ internal static class DesignRunEndpoints
         group.MapPost("/run/frames", GetFrames);
     }
 
-    private static async Task<IResult> Render(
-        string slug, SetupStep? step, RunInput input, QuestionBank bank, HttpContext context)
+    private static async Task<IResult> Render(string slug, RunInput input, QuestionBank bank, HttpContext context)
     {
-        var view = await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context)?.Open(step));
+        if (input.IsRound && bank.Mocks.FirstOrDefault(mock => mock.Slug == slug) is { Workload: not null } found)
+        {
+            var drawing = input.Drawing ?? "";
+            var run = await WidgetEndpoints.Compute(context, () => DrawingRun.Create(bank, found, drawing));
+            var dialog = DrawingRunDialog.Render(found, drawing, input.ShowsTask);
+            return new RazorComponentResult<CascadingValue<DrawingRun>>(new { Value = run, ChildContent = dialog });
+        }
+
+        var view = await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context)?.Run());
         if (view is null)
         {
             return RedirectToDesign(slug, bank);
         }
 
-        var component = view.Step == SetupStep.Result ? typeof(DesignResult) : typeof(DesignSetup);
-        return new RazorComponentResult(component, new { View = view });
+        return new RazorComponentResult<DesignResult>(new { View = view });
     }
 
     /// <summary>Redirects a run's URL to the worked design, even if the mock no longer has a run.</summary>
@@ -44,7 +51,7 @@ internal static class DesignRunEndpoints
     private static async Task<IResult> GetFrames(string slug, RunInput input, HttpContext context)
     {
         var view = await WidgetEndpoints.Compute(context, () => CreateView(slug, input, context));
-        if (view is null || view.Drawn?.Obstacle is not null)
+        if (view is null || view.Obstacle is not null)
         {
             return TypedResults.NotFound();
         }
@@ -60,5 +67,5 @@ internal static class DesignRunEndpoints
         return found?.Workload is null ? null : new DesignRunView(bank, found, input.Drawing);
     }
 
-    internal sealed record RunInput(string? Drawing);
+    internal sealed record RunInput(string? Drawing, bool IsRound = false, bool ShowsTask = false);
 }

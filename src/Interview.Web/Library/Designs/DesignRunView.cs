@@ -5,24 +5,26 @@ using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Simulation.Designs;
-using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Library.Designs;
 
-/// <summary>The view model of a design's run: a step of its setup, or its result.</summary>
+/// <summary>The view model of a run with sliders: of the worked design, or of a challenge's drawing.</summary>
 public sealed class DesignRunView
 {
-    private const int MaxGroupOptions = 20;
+    private const int MaxStops = 20;
 
     internal DesignRunView(QuestionBank bank, MockInterview mock, string? drawing)
     {
         Mock = mock;
+        Drawing = drawing;
         Drawn = drawing is null ? null : new(Workload, bank.Capacities, Whiteboard.Parse(drawing));
         Model = Drawn?.Model ?? new(Workload.Workload, bank.Capacities, Workload.GetWorkedDesign());
         Widget = new(Model.Workload, bank.Capacities, Drawn is null ? Workload.GetWorkedDesign : _ => Model.Design);
     }
 
     internal MockInterview Mock { get; }
+
+    internal string? Drawing { get; }
 
     internal MockWorkload Workload => Mock.Workload!;
 
@@ -33,19 +35,22 @@ public sealed class DesignRunView
 
     internal DesignWidget Widget { get; }
 
-    internal SetupStep Step { get; private set; }
-
     internal (WidgetModel Widget, string Layout) Result { get; private set; }
 
-    internal IEnumerable<DesignBox> Ungrouped => Model.Design.Boxes.Where(box => box.SameAs is null);
-
-    /// <summary>Goes to a step, unless an earlier one still has to be confirmed.</summary>
-    internal DesignRunView Open(SetupStep? step)
+    /// <summary>Why the drawing can't run, or null if it can.</summary>
+    internal string? Obstacle => Model switch
     {
-        Step = ChooseStep(step);
-        if (Step == SetupStep.Result)
+        { Design.Boxes: [] } => "The board is empty. Draw a few boxes, and connect them with arrows.",
+        _ when Model.Paths.Any(path => path.Stops.Count > MaxStops) => $"A request can pass up to {MaxStops} boxes.",
+        _ when Drawn is { NeedsAnswer: true } && !Workload.AsksAboutOrder => "The load depends on your answer.",
+        _ => null,
+    };
+
+    internal DesignRunView Run()
+    {
+        if (Obstacle is null)
         {
-            // Another option changes the flows, so a drawing's paths would have to be confirmed again.
+            // A drawing's answer is saved with its board, so the widget has no control for it.
             var choicePrompt = Drawn is null ? Workload.ChoicePrompt : null;
             Result = (Widget.CreateModel(DesignUrls.GetRunUrl(Mock), choicePrompt), DesignLayout.ToJson(Model));
         }
@@ -53,36 +58,14 @@ public sealed class DesignRunView
         return this;
     }
 
-    internal IEnumerable<SelectOption> ListKinds(DesignBox box) =>
-    [
-        .. Enum.GetValues<BoxKind>()
-            .Select(kind => new SelectOption($"{kind}", Prose.Capitalize(DesignText.GetName(kind)))),
-        .. ListPossibleGroups(box)
-            .Select(other => new SelectOption(DrawnDesign.GroupPrefix + other.Id, $"Part of {other.Name}", "Group")),
-    ];
-
-    /// <summary>Whether a durable flow would depend on this cache or queue to keep its data.</summary>
-    internal bool AsksAboutDisk(DesignBox box)
-    {
-        if (box.Kind is not (BoxKind.Cache or BoxKind.Queue))
-        {
-            return false;
-        }
-
-        return Model.Paths
-            .Where(path => path.Flow.IsDurable && path.Stops.Contains(box))
-            .Any(path => path.Home == box || !path.Home!.IsDurable);
-    }
-
-    /// <summary>Whether a deadline depends on the order in which this queue hands out its work.</summary>
-    internal bool AsksAboutOrder(DesignBox box) => BacklogCheck.ListSharedQueues(Model.Paths).Contains(box);
-
     internal static string Describe(Flow flow) =>
-        $"{flow.Name}: {string.Join(", ", DescribeLoad(flow).Concat(DescribeBehavior(flow)))}";
+        $"{flow.Name}: {string.Join(", ", [DescribeRate(flow), .. ListFacts(flow), .. ListAllowances(flow)])}";
 
-    private static IEnumerable<string> DescribeLoad(Flow flow)
+    internal static string DescribeRate(Flow flow) => $"{Prose.FormatNumber(flow.Rate * flow.Peak)} a second";
+
+    /// <summary>Lists what a verdict can depend on, besides the rate.</summary>
+    internal static IEnumerable<string> ListFacts(Flow flow)
     {
-        yield return $"{Prose.FormatNumber(flow.Rate * flow.Peak)} a second at the peak";
         if (flow.Items > 1)
         {
             yield return $"{Prose.FormatNumber(flow.Items)} items each";
@@ -107,20 +90,22 @@ public sealed class DesignRunView
         {
             yield return LoadText.FormatAmount(LoadUnit.Bandwidth, flow.PeakBitRate);
         }
-    }
 
-    private static IEnumerable<string> DescribeBehavior(Flow flow)
-    {
         if (flow.Backlog is { } backlog)
         {
-            yield return $"{Prose.FormatNumber(backlog.Items)} at once for {backlog.Name}";
+            yield return $"{backlog.Name} is {Prose.FormatNumber(backlog.Items)} requests, at no more than "
+                + $"{Prose.FormatNumber(backlog.Quota)} a second";
         }
 
         if (flow.Deadline is { } deadline)
         {
-            yield return $"due within {LoadText.FormatWait(deadline)}";
+            var due = $"due within {LoadText.FormatWait(deadline)}";
+            yield return flow.Backlog is null ? due : $"the others are {due}";
         }
+    }
 
+    private static IEnumerable<string> ListAllowances(Flow flow)
+    {
         if (flow.HitRate is { } hitRate)
         {
             yield return $"{100 * hitRate.Worst:0} to {Prose.FormatPercent(hitRate.Best)} cacheable";
@@ -131,30 +116,4 @@ public sealed class DesignRunView
             yield return "may pause";
         }
     }
-
-    private SetupStep ChooseStep(SetupStep? requested)
-    {
-        if (Drawn is null)
-        {
-            return SetupStep.Result;
-        }
-
-        var furthest = Drawn.IsHopeless ? SetupStep.Result : Drawn.NextStep;
-        if (Drawn.Obstacle is not null && furthest is SetupStep.Counts or SetupStep.Result)
-        {
-            furthest = SetupStep.Paths;
-        }
-
-        // The steps are declared in the order in which they're taken.
-        var isEarlierStep = requested >= SetupStep.Kinds && requested < furthest;
-        return isEarlierStep ? requested!.Value : furthest;
-    }
-
-    /// <summary>Lists the boxes that a box can be part of: its current group first, then those of its kind.</summary>
-    private IEnumerable<DesignBox> ListPossibleGroups(DesignBox box) => Ungrouped
-        .Where(other => other.Id != box.Id)
-        .Where(other => other.Kind != BoxKind.Client || other.Id == box.SameAs)
-        .OrderByDescending(other => other.Id == box.SameAs)
-        .ThenByDescending(other => other.Kind == box.Kind)
-        .Take(MaxGroupOptions);
 }

@@ -29,7 +29,7 @@ internal static class SearchPassages
         page.Sections.Select(section => new SearchPassage(section.Heading, section.Anchor, section.Text));
 
     private static IEnumerable<SearchPassage> ListForStage(MockStage stage) =>
-        stage.Prompts.Select(FromPrompt).Prepend(new(stage.Name, StageIds.GetSlug(stage), JoinTexts(stage.Text)));
+        stage.Prompts.Select(FromPrompt).Prepend(new(stage.Title, StageIds.GetSlug(stage), JoinTexts(stage.Text)));
 
     private static SearchPassage FromPrompt(MockPrompt prompt) => new(
         prompt.Question,

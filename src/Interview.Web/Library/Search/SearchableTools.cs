@@ -14,7 +14,7 @@ internal static class SearchableTools
         Create("Progress", "/progress", "Your scores, your weak topics, and what you did each day.", "scores"),
         Create("History", "/history", "Your earlier quizzes and interviews."),
         Create("Interview day", "/interview-day", "A last review before your interview.", "cheat sheet"),
-        Create("Mock interviews", "/mock", "Rehearse a design interview against the clock."),
+        Create("Mock interviews and drills", "/mock", "Rehearse a design interview, or take its scenario drills."),
         Create("Coding mock", "/mock/code", "One coding exercise against the clock.", "coding round"),
         Create("Find a partner", "/partners", "Rehearse with another person."),
         Create("Coding exercises", "/code", "Write concurrent Python for the judge.", "find the bug"),

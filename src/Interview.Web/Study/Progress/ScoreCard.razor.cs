@@ -2,6 +2,7 @@ using Interview.Data.Mocks;
 using Interview.Data.Sessions;
 using Interview.Practice.Coaching;
 using Interview.Questions;
+using Interview.Web.Interviews.Report;
 using Interview.Web.Study.History;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Results;
@@ -23,6 +24,9 @@ public sealed partial class ScoreCard(QuestionBank bank, QuizSessions sessions, 
     [Inject] private DayText Words { get; set; } = null!;
 
     private (int From, int To)? Forecast => Day.Coached.ExamRange;
+
+    private MockHistoryItem? LatestMock =>
+        Day.ScoredMocks.Where(item => item.Result is { IsFirstTries: true }).MaxBy(item => item.ScoredAt);
 
     /// <summary>Today's reviews, while they're still to do.</summary>
     private DayItem? Reviews =>

@@ -46,15 +46,17 @@ internal sealed class StudyDayEntryFactory(QuestionBank bank, DailyPlan day)
 
     public IEnumerable<StudyDayEntry> ListMocks()
     {
+        var scores = day.ScoredMocks.ToDictionary(item => item.Session.Id, item => item.ScoreText);
         foreach (var mock in day.Mocks)
         {
             var design = bank.Mocks.FirstOrDefault(other => other.Slug == mock.Mock);
             var title = $"Mock: {design?.Title ?? bank.Find(mock.Mock)?.Title ?? mock.Mock}";
-            var result = mock.Role == MockRole.Interviewer ? "Interviewer" : $"{mock.Minutes} min";
+            var unscored = mock.Role == MockRole.Interviewer ? "Interviewer" : $"{mock.Minutes} min";
+            var result = scores.GetValueOrDefault(mock.Id, unscored);
             var date = GetDay(mock.ScheduledFor ?? mock.CreatedAt);
             yield return new StudyDayEntry(date, title, MockReportEndpoints.GetUrl(mock.Id), result)
             {
-                Highlight = title,
+                Highlight = scores.ContainsKey(mock.Id) ? $"{title}, {result}" : title,
             };
         }
     }

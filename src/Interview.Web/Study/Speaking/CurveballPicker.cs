@@ -76,6 +76,19 @@ internal sealed record ShortInterviewCurveball(MockInterview Mock, int Index, Cu
 
     public SeenCurveball Key => new(Mock.Slug, Prompt.Question, Prompt.Run, Variant);
 
+    public string DescribePrediction(string label)
+    {
+        if (label == ShortInterviewState.UnsureLabel)
+        {
+            return "Let's find out.";
+        }
+
+        var correct = Prediction.Options[0];
+        return label == correct
+            ? $"You predicted “{label}”, and the run agrees."
+            : $"You predicted “{label}”, but the answer is “{correct}”.";
+    }
+
     public FixChoice GetFix(string text) =>
         new(Index, Script.Options.FirstOrDefault(fix => fix.Text == text), Script.Run);
 }

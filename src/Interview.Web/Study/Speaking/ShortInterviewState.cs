@@ -10,6 +10,8 @@ namespace Interview.Web.Study.Speaking;
 /// <summary>A ten-minute interview with its questions. A part that the topic lacks is null.</summary>
 internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? Day, ShortInterview Saved)
 {
+    public const string UnsureLabel = "I don't know";
+
     private const string MissedLabel = "I missed it";
 
     public OpenQuestion? Opening { get; init; }
@@ -32,7 +34,7 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
     {
         ShortInterviewStep.OpeningRating when Opening is null => ["I covered the main idea", MissedLabel],
         ShortInterviewStep.FollowUpRating => ["Mid-level", "Senior", "Staff", MissedLabel],
-        ShortInterviewStep.Prediction => Shuffle(Curveball!.Prediction.Options).Add(CurveballChoice.UnsureLabel),
+        ShortInterviewStep.Prediction => Shuffle(Curveball!.Prediction.Options).Add(UnsureLabel),
         ShortInterviewStep.Fix => Shuffle(Curveball!.Script.Options.Select(fix => fix.Text)),
         _ => [],
     };
@@ -65,5 +67,5 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
         _ => Opening?.Id ?? Topic.Slug,
     };
 
-    private ImmutableArray<string> Shuffle(IEnumerable<string> labels) => CurveballChoice.Shuffle(Day!.User, labels);
+    private ImmutableArray<string> Shuffle(IEnumerable<string> labels) => FixOptions.Shuffle(Day!.User, labels);
 }

@@ -4,6 +4,7 @@ using Interview.Data.Plans;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Coaching;
 using Interview.Questions;
+using Interview.Web.Interviews.Report;
 
 namespace Interview.Web.Study.Today;
 
@@ -37,6 +38,9 @@ internal sealed class DailyPlan
 
     /// <summary>The timed designs that the learner has reviewed, oldest first.</summary>
     public required ImmutableArray<TimedDesign> Timed { get; init; }
+
+    /// <summary>The learner's mocks that have a score, newest first.</summary>
+    public required ImmutableArray<MockHistoryItem> ScoredMocks { get; init; }
 
     /// <summary>The advice from mock interviews that was added to the plan, oldest first.</summary>
     public ImmutableArray<MockAdvice> Advice { get; init; } = [];

@@ -1,9 +1,10 @@
 using Interview.Data.Mocks;
 using Interview.Data.Sessions;
-using Interview.Mocks.Conversation;
 using Interview.Practice.Choosing;
 using Interview.Practice.Coaching;
+using Interview.Questions;
 using Interview.Web.Interviews.Room;
+using Interview.Web.Interviews.Solo;
 using Interview.Web.Study.Practice;
 
 namespace Interview.Web.Study.Today;
@@ -14,7 +15,8 @@ internal sealed class DayNavigator(
     PlanLogWriter planLog,
     QuestionPicker picker,
     QuizSessions sessions,
-    MockSessions mocks)
+    MockSessions mocks,
+    QuestionBank bank)
 {
     private const string HomeUrl = "/";
 
@@ -152,8 +154,7 @@ internal sealed class DayNavigator(
         }
 
         var minutes = item.Minutes < FullTimedDesignMinutes ? ShortMockMinutes : FullMockMinutes;
-        var id = await mocks.Create(day.User, item.Subjects[0], day.Level, minutes, partner: null);
-        await mocks.Add(day.User, id, _ => RoundAgenda.StartEvents);
+        var id = await mocks.StartSolo(bank, day.User, item.Subjects[0], day.Level, minutes);
         return RoomEndpoints.GetUrl(id);
     }
 }

@@ -11,6 +11,7 @@ using Interview.Mocks.Verdicts;
 using Interview.Practice.Coaching;
 using Interview.Practice.Planning;
 using Interview.Questions;
+using Interview.Web.Interviews.Report;
 using Interview.Web.Library.Questions;
 using Interview.Web.Library.Search;
 using Interview.Web.Library.Speaking;
@@ -60,7 +61,7 @@ internal sealed class DayReader(
         var planLog = new PlanLog(plan);
         var today = emptySummary.GetDay(time.GetUtcNow());
         var rounds = await ListEndedMocks(user, cancel);
-        var (timed, advice) = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
+        var (timed, advice, scored) = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
         var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);
         var goal = BuildGoal(plan, planLog, settings, today) with { Schedule = emptySummary.Schedule };
         var start = new StudyProgress(ownSyllabus, goal);
@@ -80,6 +81,7 @@ internal sealed class DayReader(
             Log = planLog,
             Own = own,
             Mocks = rounds,
+            ScoredMocks = scored,
             Timed = timed,
             Advice = advice,
             Syllabus = ownSyllabus,
@@ -184,13 +186,13 @@ internal sealed class DayReader(
             .Select(entry => new Gap(entry.Date, GapKind.Asked, entry.Words[0])),
     ];
 
-    private async Task<(ImmutableArray<TimedDesign>, ImmutableArray<MockAdvice>)> LoadFinishedRounds(
+    private async Task<FinishedRounds> LoadFinishedRounds(
         Guid user, ImmutableArray<MockSummary> rounds, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
         var asCandidate = rounds.RemoveAll(summary => summary.Role != MockRole.Candidate);
         if (asCandidate.IsEmpty)
         {
-            return ([], []);
+            return new FinishedRounds([], [], []);
         }
 
         var received = await feedback.ListReceived(user, cancel);
@@ -210,10 +212,14 @@ internal sealed class DayReader(
             .Select(entry => MockAdvice.Of(dayOf(entry.At), entry.Feedback, IsStage(entry.Feedback.Subject)));
         var advice = fromReports.Concat(fromPartners)
             .Where(mockAdvice => IsStage(mockAdvice.Step.Subject) || HasGuide(mockAdvice.Step.Subject));
-        return ([.. timed], [.. advice]);
+        var scored = MockHistoryItem.BuildHistory(asCandidate, grades, bank).Where(item => item.Marked.Count > 0);
+        return new FinishedRounds([.. timed], [.. advice], [.. scored]);
 
         bool IsStage(string subject) => spoken.FindStage(subject) is not null;
 
         bool HasGuide(string subject) => bank.Guides.Any(guide => guide.Topic == subject);
     }
+
+    private sealed record FinishedRounds(
+        ImmutableArray<TimedDesign> Timed, ImmutableArray<MockAdvice> Advice, ImmutableArray<MockHistoryItem> Scored);
 }

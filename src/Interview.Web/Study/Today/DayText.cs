@@ -36,7 +36,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         }
 
         var (mock, stage) = found;
-        return $"{stage.Name}: {GetDesignSubject(mock)}";
+        return $"{stage.Title}: {GetDesignSubject(mock)}";
     }
 
     public string GetTitle(DailyPlan day, DayItem item) => item.Activity switch
@@ -119,7 +119,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         Activity.ReadDesign => "See one whole answer before you build your own.",
         Activity.GuidedDesign =>
             $"Stage by stage, with a strong answer after each. {DescribeFrequency(GetDesign(item))}",
-        Activity.TimedDesign => "Against the clock, while you're fresh. Then review it.",
+        Activity.TimedDesign => "Against the clock, while you're fresh.",
         Activity.Exam => "30 questions on your round. What you miss goes into your plan.",
         _ => "One page to print, or to read on the way.",
     };

@@ -15,8 +15,6 @@ internal sealed record TimedDesign(MockInterview Mock, DateOnly Day, ImmutableAr
 {
     private const int MaxWeakestStages = 2;
 
-    public Tally Points { get; private init; } = new(Stages.Sum(stage => stage.Count), Stages.Sum(stage => stage.Sum));
-
     /// <summary>The weakest stages, to practice aloud again, by question ID.</summary>
     public IEnumerable<(string Question, Tally Points)> Weakest => Mock.Stages
         .Zip(Stages, (stage, points) => (Stage: stage, Points: points))
@@ -31,7 +29,7 @@ internal sealed record TimedDesign(MockInterview Mock, DateOnly Day, ImmutableAr
     {
         if (new ReviewLog(events) is { Result: { } result, SettledAt: { } at })
         {
-            return new TimedDesign(mock, dayOf(at), []) { Points = new Tally(result.OutOf, result.Points) };
+            return result.IsDrillsOnly ? null : new TimedDesign(mock, dayOf(at), []);
         }
 
         var firstDay = events.GroupBy(mark => dayOf(mark.At)).FirstOrDefault();

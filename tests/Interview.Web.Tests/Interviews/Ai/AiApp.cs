@@ -1,7 +1,7 @@
 using Interview.Mocks.Tests;
+using Interview.Mocks.Tests.Solo;
 using Interview.Mocks.Verdicts;
 using Interview.Web.Interviews.Ai;
-using Interview.Web.Interviews.Ai.Turns;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
@@ -15,6 +15,7 @@ namespace Interview.Web.Tests.Interviews.Ai;
 internal sealed class AiApp : IAsyncDisposable
 {
     public const string Key = "not-for-a-log";
+    public const string Answer = "I'd take a counter, and write it in letters and digits.";
 
     private readonly ServiceProvider _services;
 
@@ -44,19 +45,20 @@ internal sealed class AiApp : IAsyncDisposable
 
     public AiStatus Status => _services.GetRequiredService<AiClient>().Status;
 
-    public Task WarmUp(PlayedRound round) =>
-        _services.GetRequiredService<AiWarmUpService>().WarmUp(round.Round, new DefaultHttpContext());
+    public Task WarmUp() =>
+        _services.GetRequiredService<AiWarmUpService>().WarmUp(Guid.Empty, new DefaultHttpContext());
 
-    /// <summary>Runs the model's turn and returns the interviewer's message.</summary>
-    public async Task<string> Turn(PlayedRound round)
+    /// <summary>Answers a deep dive on the URL shortener, and returns the model's follow-up if it's used.</summary>
+    public async Task<string?> TakeTurn(string answer = Answer)
     {
-        Time.AdjustTime(PlayedRound.Start + round.Now);
-        return round.Add(await _services.GetRequiredService<AiInterviewer>()
-            .Decide(round.Round, round.Turn(), TestContext.Current.CancellationToken));
+        var played = new PlayedSolo().SkipTo("dive-1");
+        played.Answer(answer);
+        var interviewer = _services.GetRequiredService<AiInterviewer>();
+        return (await interviewer.WordFollowUp(played.Current, new DefaultHttpContext()))?.Text;
     }
 
-    public Task<ModelReview?> Review(PlayedRound round) => _services.GetRequiredService<AiReviewer>()
-        .Review(round.Round, new DefaultHttpContext(), TestContext.Current.CancellationToken);
+    public Task<ModelReview?> Review(PlayedSolo? played = null) => _services.GetRequiredService<AiReviewer>()
+        .Review((played ?? new()).Solo, new DefaultHttpContext(), TestContext.Current.CancellationToken);
 
     /// <summary>Exhausts the visitor's request quota for turns.</summary>
     public void UseUpRequests()

@@ -1,4 +1,3 @@
-using Interview.Mocks.Tests;
 using Interview.Web.Interviews.Ai;
 
 namespace Interview.Web.Tests.Interviews.Ai;
@@ -8,12 +7,10 @@ public sealed class AiConnectionTests : IAsyncDisposable
     private const string Question = "Why a counter?";
 
     private readonly AiApp _app = new();
-    private readonly PlayedRound _round = new();
 
     public AiConnectionTests()
     {
-        _round.Skip(2);
-        _app.Server.Reply = $$"""{"do": "ask", "text": "{{Question}}"}""";
+        _app.Server.Reply = $$"""{"text": "{{Question}}"}""";
     }
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
@@ -25,12 +22,12 @@ public sealed class AiConnectionTests : IAsyncDisposable
     {
         _app.Server.Validate = _ => ProviderRules.Error(status, $"{message} {AiApp.Key}");
 
-        await _app.WarmUp(new PlayedRound());
+        await _app.WarmUp();
 
         Assert.Contains(message, _app.Status.Problem, StringComparison.Ordinal);
         Assert.DoesNotContain(AiApp.Key, _app.Status.Problem, StringComparison.Ordinal);
 
-        await TakeTurn();
+        await _app.TakeTurn();
 
         Assert.DoesNotContain(message, _app.Status.Problem, StringComparison.Ordinal);
     }
@@ -47,10 +44,10 @@ public sealed class AiConnectionTests : IAsyncDisposable
         string provider, string? effort, string tokenLimit, bool hasFormat)
     {
         _app.Server.Validate = request => ProviderRules.Validate(provider, request);
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
         _app.Server.Requests.Clear();
 
-        Assert.Equal(Question, await TakeTurn());
+        Assert.Equal(Question, await _app.TakeTurn());
 
         var sent = Assert.Single(_app.Server.Requests);
         Assert.Equal(effort, sent.TryGetProperty("reasoning_effort", out var value) ? value.GetString() : null);
@@ -75,7 +72,7 @@ public sealed class AiConnectionTests : IAsyncDisposable
     {
         _app.Server.Validate = _ => ProviderRules.Error(status, $"{message} {AiApp.Key}");
 
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
 
         Assert.Single(_app.Server.Requests);
         Assert.Contains(advice, _app.Status.Problem, StringComparison.Ordinal);
@@ -86,11 +83,11 @@ public sealed class AiConnectionTests : IAsyncDisposable
     public async Task A_schema_that_was_dropped_on_a_guess_is_sent_again()
     {
         _app.Server.Validate = request => ProviderRules.Validate("Gemini", request);
-        await _app.Review(_round);
-        await _app.Review(_round);
+        await _app.Review();
+        await _app.Review();
         _app.Server.Requests.Clear();
 
-        await _app.Review(_round);
+        await _app.Review();
 
         var sent = Assert.Single(_app.Server.Requests);
         Assert.Equal("json_schema", sent.GetProperty("response_format").GetProperty("type").GetString());
@@ -100,11 +97,11 @@ public sealed class AiConnectionTests : IAsyncDisposable
     public async Task A_server_that_rejects_two_options_without_naming_them_ends_up_getting_neither()
     {
         _app.Server.Validate = request => ProviderRules.Validate("vague errors, no formats", request);
-        await _app.WarmUp(_round);
-        await TakeTurn();
+        await _app.WarmUp();
+        await _app.TakeTurn();
         _app.Server.Requests.Clear();
 
-        await TakeTurn();
+        await _app.TakeTurn();
 
         var sent = Assert.Single(_app.Server.Requests);
         Assert.False(sent.TryGetProperty("reasoning_effort", out _));
@@ -115,10 +112,10 @@ public sealed class AiConnectionTests : IAsyncDisposable
     public async Task A_rejection_that_no_option_fixes_is_forgotten()
     {
         _app.Server.Status = 400;
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
         _app.Server.Status = 200;
 
-        await TakeTurn();
+        await _app.TakeTurn();
 
         Assert.Equal("none", _app.Server.Requests.Last().GetProperty("reasoning_effort").GetString());
         Assert.Null(_app.Status.Problem);
@@ -131,10 +128,10 @@ public sealed class AiConnectionTests : IAsyncDisposable
     public async Task An_isolated_rejection_is_remembered_only_if_it_names_one_option(string message, bool hasFormat)
     {
         _app.Server.Validate = _ => _app.Server.Requests.Count is 1 or 4 ? ProviderRules.Error(400, message) : null;
-        await _app.WarmUp(_round);
-        await TakeTurn();
+        await _app.WarmUp();
+        await _app.TakeTurn();
 
-        await TakeTurn();
+        await _app.TakeTurn();
 
         Assert.Equal(6, _app.Server.Requests.Count);
         Assert.Equal(hasFormat, _app.Server.Requests.Last().TryGetProperty("response_format", out _));
@@ -145,7 +142,7 @@ public sealed class AiConnectionTests : IAsyncDisposable
     {
         _app.Server.Validate = _ => ProviderRules.Error(400, "Invalid request");
 
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
 
         Assert.True(_app.Server.Requests.Last().TryGetProperty("max_completion_tokens", out _));
     }
@@ -156,12 +153,12 @@ public sealed class AiConnectionTests : IAsyncDisposable
         _app.Server.Reply = new object?[]
         {
             new { type = "thinking", thinking = new[] { new { type = "text", text = "Is {it} sharded?" } } },
-            new { type = "text", text = """{"do": "ask", """ },
+            new { type = "text", text = "{" },
             null,
             new { type = "text", text = $$""" "text": "{{Question}}"}""" },
         };
 
-        Assert.Equal(Question, await TakeTurn());
+        Assert.Equal(Question, await _app.TakeTurn());
     }
 
     [Fact]
@@ -169,7 +166,7 @@ public sealed class AiConnectionTests : IAsyncDisposable
     {
         await using var app = new AiApp(reasoningEffort: "low");
 
-        await app.WarmUp(_round);
+        await app.WarmUp();
 
         Assert.Equal("low", app.Server.Requests.First().GetProperty("reasoning_effort").GetString());
     }
@@ -180,7 +177,7 @@ public sealed class AiConnectionTests : IAsyncDisposable
         _app.Server.Reply = "";
         _app.Server.FinishReason = "length";
 
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
 
         Assert.Contains("cut off", _app.Status.Problem, StringComparison.Ordinal);
     }
@@ -193,23 +190,23 @@ public sealed class AiConnectionTests : IAsyncDisposable
 
         _app.Server.Load.SetResult();
 
-        Assert.Equal(Question, await TakeTurn());
+        Assert.Equal(Question, await _app.TakeTurn());
     }
 
     [Fact]
-    public async Task Turns_during_the_warm_up_do_not_trip_the_circuit_breaker()
+    public async Task Turns_that_time_out_during_the_warm_up_do_not_stop_later_ones()
     {
         var received = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _app.Server.Load = new TaskCompletionSource();
         _app.Server.OnRequest = received.SetResult;
-        var warmUp = _app.WarmUp(_round);
+        var warmUp = _app.WarmUp();
         await received.Task;
         await TimeOutTurns(3);
 
         _app.Server.Load.SetResult();
         await warmUp;
 
-        Assert.Equal(Question, await TakeTurn());
+        Assert.Equal(Question, await _app.TakeTurn());
     }
 
     [Theory]
@@ -220,7 +217,7 @@ public sealed class AiConnectionTests : IAsyncDisposable
         _app.Server.OnRequest =
             () => _app.Time.Advance(TimeSpan.FromSeconds(_app.Server.Requests.Count == 1 ? 90 : seconds));
 
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
 
         Assert.Equal(summary, _app.Status.Summary);
         Assert.Equal(isTooSlow, _app.Status.Problem is not null);
@@ -229,10 +226,10 @@ public sealed class AiConnectionTests : IAsyncDisposable
     [Fact]
     public async Task A_round_is_warmed_up_only_once()
     {
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
         _app.Server.Requests.Clear();
 
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
 
         Assert.Empty(_app.Server.Requests);
     }
@@ -242,7 +239,7 @@ public sealed class AiConnectionTests : IAsyncDisposable
     {
         _app.UseUpRequests();
 
-        await _app.WarmUp(_round);
+        await _app.WarmUp();
 
         Assert.Empty(_app.Server.Requests);
     }
@@ -252,15 +249,9 @@ public sealed class AiConnectionTests : IAsyncDisposable
         _app.Server.OnRequest = () => _app.Time.Advance(AiClient.TurnTimeout);
         for (var turn = 0; turn < count; turn++)
         {
-            Assert.NotEqual(Question, await TakeTurn());
+            Assert.Null(await _app.TakeTurn());
         }
 
         _app.Server.OnRequest = null;
-    }
-
-    private Task<string> TakeTurn()
-    {
-        _round.RecordMessage("I'd take a counter, and write it in letters and digits.");
-        return _app.Turn(_round);
     }
 }

@@ -1,52 +1,31 @@
 using System.Text.Json;
-using Interview.Data.Mocks;
 using Interview.Mocks.Rounds;
-using Interview.Mocks.Tests;
+using Interview.Mocks.Tests.Solo;
 using Interview.Mocks.Verdicts;
 using Interview.Web.Interviews.Ai;
 
 namespace Interview.Web.Tests.Interviews.Ai;
 
-/// <summary>A model reviews a round on the URL shortener, in which the candidate has said one thing.</summary>
+/// <summary>A model writes the critique of a solo round on the URL shortener.</summary>
 public sealed class AiReviewTests : IAsyncDisposable
 {
-    private const string Said = "I'd find the row by its \"code\", and tell the counter about it afterward.";
-    private const string Quote = "find the row by its \"code\"";
+    private const string Critique = """{"critique": ["Codes can be guessed."], "opinion": "Mid-level."}""";
 
     private readonly AiApp _app = new();
-    private readonly PlayedRound _round = new();
-    private readonly int _line;
-
-    public AiReviewTests()
-    {
-        _round.RecordMessage(Said);
-        _line = _round.Round.Lines[^1].Number;
-    }
+    private readonly PlayedSolo _round = new();
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
     [Theory]
-    [InlineData("{0}", Quote)]
-    [InlineData("{0}", "I’d  FIND the row by its “code”, and")]
-    [InlineData("<think>I answer {points}.</think>{0}", Quote)]
-    [InlineData("Here is my review:\n```json\n{0}\n```\nGood luck!", Quote)]
-    public async Task A_point_is_met_where_the_candidate_s_line_has_the_quotation(string around, string quote)
+    [InlineData(Critique)]
+    [InlineData("<think>I answer {critique}.</think>" + Critique)]
+    [InlineData($"Here is my review:\n```json\n{Critique}\n```\nGood luck!")]
+    public async Task The_critique_is_read_without_the_words_around_it(string reply)
     {
-        var review = await Review(around.Replace("{0}", Point("p6", quote), StringComparison.Ordinal));
+        var review = await Review(reply);
 
-        var (place, proof) = Assert.Single(review!.Marks);
-        Assert.Equal(("2.0", _line, EvidenceSource.Model), (place, proof.Line, proof.By));
+        Assert.Equal(("Codes can be guessed.", "Mid-level."), (Assert.Single(review!.Critique), review.Opinion));
     }
-
-    [Theory]
-    [InlineData("p6", "find the row by its primary key")]
-    [InlineData("p6", "find the row")]
-    [InlineData("p6", null)]
-    [InlineData("p6", "Design a URL shortener like Bitly")]
-    [InlineData("p16", Quote)]
-    [InlineData("f1", Quote)]
-    public async Task An_entry_is_dropped_where_its_words_or_id_are_not_right(string id, string? quote) =>
-        Assert.Null(await Review(Point(id, quote)));
 
     [Theory]
     [InlineData("")]
@@ -58,29 +37,12 @@ public sealed class AiReviewTests : IAsyncDisposable
     public async Task An_answer_that_cannot_be_read_is_no_review(string says) => Assert.Null(await Review(says));
 
     [Fact]
-    public async Task One_quotation_earns_one_point_and_flags_and_dives_take_one_too()
+    public async Task The_model_gets_the_first_answer_of_a_talkative_round_and_the_arrows_but_no_private_notes()
     {
-        var review = await Review(JsonSerializer.Serialize(new
-        {
-            points = new[] { Entry("p6", Quote), Entry("p7", Quote) },
-            flags = new[] { Entry("f4", "tell the counter about it"), Entry("f1", "a 301 is always right") },
-            dives = new[] { Entry("d1", Quote), Entry("d2", "I weighed all of it") },
-        }));
-
-        Assert.Equal(["2.0", "flag-3"], review!.Marks.Keys.Order(StringComparer.Ordinal));
-        var pick = Assert.Single(review.Dives);
-        Assert.Equal((0, 1, Quote), (pick.Dive, pick.Level, pick.Proof!.Quote));
-
-        object Entry(string id, string quote) => new { id, quote, level = "senior" };
-    }
-
-    [Fact]
-    public async Task The_model_gets_the_first_line_of_a_talkative_round_and_the_arrows_but_no_private_notes()
-    {
-        Enumerable.Range(0, 10).ToList()
-            .ForEach(_ => _round.RecordMessage(new string('x', MockSessions.MaxMessageLength)));
-        _round.Draw("API → Redis: GET code");
-        _round.Write(MockDocument.Private, "Forgot the hot keys.");
+        _round.SkipTo("dive-1").Answer("I'd tell the counter about it.");
+        _round.Answer(new string('x', 10_000));
+        _round.Stored.Draw("API → Redis: GET code");
+        _round.Stored.Write(MockDocument.Private, "Forgot the hot keys.");
 
         await Review("");
 
@@ -95,7 +57,7 @@ public sealed class AiReviewTests : IAsyncDisposable
     {
         _app.UseUpRequests();
 
-        Assert.NotNull(await Review(Point("p6", Quote)));
+        Assert.NotNull(await Review(Critique));
     }
 
     [Fact]
@@ -103,10 +65,10 @@ public sealed class AiReviewTests : IAsyncDisposable
     {
         for (var review = 0; review < AiReviewer.MaxPerVisitor; review++)
         {
-            Assert.NotNull(await Review(Point("p6", Quote)));
+            Assert.NotNull(await Review(Critique));
         }
 
-        Assert.Null(await Review(Point("p6", Quote)));
+        Assert.Null(await Review(Critique));
     }
 
     [Fact]
@@ -114,7 +76,7 @@ public sealed class AiReviewTests : IAsyncDisposable
     {
         _app.Server.Validate = request => ProviderRules.Validate("no schemas", request);
 
-        Assert.NotNull(await Review(Point("p6", Quote)));
+        Assert.NotNull(await Review(Critique));
     }
 
     private Task<ModelReview?> Review(string says)
@@ -122,7 +84,4 @@ public sealed class AiReviewTests : IAsyncDisposable
         _app.Server.Reply = says;
         return _app.Review(_round);
     }
-
-    private static string Point(string id, string? quote) =>
-        JsonSerializer.Serialize(new { points = new[] { new { id, quote } } });
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using Interview.Web.Interviews.Ai;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Solo;
 using Interview.Web.Tests.Site.Operating;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,7 +12,7 @@ namespace Interview.Web.Tests.Interviews.Ai;
 public sealed class AiStatusPageTests(App plainApp)
 {
     private const string StartPage = "/mock/url-shortener";
-    private const string Decision = """{"do": "wait"}""";
+    private const string FollowUp = """{"text": "Why?"}""";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -27,10 +28,10 @@ public sealed class AiStatusPageTests(App plainApp)
     }
 
     [Theory]
-    [InlineData(200, Decision, 16_000, "answered in")]
-    [InlineData(200, Decision, 4096, "context too small")]
+    [InlineData(200, FollowUp, 16_000, "answered in")]
+    [InlineData(200, FollowUp, 4096, "context too small")]
     [InlineData(200, "{}", 16_000, "replies are unusable")]
-    [InlineData(401, Decision, 16_000, "Check Interviewer:Key")]
+    [InlineData(401, FollowUp, 16_000, "Check Interviewer:Key")]
     public async Task The_app_serves_pages_during_the_load_and_then_shows_the_result(
         int status, string reply, int contextTokens, string expected)
     {
@@ -49,20 +50,20 @@ public sealed class AiStatusPageTests(App plainApp)
     }
 
     [Fact]
-    public async Task A_new_round_warms_up_the_model_before_the_candidate_speaks()
+    public async Task The_first_deep_dive_warms_up_the_model_before_the_candidate_speaks()
     {
         await using var server = new ChatServer();
         await using var app = CreateApp(server);
         using var browser = app.CreateClient();
         await app.Services.GetRequiredService<AiWarmUpService>().ExecuteTask!;
+        server.Requests.Clear();
         var received = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         server.OnRequest = received.SetResult;
 
-        using var started = await browser.Submit(StartPage, "form.mock-setup");
-        using var polled = await browser.Submit(started.Headers.Location!.ToString(), "form.turn");
+        await browser.SkipTo(await browser.StartSolo(), "dive-1");
 
         await received.Task.WaitAsync(TimeSpan.FromMinutes(1), Cancel);
-        Assert.Contains("URL shortener", server.Request, StringComparison.Ordinal);
+        Assert.Single(server.Requests);
     }
 
     private static OperatedApp CreateApp(ChatServer server) => new()

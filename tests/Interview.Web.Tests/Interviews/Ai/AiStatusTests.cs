@@ -1,26 +1,22 @@
-using Interview.Mocks.Tests;
-
 namespace Interview.Web.Tests.Interviews.Ai;
 
 public sealed class AiStatusTests : IAsyncDisposable
 {
-    private const string Decision = """{"do": "wait"}""";
+    private const string FollowUp = """{"text": "Why a counter?"}""";
 
-    private static readonly string LongMessage = string.Concat(Enumerable.Repeat("Then it goes to a queue. ", 100));
+    private static readonly string LongMessage = string.Concat(Enumerable.Repeat("Then it goes to a queue. ", 380));
 
     private readonly AiApp _app = new();
-    private readonly PlayedRound _round = new();
 
     public AiStatusTests()
     {
-        _round.Skip(2);
-        _app.Server.Reply = Decision;
+        _app.Server.Reply = FollowUp;
     }
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
     [Theory]
-    [InlineData(2050, "context too small")]
+    [InlineData(1025, "context too small")]
     [InlineData(null, "answered in 0 ms")]
     [InlineData(0, "answered in 0 ms")]
     [InlineData(10, "answered in 0 ms")]
@@ -28,7 +24,7 @@ public sealed class AiStatusTests : IAsyncDisposable
     {
         _app.Server.CountTokens = _ => tokens;
 
-        await _app.WarmUp(_round);
+        await _app.TakeTurn(LongMessage);
 
         Assert.Equal(summary, _app.Status.Summary);
     }
@@ -36,16 +32,15 @@ public sealed class AiStatusTests : IAsyncDisposable
     [Fact]
     public async Task A_truncated_turn_is_reported_until_a_prompt_that_long_fits()
     {
-        _app.Server.CountTokens = prompt => prompt.Length / 4 > 4096 ? 2050 : prompt.Length / 4;
-        _round.RecordMessage(LongMessage);
-        await TakeTurn(LongMessage);
+        _app.Server.CountTokens = prompt => prompt.Length / 4 > 2048 ? 1025 : prompt.Length / 4;
+        await _app.TakeTurn(LongMessage);
         Assert.Contains("only part of the prompt", _app.Status.Problem, StringComparison.Ordinal);
 
-        await _app.WarmUp(new PlayedRound());
+        await _app.WarmUp();
         Assert.Contains("Longer conversations", _app.Status.Problem, StringComparison.Ordinal);
 
         _app.Server.CountTokens = prompt => prompt.Length / 4;
-        await TakeTurn(LongMessage);
+        await _app.TakeTurn(LongMessage);
         Assert.Null(_app.Status.Problem);
     }
 
@@ -62,7 +57,7 @@ public sealed class AiStatusTests : IAsyncDisposable
 
         for (var turn = 0; turn < 5; turn++)
         {
-            await TakeTurn(LongMessage);
+            await _app.TakeTurn(LongMessage.Insert(8000, $"{turn}"));
             Assert.Null(_app.Status.Problem);
         }
 
@@ -76,37 +71,30 @@ public sealed class AiStatusTests : IAsyncDisposable
     public async Task A_malformed_reply_is_reported_until_a_turn_succeeds(object? reply)
     {
         _app.Server.Reply = reply;
-        await TakeTurn();
-        await _app.Review(_round);
+        await _app.TakeTurn();
+        await _app.Review();
         Assert.Contains("requested format", _app.Status.Problem, StringComparison.Ordinal);
 
-        _app.Server.Reply = Decision;
-        await TakeTurn();
+        _app.Server.Reply = FollowUp;
+        await _app.TakeTurn();
         Assert.Null(_app.Status.Problem);
     }
 
     [Fact]
     public async Task Three_rejected_lines_in_a_row_are_reported_until_one_is_accepted()
     {
-        _app.Server.Reply = """{"do": "ask", "text": "Great answer. Why a counter?"}""";
+        _app.Server.Reply = """{"text": "Great answer. Why a counter?"}""";
         for (var turn = 0; turn < 3; turn++)
         {
             Assert.Null(_app.Status.Problem);
-            await TakeTurn();
+            await _app.TakeTurn();
         }
 
-        _app.Server.Reply = Decision;
-        await _app.WarmUp(_round);
+        _app.Server.Reply = FollowUp;
+        await _app.WarmUp();
         Assert.Contains("last 3 replies", _app.Status.Problem, StringComparison.Ordinal);
 
-        _round.AdvanceTo(TimeSpan.FromMinutes(7));
-        await TakeTurn();
+        await _app.TakeTurn();
         Assert.Null(_app.Status.Problem);
-    }
-
-    private Task<string> TakeTurn(string message = "I'd take a counter, and write it in letters and digits.")
-    {
-        _round.RecordMessage(message);
-        return _app.Turn(_round);
     }
 }

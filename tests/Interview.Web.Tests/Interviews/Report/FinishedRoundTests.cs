@@ -5,6 +5,7 @@ using Interview.Web.Shared.Content;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
+using Interview.Web.Tests.Interviews.Solo;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -19,8 +20,12 @@ public sealed class FinishedRoundTests : IAsyncDisposable
     private const string GoodNotes = "Waiting for all three replicas is slow.";
 
     private const string Script = """
-        points:
-          - { point: Weighs speed., heard: [slow], open: you ignored speed, read: replication/quorum }
+        curveballs:
+          - curveball: One replica confirms, and one answers.
+            fixes:
+              - { fix: Use majorities, outcome: holds, why: They overlap. }
+              - { fix: Add replicas, outcome: fails, why: They needn't overlap. }
+              - { fix: Retry, outcome: fails, why: It can miss again. }
         """;
 
     private readonly EditableApp _app = new();
@@ -39,31 +44,45 @@ public sealed class FinishedRoundTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Notes_saved_after_the_end_are_labeled_and_earn_no_point()
+    public async Task Notes_saved_after_the_end_are_labeled()
     {
         var room = await FinishAlone("I have no idea at all.");
         _app.Pass(TimeSpan.FromMinutes(1));
 
         await Post($"{room}/papers/Notes", ("text", GoodNotes));
-        await Post($"{room}/review", ("act", "claim"), ("about", "2.0"), ("value", GoodNotes));
 
         var report = await _browser.Page($"{room}/report");
-        Assert.Contains("0 of 1 points", Text(report), StringComparison.Ordinal);
         Assert.Equal("I have no idea at all.", report.QuerySelector("section.paper .notes")!.TextContent.Trim());
         Assert.Contains(GoodNotes, LateText(report), StringComparison.Ordinal);
-        Assert.Empty((await _browser.Page(room)).QuerySelectorAll("form[data-paper]"));
+        Assert.Empty((await _browser.Page($"{room}?step=fix-1")).QuerySelectorAll("main textarea"));
     }
 
     [Fact]
-    public async Task Editing_a_script_does_not_change_a_finished_review()
+    public async Task Editing_a_script_does_not_change_a_finished_round()
     {
         var room = await FinishAlone(GoodNotes);
 
-        Edit(ScriptFile, Script.Replace("heard: [slow]", "model: It adds latency.", StringComparison.Ordinal));
+        Edit(ScriptFile, Script.Replace("They overlap.", "It adds latency.", StringComparison.Ordinal));
 
-        Assert.Contains("1 of 1 points", await Report(room), StringComparison.Ordinal);
-        Assert.DoesNotContain("It adds latency.", Text(await _browser.Page($"{room}/report?claim=2.0")));
-        Assert.Contains("It adds latency.", Text(await _browser.Page($"{await FinishAlone(GoodNotes)}/report?claim=")));
+        Assert.Contains("1 of 1", await Report(room), StringComparison.Ordinal);
+        Assert.DoesNotContain("It adds latency.", Text(await _browser.Page($"{room}?step=fix-1")));
+        Assert.Contains("It adds latency.", Text(await _browser.Page($"{await FinishAlone(GoodNotes)}?step=fix-1")));
+    }
+
+    [Theory]
+    [InlineData("`quorum` `fact: overlap=0`", 1)]
+    [InlineData("", 0)]
+    public async Task A_teams_drill_without_a_script_is_answered_in_words_and_not_scored(string run, int widgets)
+    {
+        Edit("mocks/own.md", Samples.Mock.Replace("`quorum` `fact: overlap=0`", run, StringComparison.Ordinal));
+        var room = await _browser.StartSolo("own");
+        await _browser.SkipTo(room, "opendrill-1");
+
+        var page = await _browser.Step(room, "answer", ("text", "The read is stale."));
+
+        Assert.Contains("The read can miss the write.", Text(page), StringComparison.Ordinal);
+        Assert.Equal(widgets, page.QuerySelectorAll("scenario-widget").Length);
+        Assert.Equal("Done", (await _browser.Step(room, "next")).Read("h1"));
     }
 
     [Fact]
@@ -92,16 +111,16 @@ public sealed class FinishedRoundTests : IAsyncDisposable
         File.Delete(Path.Combine(_app.Folder.Path, ScriptFile));
         Edit("mocks/renamed.md", Samples.Mock);
 
-        Assert.Contains("1 of 1 points", await Report(room), StringComparison.Ordinal);
-        Assert.Contains(GoodNotes, Text(await _browser.Page(room)), StringComparison.Ordinal);
+        Assert.Contains("1 of 1", await Report(room), StringComparison.Ordinal);
+        Assert.Contains("They overlap.", Text(await _browser.Page($"{room}?step=fix-1")), StringComparison.Ordinal);
         Assert.NotNull((await _browser.Page("/mock")).QuerySelector($"a[href='{room}/report']"));
         Assert.Empty((await _browser.Page($"{room}/report")).QuerySelectorAll($"a[href*='{Rehearsal.Slug}']"));
     }
 
     [Fact]
-    public async Task Another_tab_learns_of_the_end_when_it_polls()
+    public async Task A_page_of_an_earlier_release_is_sent_to_its_room_when_it_polls()
     {
-        var room = await FinishAlone(GoodNotes);
+        var room = await _app.StartConversation(_browser);
 
         using var response = await _browser.Send($"{room}/turn");
 
@@ -111,14 +130,15 @@ public sealed class FinishedRoundTests : IAsyncDisposable
     [Fact]
     public async Task A_round_of_an_earlier_release_gets_its_snapshot_at_startup()
     {
-        var room = await FinishAlone(GoodNotes);
+        var room = await _app.StartConversation(_browser);
+        await Post($"{room}/act", ("act", "end"));
         await _app.Query("UPDATE mock_sessions SET content_hash = NULL");
 
         await _app.Services.GetServices<IHostedService>().OfType<SnapshotBackfillService>().Single()
             .StartAsync(TestContext.Current.CancellationToken);
-        Edit(ScriptFile, "{}");
+        Edit(MockFile, Samples.Mock.Replace("Weighs speed.", "Weighs cost.", StringComparison.Ordinal));
 
-        Assert.Contains("1 of 1 points", await Report(room), StringComparison.Ordinal);
+        Assert.Contains("Weighs speed.", await Report(room), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -151,9 +171,9 @@ public sealed class FinishedRoundTests : IAsyncDisposable
     {
         var room = await _browser.StartMock();
         await Post($"{room}/papers/Notes", ("text", notes));
-        await Post($"{room}/act", ("act", "stage"), ("stage", "2"));
-        await Post($"{room}/act", ("act", "end"));
-        await Post($"{room}/review", ("act", "claim"), ("about", "2.0"), ("value", notes == GoodNotes ? notes : ""));
+        await _browser.SkipTo(room, "fix-1");
+        await _browser.Choose(room, "Use majorities");
+        await _browser.Step(room, "next");
         return room;
     }
 

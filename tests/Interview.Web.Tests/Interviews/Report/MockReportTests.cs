@@ -4,6 +4,7 @@ using Interview.Data.Mocks;
 using Interview.Mocks.Rounds;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Room;
 using Interview.Web.Tests.Library;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -92,7 +93,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         await stranger.Page(report, HttpStatusCode.NotFound);
 
         var own = await Start("", stranger);
-        var token = (await stranger.Page(Address(own))).QuerySelector("[name=__RequestVerificationToken]")!;
+        var token = (await stranger.Page($"/mock/sessions/{own}")).QuerySelector("[name=__RequestVerificationToken]")!;
         foreach (var form in new[] { "mark", "share", "delete" })
         {
             using var refused = await stranger.Post(
@@ -128,7 +129,9 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     [Fact]
     public async Task A_candidate_deletes_an_interview()
     {
-        var report = Address(await Start(""));
+        var id = await Start("");
+        var report = Address(id);
+        using var ended = await _candidate.Submit($"/mock/sessions/{id}", "form.question", ("act", "end"));
 
         using var answer = await _candidate.Submit(report, "form[action$='/delete']");
 
@@ -198,7 +201,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     /// <summary>Creates a solo interview with a grade stored by an earlier release.</summary>
     private async Task<Guid> Marked()
     {
-        var id = await Start("");
+        var id = StoredRounds.GetId(await app.StartConversation(_candidate, "lost-read"));
         await app.Query(
             """
             INSERT INTO mock_events (session_id, number, at, "by", kind, text)

@@ -16,6 +16,7 @@ public sealed class AccessTests(App app)
 
     [Theory]
     [InlineData("")]
+    [InlineData("?step=clarify-1")]
     [InlineData("/report")]
     [InlineData("/changes")]
     [InlineData("/papers/Notes/versions")]
@@ -31,6 +32,8 @@ public sealed class AccessTests(App app)
 
     [Theory]
     [InlineData("/act")]
+    [InlineData("/step")]
+    [InlineData("/review")]
     [InlineData("/papers/Notes")]
     [InlineData("/swap")]
     public async Task A_stranger_changes_nothing_of_an_interview(string part)
@@ -43,11 +46,13 @@ public sealed class AccessTests(App app)
         Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
         var page = await _owner.Page(room);
         Assert.NotNull(page.QuerySelector("[aria-current=step]"));
-        Assert.Empty(page.QuerySelector("#Notes")!.TextContent);
+        Assert.Empty(page.QuerySelector("#notes textarea")!.TextContent);
     }
 
     [Theory]
     [InlineData("/act")]
+    [InlineData("/step")]
+    [InlineData("/review")]
     [InlineData("/papers/Notes")]
     [InlineData("/papers/Notes/versions")]
     [InlineData("/speech")]
@@ -69,6 +74,18 @@ public sealed class AccessTests(App app)
         using var refused = await _other.Post($"{link}/join", ("join", "on"));
 
         Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+    }
+
+    [Fact]
+    public async Task Steps_and_a_partners_room_take_none_of_each_others_commands()
+    {
+        var room = await _owner.StartWith(_other);
+
+        using var step = await _owner.Send($"{room}/step", ("act", "end"));
+        using var act = await _owner.Send($"{await _owner.StartMock()}/act", ("act", "end"));
+
+        Assert.Equal((HttpStatusCode.NotFound, HttpStatusCode.Conflict), (step.StatusCode, act.StatusCode));
+        Assert.NotNull((await _owner.Act(room, "continue")).QuerySelector("mock-room"));
     }
 
     [Fact]

@@ -12,6 +12,8 @@ namespace Interview.Web.Tests.Interviews.Room;
 public sealed class ClaimTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
+    private readonly HttpClient _partner = app.CreateClient();
+    private string? _room;
 
     private QuestionBank Bank => app.Services.GetRequiredService<QuestionBank>();
 
@@ -43,7 +45,8 @@ public sealed class ClaimTests(App app)
     private async Task<IElement> Answer(Claim claim, Settings design)
     {
         var stated = claim.Claimed.Select(parameter => (parameter.Name, design.Text(parameter.Name)));
-        var page = await _browser.Act(await _browser.StartMock(), "claim", [("claim", claim.Id), .. stated]);
+        _room ??= await _browser.StartWith(_partner);
+        var page = await _browser.Act(_room, "claim", [("claim", claim.Id), .. stated]);
         return page.QuerySelector("#lines > li:last-child")!;
     }
 }

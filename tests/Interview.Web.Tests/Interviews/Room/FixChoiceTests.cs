@@ -12,11 +12,15 @@ public sealed class FixChoiceTests(App app)
     private const string Wrong = "Guard the read and the write with a mutex in each gateway";
 
     private readonly HttpClient _browser = app.CreateClient();
+    private readonly HttpClient _partner = app.CreateClient();
 
     [Fact]
-    public async Task No_fix_is_shown_or_accepted_before_the_typed_answer()
+    public async Task No_fix_is_shown_or_accepted_before_the_run()
     {
-        var page = await Choose(await ShowRun(), Right);
+        var room = await _browser.StartWith(_partner);
+        await _partner.Act(room, "ask", ("place", LostUpdate));
+
+        var page = await Choose(room, Right);
 
         Assert.Null(page.QuerySelector("#options, .exchange"));
         Assert.DoesNotMatch("(?i)INCR\\b|compare-and-set", page.QuerySelector("#lines")!.TextContent);
@@ -41,16 +45,12 @@ public sealed class FixChoiceTests(App app)
     [Fact]
     public async Task With_a_partner_the_options_come_with_the_run()
     {
-        var room = await _browser.StartMock(("partner", "candidate"));
-        using var partner = app.CreateClient();
-        using var joined = await partner.Submit(await _browser.Invitation(room), "main form");
-        await partner.Act(room, "start");
-        await partner.Act(room, "answer", ("place", LostUpdate));
+        var room = await ShowRun();
         Assert.NotNull((await _browser.Page(room)).QuerySelector("#fixes #options"));
 
         await Choose(room, Wrong);
 
-        Assert.Contains("doesn't fix it", (await partner.Page(room)).LastLine(), StringComparison.Ordinal);
+        Assert.Contains("doesn't fix it", (await _partner.Page(room)).LastLine(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -66,9 +66,8 @@ public sealed class FixChoiceTests(App app)
 
     private async Task<string> ShowRun()
     {
-        var room = await _browser.StartMock();
-        await _browser.Act(room, "answer", ("place", LostUpdate));
-        await Choose(room, "I don't know");
+        var room = await _browser.StartWith(_partner);
+        await _partner.Act(room, "answer", ("place", LostUpdate));
         return room;
     }
 
@@ -76,5 +75,5 @@ public sealed class FixChoiceTests(App app)
         _browser.Act(room, "option", ("place", LostUpdate), ("option", option));
 
     private async Task<string?> ReadReportedFix(string room) =>
-        (await _browser.Page($"{room}/report")).QuerySelector("#what-if .fix")?.TextContent;
+        (await _partner.Page($"{room}/report")).QuerySelector("#what-if .fix")?.TextContent;
 }

@@ -9,12 +9,13 @@ namespace Interview.Web.Tests.Interviews.Room;
 public sealed class InputTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
+    private readonly HttpClient _partner = app.CreateClient();
 
     [Fact]
     public async Task What_is_typed_stays_text()
     {
         const string Words = "<b>Why</b> & \"how\"?";
-        var room = await _browser.StartMock();
+        var room = await _browser.StartWith(_partner);
 
         await _browser.Act(room, "say", ("text", Words));
         using var written = await _browser.Send($"{room}/papers/Notes", ("text", Words), ("number", "0"));
@@ -30,7 +31,7 @@ public sealed class InputTests(App app)
     [InlineData(MockSessions.MaxMessageLength + 1, HttpStatusCode.Conflict)]
     public async Task What_is_said_has_a_limit(int length, HttpStatusCode status)
     {
-        var room = await _browser.StartMock();
+        var room = await _browser.StartWith(_partner);
 
         using var answer = await _browser.Send($"{room}/act", ("act", "say"), ("text", new string('x', length)));
 
@@ -42,7 +43,7 @@ public sealed class InputTests(App app)
     [InlineData("resume", "That isn't possible at this point in the interview.")]
     public async Task A_refused_command_says_why(string act, string message)
     {
-        var room = await _browser.StartMock();
+        var room = await _browser.StartWith(_partner);
         var text = new string('x', MockSessions.MaxMessageLength + 1);
 
         using var answer = await _browser.Send($"{room}/act", ("act", act), ("text", text));
@@ -54,7 +55,7 @@ public sealed class InputTests(App app)
     [Fact]
     public async Task Without_scripts_a_message_that_is_too_long_is_given_back()
     {
-        var room = await _browser.StartMock();
+        var room = await _browser.StartWith(_partner);
         var text = new string('x', MockSessions.MaxMessageLength + 1);
         _browser.DefaultRequestHeaders.Add("Sec-Fetch-Mode", "navigate");
 
@@ -66,8 +67,8 @@ public sealed class InputTests(App app)
     [Fact]
     public async Task A_prediction_can_be_as_long_as_anything_that_is_said()
     {
-        var room = await _browser.StartMock();
-        await _browser.Act(room, "stage", ("stage", "4")); // begins with a curveball
+        var room = await _browser.StartWith(_partner);
+        await _partner.Act(room, "ask", ("place", "4.0"));
         var words = new string('x', MockSessions.MaxMessageLength);
 
         var page = await _browser.Act(room, "say", ("text", words));
@@ -80,7 +81,7 @@ public sealed class InputTests(App app)
     [InlineData(MockDocuments.MaxLength + 1, HttpStatusCode.RequestEntityTooLarge)]
     public async Task A_paper_has_a_limit(int length, HttpStatusCode status)
     {
-        var room = await _browser.StartMock();
+        var room = await _browser.StartWith(_partner);
 
         using var answer = await _browser.Send(
             $"{room}/papers/Notes", ("text", new string('x', length)), ("number", "0"));
@@ -94,7 +95,7 @@ public sealed class InputTests(App app)
     [InlineData("7")]
     public async Task A_candidate_writes_on_no_other_paper(string paper)
     {
-        var room = await _browser.StartMock();
+        var room = await _browser.StartWith(_partner);
 
         using var answer = await _browser.Send($"{room}/papers/{paper}", ("text", "Mine"), ("number", "0"));
 
@@ -114,12 +115,13 @@ public sealed class InputTests(App app)
     [InlineData("repair", "place", "3.0")]
     public async Task What_no_button_sends_does_nothing(string act, string name, string value)
     {
-        var room = await _browser.StartMock();
+        var room = await _browser.StartWith(_partner);
         var before = (await _browser.Page(room)).QuerySelector("#lines")!.TextContent;
 
         using var answer = await _browser.Send($"{room}/act", ("act", act), (name, value));
+        using var partners = await _partner.Send($"{room}/act", ("act", act), (name, value));
 
-        Assert.Equal(HttpStatusCode.Conflict, answer.StatusCode);
+        Assert.All([answer, partners], refused => Assert.Equal(HttpStatusCode.Conflict, refused.StatusCode));
         Assert.Equal(before, (await _browser.Page(room)).QuerySelector("#lines")!.TextContent);
     }
 }

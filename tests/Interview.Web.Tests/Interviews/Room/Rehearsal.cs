@@ -19,6 +19,16 @@ internal static class Rehearsal
         return answer.Target()!;
     }
 
+    /// <summary>Starts an interview in which a partner asks the questions, and returns its URL.</summary>
+    public static async Task<string> StartWith(
+        this HttpClient candidate, HttpClient partner, params (string Name, string Value)[] fields)
+    {
+        var room = await candidate.StartMock([("partner", "candidate"), .. fields]);
+        using var joined = await partner.Submit(await candidate.Invitation(room), "main form");
+        await partner.Act(room, "start");
+        return room;
+    }
+
     /// <summary>Posts a form with a valid antiforgery token to any URL.</summary>
     public static async Task<HttpResponseMessage> Send(
         this HttpClient browser, string address, params (string Name, string Value)[] fields)

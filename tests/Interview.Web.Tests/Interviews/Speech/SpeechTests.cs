@@ -1,8 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
+using Interview.Mocks.Tests;
 using Interview.Web.Interviews.Speech;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
+using Interview.Web.Tests.Interviews.Solo;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 
@@ -22,10 +24,10 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task The_room_says_where_the_voice_goes_and_the_endpoint_turns_it_into_text()
+    public async Task A_deep_dive_says_where_the_voice_goes_and_the_endpoint_turns_it_into_text()
     {
         var room = await _browser.StartMock();
-        var page = await _browser.Page(room);
+        var page = await _browser.SkipTo(room, "dive-1");
 
         using var answer = await Say(page.QuerySelector("room-speech")!.GetAttribute("hears")!, Wav(seconds: 1));
 
@@ -74,11 +76,8 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
     [Fact]
     public async Task The_interviewer_s_lines_of_one_s_own_round_are_spoken_and_no_others()
     {
-        var room = await _browser.StartMock();
-        await _browser.Act(room, "say", ("text", "May a client send all 100 at once?"));
-        await _browser.Act(room, "stage", ("stage", "4"));
-        await _browser.Act(room, "answer", ("place", "4.0"));
-        var page = await _browser.Act(room, "option", ("place", "4.0"), ("option", "200"));
+        var room = await _app.Restore(_browser, StoredRound.UnderWay);
+        var page = await _browser.Act(room, "answer", ("place", "4.0"));
         var lines = page.QuerySelectorAll("#lines > li").ToLookup(line => line.Matches(".mine"));
         Assert.NotNull(page.QuerySelector("#lines scenario-widget"));
 
@@ -90,10 +89,10 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
         }
 
         Assert.StartsWith("mouth as alloy: ", spoken, StringComparison.Ordinal);
-        Assert.Contains("minutes. Limit each API key to 100 requests", spoken, StringComparison.Ordinal);
-        Assert.Contains("Ten at once is enough.", spoken, StringComparison.Ordinal);
+        Assert.Contains("minutes. Design a URL shortener", spoken, StringComparison.Ordinal);
+        Assert.Contains("Links don't expire", spoken, StringComparison.Ordinal);
         Assert.DoesNotContain(page.QuerySelector(".widget-sentence")!.TextContent, spoken, StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(room, lines[true].Single().Id!["line-".Length..])));
+        Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(room, lines[true].First().Id!["line-".Length..])));
         Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(room, "999")));
         Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(await _app.CreateClient().StartMock(), "1")));
     }
@@ -103,7 +102,7 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
     [InlineData(StatusCodes.Status200OK)]
     public async Task After_an_error_or_an_empty_answer_the_round_goes_on_in_writing(int status)
     {
-        var room = await _browser.StartMock();
+        var room = await _app.StartConversation(_browser);
         _app.Audio.Fault = Results.StatusCode(status);
 
         Assert.Equal(HttpStatusCode.BadGateway, await Status(Say($"{room}/transcription", Wav(seconds: 1))));

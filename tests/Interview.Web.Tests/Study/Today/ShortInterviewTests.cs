@@ -7,6 +7,7 @@ using Interview.Data.Mocks;
 using Interview.Data.Sessions;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
 using Interview.Practice.Coaching;
 using Interview.Questions;
 using Interview.Web.Study.Speaking;
@@ -212,10 +213,8 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
         var id = await Get<MockSessions>().Create(user, seen.Mock, InterviewLevel.Senior, 45, partner: null, Cancel);
 
         var round = Round.Of(Bank, (await Get<MockSessions>().Find(user, id, Cancel))!)!;
-        var remark = Assert.Single(RoundHistory.Announce(round, Get<CurveballPicker>().Find(seen)!.Index));
-        Assert.Contains("You've seen the next one.", remark.Text, StringComparison.Ordinal);
-        var announced = round.Session.Events.Add(new MockEvent(99, App.Now, remark.By, remark.Kind, remark.Text));
-        Assert.False(RoundHistory.IsRepeated(Round.Of(Bank, round.Session with { Events = announced })!));
+        var repeats = SoloPlan.Create(round, SoloMode.Drills).Steps.Where(step => step.TimesSeen > 0);
+        Assert.Equal([Get<CurveballPicker>().Find(seen)!.Index], repeats.Select(step => step.Index).Distinct());
     }
 
     [Fact]

@@ -1,8 +1,6 @@
 using System.Globalization;
 using Interview.Data.Code;
-using Interview.Data.Mocks;
 using Interview.Data.Sessions;
-using Interview.Mocks.Rounds;
 using Interview.Practice;
 using Interview.Questions;
 using Interview.Questions.Kinds;
@@ -115,9 +113,6 @@ internal sealed class Student(IServiceProvider services, Guid user)
         "pass",
         Interview.Judge.Verdict.Holds,
         Cancel);
-
-    public Task EndMock(string address) => services.GetRequiredService<MockSessions>().Add(
-        user, IdOf(address), _ => [new(MockRole.Candidate, MockEventKind.Ended)], Cancel);
 
     private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);
 

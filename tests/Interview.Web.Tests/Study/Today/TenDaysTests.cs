@@ -1,4 +1,5 @@
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Solo;
 
 namespace Interview.Web.Tests.Study.Today;
 
@@ -72,8 +73,7 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
                 await _student.TakeExam(await Send(url, "form.ways"), _examMistakes);
                 return (await Home()).QuerySelector(".end") is not null ? "/" : await Open();
             case ["mock", "sessions", _]:
-                await _student.EndMock(path);
-                await Send($"{path}/report", "#next form", ("value", "on"));
+                await Browser.Step(await Browser.SkipTo(path, "estimate-1"), "end", ("text", "0"));
                 return await Next($"{path}/report");
             case ["speak", "guide", ..]:
                 await Browser.CompleteInterview(url, Hosting.App.WholeBank.Value, _student.Knows);

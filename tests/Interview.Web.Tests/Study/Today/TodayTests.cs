@@ -1,8 +1,10 @@
 using Interview.Data.Plans;
+using Interview.Mocks.Designs;
 using Interview.Practice.Planning;
 using Interview.Questions;
 using Interview.Web.Study.Today;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Solo;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Today;
@@ -87,16 +89,20 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
 
         Assert.Contains("done: Design a news feed", await List());
         App.Pass(1);
+        await Browser.Step(await Browser.StartSolo("chat", "drills"), "end");
+        Assert.Contains("now: Mock interview: a chat app", await List()); // drills alone don't complete it
         var room = await Open();
-        await student.EndMock(room);
-        Assert.Equal($"{room}/report", await Open());
-        await Send($"{room}/report", "#next form", ("value", "on"));
+        await Browser.SkipTo(room, "design-1");
+        await Browser.Draw(room, "Client -> Server -> Database");
+        await Browser.Step(room, "answer", (DrawingFields.Prefix + DrawingFields.Answer, "conversation"));
+        Assert.Equal(room, await Open());
+        await Browser.Step(room, "end");
 
         Assert.Contains("done: Mock interview: a chat app", await List());
         App.Pass(1);
-        Assert.Contains("now: Sizing: a chat app", await List());
-        await Say(await Open("StillOpen:mocks/chat-sizing"));
-        Assert.Contains("done: Sizing: a chat app", await List());
+        Assert.Contains("now: High-level design: a chat app", await List());
+        await Say(await Open("StillOpen:mocks/chat-high-level-design"));
+        Assert.Contains("done: High-level design: a chat app", await List());
     }
 
     [Fact]
@@ -273,7 +279,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
 
         Assert.Equal(await Open("Code"), exercise.GetAttribute("href"));
         Assert.Equal(
-            "ReadDesign", (await Browser.Page("/mock")).QuerySelector(".mock-next button")!.GetAttribute("value"));
+            "ReadDesign", (await Browser.Page("/mock")).QuerySelector("button[name=item]")!.GetAttribute("value"));
     }
 
     [Fact]

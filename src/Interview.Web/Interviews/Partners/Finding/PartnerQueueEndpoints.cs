@@ -5,6 +5,7 @@ using Interview.Practice.Partners;
 using Interview.Questions;
 using Interview.Web.Interviews.Partners.Meeting;
 using Interview.Web.Interviews.Room;
+using Interview.Web.Interviews.Solo;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;
 
@@ -126,7 +127,7 @@ internal static class PartnerQueueEndpoints
             return TypedResults.NotFound();
         }
 
-        var round = await sessions.StartSolo(user, mock.Slug, profile.Level, mock.Minutes);
+        var round = await sessions.StartSolo(bank, user, mock.Slug, profile.Level, mock.Minutes);
         return TypedResults.LocalRedirect($"{RoomEndpoints.GetUrl(round)}?line=yes");
     }
 }

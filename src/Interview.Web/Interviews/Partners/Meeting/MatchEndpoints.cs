@@ -3,6 +3,7 @@ using Interview.Data.Partners;
 using Interview.Questions;
 using Interview.Web.Interviews.Partners.Finding;
 using Interview.Web.Interviews.Room;
+using Interview.Web.Interviews.Solo;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;
@@ -118,6 +119,7 @@ internal static class MatchEndpoints
         Matches matches,
         MatchRooms rooms,
         MockSessions sessions,
+        QuestionBank bank,
         HttpContext context)
     {
         if (context.User.GetVisitorId() is not { } user)
@@ -138,14 +140,15 @@ internal static class MatchEndpoints
         var url = value switch
         {
             "now" => PartnerQueueEndpoints.Url,
-            "app" when match is not null => await ContinueWithApp(user, match, sessions) ?? GetUrl(id),
+            "app" when match is not null => await ContinueWithApp(user, match, sessions, bank) ?? GetUrl(id),
             _ => GetUrl(id),
         };
         return TypedResults.LocalRedirect(url);
     }
 
     /// <summary>Returns the URL of the user's own round, starting it if needed, or null if they have none.</summary>
-    private static async Task<string?> ContinueWithApp(Guid user, MatchView match, MockSessions sessions)
+    private static async Task<string?> ContinueWithApp(
+        Guid user, MatchView match, MockSessions sessions, QuestionBank bank)
     {
         if (match.OwnRound is { } round)
         {
@@ -157,7 +160,7 @@ internal static class MatchEndpoints
             return null;
         }
 
-        var started = await sessions.StartSolo(user, match.OwnMock, match.OwnLevel, match.Time.Minutes);
+        var started = await sessions.StartSolo(bank, user, match.OwnMock, match.OwnLevel, match.Time.Minutes);
         return RoomEndpoints.GetUrl(started);
     }
 

@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Interview.Mocks.Rounds;
+
+namespace Interview.Mocks.Conversation;
+
+/// <summary>The fixes that a candidate can choose from, once their partner has shown a drill's run.</summary>
+/// <param name="Place">The drill.</param>
+/// <param name="Labels">The fixes that haven't been tried, shuffled for this round.</param>
+internal sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels, bool IsFirstTry)
+{
+    public static FixOptions? Find(Round round)
+    {
+        var cue = round.GetLines(CueKind.Curveball, CueKind.Run).LastOrDefault()?.Cue;
+        if (cue is null || round.Script.Curveballs.ElementAtOrDefault(cue.Number) is not { } drill)
+        {
+            return null;
+        }
+
+        var place = new MockPlace(round.LastStage, cue.Number);
+        var tried = FixChoice.ListForCurveball(round, cue.Number).ConvertAll(choice => choice.Text);
+        var untried = drill.Options.Select(fix => fix.Text).Except(tried, StringComparer.Ordinal);
+        var labels = Shuffle(round.Session.Id, untried);
+        if (labels.IsEmpty || !round.Session.Has(MockEventKind.Answered, place))
+        {
+            return null;
+        }
+
+        var isFirstTry = tried.Count == 0;
+        return new FixOptions(place, isFirstTry ? labels.Add(FixChoice.NoneLabel) : labels, isFirstTry);
+    }
+
+    /// <summary>Records a choice. An option that's no longer offered, as in a stale tab, is ignored.</summary>
+    public static NewMockEvent[] Choose(Round round, MockPlace place, string label)
+    {
+        var options = Find(round);
+        if (options?.Place != place || !options.Labels.Contains(label, StringComparer.Ordinal))
+        {
+            return [];
+        }
+
+        var fixes = round.Script.Curveballs[place.Number].Options.ToList();
+        return [FixChoice.CreateEvent(place, fixes.FindIndex(fix => fix.Text == label))];
+    }
+
+    public static ImmutableArray<string> Shuffle(Guid seed, IEnumerable<string> labels) =>
+        [.. labels.OrderBy(label => BitConverter.ToUInt64(SHA256.HashData(Encoding.UTF8.GetBytes($"{seed}{label}"))))];
+}

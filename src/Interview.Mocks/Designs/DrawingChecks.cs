@@ -1,0 +1,33 @@
+using Interview.Questions;
+using Interview.Questions.Mocks;
+
+namespace Interview.Mocks.Designs;
+
+/// <summary>Proves that a round's run tells the tempting design from the worked one, as a user draws them.</summary>
+internal static class DrawingChecks
+{
+    public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
+        from mock in bank.Mocks
+        where mock.Workload?.Tempting is { Drawing.Count: > 0 }
+        from problem in ListProblems(bank, mock)
+        select new Fault(
+            MockSource.MockPath(mock.Slug), mock.Workload!.Line, problem, "Correct the drawing or the flows' words.");
+
+    public static IEnumerable<string> ListProblems(QuestionBank bank, MockInterview mock)
+    {
+        var tempting = mock.Workload!.Tempting!;
+        var answer = tempting.Choice ?? mock.Workload.Worked.Choice ?? MockWorkload.FifoAnswer;
+        var wrong = DrawingRun.Create(bank, mock, BoardWriter.Write(tempting.Drawing, answer));
+        if (!wrong.Flows.Exists(result => result.Fault?.Rule == tempting.Rule && result.Path!.Flow.Id == tempting.Flow))
+        {
+            yield return $"The tempting drawing's flow \"{tempting.Flow}\" doesn't fail the rule {tempting.Rule}. "
+                + wrong.Summary;
+        }
+
+        var worked = DrawingRun.Create(bank, mock, BoardWriter.WriteWorkedDesign(mock.Workload));
+        if (worked.Outcome == DrawingOutcome.Fails)
+        {
+            yield return $"The worked design fails when it's drawn. {worked.Summary}";
+        }
+    }
+}

@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using Interview.Mocks.Conversation;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Solo;
+
+/// <summary>The numbers that the candidate estimates, all at once.</summary>
+internal sealed class EstimateStep(StepState state)
+{
+    private static readonly GivenEstimate Blank = new(Text: "", Value: null, EstimateVerdict.Skipped);
+
+    private readonly MockScript _script = state.Round.Script;
+    private readonly EstimatesChecked? _checked = state.Events.OfType<EstimatesChecked>().FirstOrDefault();
+
+    public bool HasFeedback => _checked is not null || state.IsReadOnly;
+
+    /// <summary>The numbers that are asked. A redo asks only for those that were missed.</summary>
+    public ImmutableArray<ExpectedNumber> Numbers
+    {
+        get
+        {
+            if (!state.IsRedo)
+            {
+                return _script.Numbers;
+            }
+
+            var firstTry = new EstimateStep(state.Solo.Steps.First(first => first.Step == state.Step));
+            return [.. firstTry.Rows.Where(row => !row.Given.IsRight).Select(row => row.Number)];
+        }
+    }
+
+    public IEnumerable<(ExpectedNumber Number, GivenEstimate Given)> Rows =>
+        Numbers.Select((number, index) => (number, _checked?.Estimates[index] ?? Blank));
+
+    /// <summary>The facts to estimate from. Unless the script names them, any fact with a number may be one.</summary>
+    public IEnumerable<Requirement> Given
+    {
+        get
+        {
+            if (!_script.Given.IsEmpty)
+            {
+                return _script.Given;
+            }
+
+            var facts = _script.Intents.Where(intent => intent.IsFact && !StatedNumber.FindAll(intent.Says).IsEmpty);
+            return ClarifyStep.ToRequirements(facts).Prepend(new Requirement("Task", state.Round.Mock.Opening.Plain));
+        }
+    }
+
+    public static string GetLabel(ExpectedNumber number) =>
+        number.Label ?? $"{MockStageText.Capitalize(number.Of)} ({number.Unit})";
+
+    public EstimatesChecked Check(IReadOnlyList<string> texts, IReadOnlyList<string> calculated) => new(
+    [
+        .. Numbers.Select((number, index) =>
+            GivenEstimate.Read(number, texts.ElementAtOrDefault(index) ?? "", calculated.ElementAtOrDefault(index))),
+    ]);
+}

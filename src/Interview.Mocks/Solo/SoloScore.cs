@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using Interview.Mocks.Designs;
+
+namespace Interview.Mocks.Solo;
+
+/// <summary>
+/// The first tries of a round or a part of it: each estimate, the run, each prediction, and each fix. Whatever was
+/// skipped or not reached is missed.
+/// </summary>
+internal sealed class SoloScore(IEnumerable<StepState> steps)
+{
+    public ImmutableArray<FirstTryResult> Results { get; } = [.. steps.SelectMany(ListResults)];
+
+    public int Total => Results.Length;
+
+    public int Right => Results.Count(result => result == FirstTryResult.Right);
+
+    public int Missed => Results.Count(result => result == FirstTryResult.Missed);
+
+    public IEnumerable<StepState> MissedSteps =>
+        steps.Where(state => ListResults(state).Contains(FirstTryResult.Missed));
+
+    private static IEnumerable<FirstTryResult> ListResults(StepState state) => state.Step.Kind switch
+    {
+        StepKind.Estimate => new EstimateStep(state).Rows.Select(row => ToResult(row.Given.IsRight)),
+        StepKind.Design => [GradeDesign(new DesignStep(state))],
+        StepKind.Prediction or StepKind.Fix => [ToResult(new DrillStep(state).IsRightOnFirstTry)],
+        _ => [],
+    };
+
+    private static FirstTryResult GradeDesign(DesignStep design)
+    {
+        if (design is { Runs.IsEmpty: false, FirstTry: null })
+        {
+            return FirstTryResult.Unread;
+        }
+
+        return ToResult(design.FirstTry?.Outcome == DrawingOutcome.Fits);
+    }
+
+    private static FirstTryResult ToResult(bool isRight) => isRight ? FirstTryResult.Right : FirstTryResult.Missed;
+}
+
+internal enum FirstTryResult
+{
+    Right,
+    Missed,
+
+    /// <summary>An unreadable drawing. It's no miss, but it earns nothing: nonsense is unreadable, too.</summary>
+    Unread,
+}

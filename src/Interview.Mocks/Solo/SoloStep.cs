@@ -1,0 +1,43 @@
+namespace Interview.Mocks.Solo;
+
+/// <summary>One question of a solo round, with its feedback. The member names are persisted.</summary>
+/// <param name="Index">The index of its deep dive, its drill, or the stage that's answered in words.</param>
+/// <param name="TimesSeen">How often the candidate had seen its drill when the round started.</param>
+internal sealed record SoloStep(StepKind Kind, int Index = 0, int TimesSeen = 0)
+{
+    /// <summary>Its name in URLs and events, such as <c>dive-1</c>.</summary>
+    public string Id => FormattableString.Invariant($"{Kind}-{Index + 1}").ToLowerInvariant();
+
+    public bool IsDrill => Kind is StepKind.Prediction or StepKind.Fix or StepKind.OpenDrill;
+}
+
+/// <summary>The member names are persisted.</summary>
+internal enum StepKind
+{
+    Clarify,
+    Estimate,
+
+    /// <summary>A drawing that's run under load.</summary>
+    Design,
+
+    /// <summary>A drawing, in a mock that has no run.</summary>
+    Sketch,
+
+    /// <summary>The drawing beside a strong one.</summary>
+    Compare,
+
+    /// <summary>A whole stage that's answered in words.</summary>
+    Answer,
+    Dive,
+    Prediction,
+    Fix,
+
+    /// <summary>A drill that has no options, and is answered in words.</summary>
+    OpenDrill,
+
+    /// <summary>Copying the brief into an assistant's chat.</summary>
+    Brief,
+
+    /// <summary>Copying the drawing and its run into that chat.</summary>
+    Chat,
+}

@@ -1,0 +1,50 @@
+using System.Collections.Immutable;
+
+namespace Interview.Mocks.Solo;
+
+/// <summary>A button that the candidate pressed, with the fields of its screen.</summary>
+/// <param name="Version">The <see cref="StepState.Version"/> of that screen.</param>
+internal sealed record StepCommand(StepAction Action, string Version)
+{
+    /// <summary>The question, the answer, or each estimate.</summary>
+    public ImmutableArray<string> Texts { get; init; } = [];
+
+    /// <summary>The calculator's result for each estimate.</summary>
+    public ImmutableArray<string> Calculated { get; init; } = [];
+
+    /// <summary>The position of the chosen option, or of each checked one.</summary>
+    public ImmutableArray<int> Options { get; init; } = [];
+
+    /// <summary>The ID of the offered intent that the candidate meant, if any.</summary>
+    public string? Intent { get; init; }
+
+    public ImmutableArray<KeyValuePair<string, string>> DrawingFields { get; init; } = [];
+
+    public int Seconds { get; init; }
+
+    public string Text => string.Join('\n', Texts).Trim();
+}
+
+internal enum StepAction
+{
+    Answer,
+
+    /// <summary>Runs the drawing again, with corrections to how it's read.</summary>
+    Correct,
+    Edit,
+    Reveal,
+    Next,
+    End,
+    Redo,
+}
+
+internal enum StepRefusal
+{
+    /// <summary>The round has moved on since the screen was shown.</summary>
+    Stale,
+    NoChoice,
+    EmptyBoard,
+    UnreadableEstimate,
+    TooLong,
+    TooManyQuestions,
+}

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Interview.Mocks.Designs;
+
+namespace Interview.Mocks.Solo;
+
+/// <summary>Something that happened in a step. It's stored as JSON, so the properties' names are persisted.</summary>
+[JsonPolymorphic(TypeDiscriminatorPropertyName = "type")]
+[JsonDerivedType(typeof(QuestionAsked), "question")]
+[JsonDerivedType(typeof(EstimatesChecked), "estimates")]
+[JsonDerivedType(typeof(DesignRan), "run")]
+[JsonDerivedType(typeof(DesignReopened), "edit")]
+[JsonDerivedType(typeof(TextAnswered), "answer")]
+[JsonDerivedType(typeof(FollowUpWorded), "follow-up")]
+[JsonDerivedType(typeof(OptionChosen), "option")]
+[JsonDerivedType(typeof(AnswerRevealed), "reveal")]
+[JsonDerivedType(typeof(StepFinished), "next")]
+[JsonDerivedType(typeof(RedoStarted), "redo")]
+internal abstract record StepEvent
+{
+    /// <summary>The step's ID.</summary>
+    public string Step { get; init; } = "";
+
+    /// <summary>The time on the round's clock, which the browser keeps. It's never scored.</summary>
+    public int Seconds { get; init; }
+}
+
+/// <summary>A clarifying question, with its reply.</summary>
+/// <param name="Answered">The IDs of the intents that the reply answers.</param>
+/// <param name="Offered">The IDs of those that the candidate may have meant.</param>
+internal sealed record QuestionAsked(
+    string Text, string Reply, ImmutableArray<string> Answered, ImmutableArray<string> Offered) : StepEvent;
+
+internal sealed record EstimatesChecked(ImmutableArray<GivenEstimate> Estimates) : StepEvent;
+
+/// <summary>A run of the drawing.</summary>
+/// <param name="Fields">The answer to the task's question, and corrections to how the drawing is read.</param>
+/// <param name="Hash">Identifies the design. Corrections don't change it.</param>
+internal sealed record DesignRan(
+    IReadOnlyDictionary<string, string> Fields,
+    string Hash,
+    DrawingOutcome Outcome,
+    string Summary,
+    bool IsCorrected) : StepEvent;
+
+internal sealed record DesignReopened : StepEvent;
+
+/// <summary>An answer in words.</summary>
+/// <param name="Text">Empty if the candidate typed nothing.</param>
+internal sealed record TextAnswered(string Text) : StepEvent;
+
+/// <summary>The configured model put a deep dive's follow-up into its own words.</summary>
+internal sealed record FollowUpWorded(string Text) : StepEvent;
+
+internal sealed record OptionChosen(string Text, bool IsRight) : StepEvent;
+
+internal sealed record AnswerRevealed : StepEvent;
+
+/// <summary>The candidate moved on.</summary>
+/// <param name="Checks">The indexes of the model answers that the candidate says they covered.</param>
+internal sealed record StepFinished(ImmutableArray<int> Checks) : StepEvent;
+
+/// <summary>The candidate began to redo their misses. Nothing after this counts.</summary>
+internal sealed record RedoStarted : StepEvent;

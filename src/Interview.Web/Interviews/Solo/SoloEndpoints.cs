@@ -1,0 +1,134 @@
+using Interview.Data.Mocks;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
+using Interview.Questions;
+using Interview.Web.Interviews.Ai;
+using Interview.Web.Interviews.Report;
+using Interview.Web.Interviews.Room;
+using Interview.Web.Shared.Drafts;
+using Interview.Web.Shared.Errors;
+using Interview.Web.Shared.Visitors;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Interview.Web.Interviews.Solo;
+
+/// <summary>Starts solo rounds, and handles the buttons of their steps.</summary>
+internal static class SoloEndpoints
+{
+    public static string GetActionUrl(Guid id) => $"{RoomEndpoints.GetUrl(id)}/step";
+
+    /// <summary>The URL that shows a finished round's step again.</summary>
+    public static string GetStepUrl(Guid id, SoloStep step) => $"{RoomEndpoints.GetUrl(id)}?step={step.Id}";
+
+    /// <summary>Starts a round without a partner, and returns its ID.</summary>
+    public static async Task<Guid> StartSolo(
+        this MockSessions sessions,
+        QuestionBank bank,
+        Guid user,
+        string mock,
+        InterviewLevel level,
+        int minutes,
+        SoloMode mode = SoloMode.Alone)
+    {
+        var id = await sessions.Create(user, mock, level, minutes, partner: null);
+        await sessions.Add(user, id, session =>
+        {
+            // A match can name a mock that the bank has lost since. Its page then says so.
+            if (Round.Of(bank, session) is not { } round)
+            {
+                return [];
+            }
+
+            if (mode == SoloMode.Alone)
+            {
+                // Train the question matcher in the background while the candidate reads the task.
+                _ = Task.Run(round.Script.Learn, CancellationToken.None);
+            }
+
+            return SoloRound.Start(round, mode);
+        });
+        return id;
+    }
+
+    public static async Task<IResult> Execute(
+        Guid id,
+        [AsParameters] StepForm form,
+        QuestionBank bank,
+        MockSessions sessions,
+        MockDocuments documents,
+        AiInterviewer model,
+        HttpContext context)
+    {
+        var cancel = context.RequestAborted;
+        if (context.User.GetVisitorId() is not { } user
+            || await sessions.Find(user, id, cancel) is not { HasSteps: true } loaded)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var papers = await documents.Load(loaded, cancel: cancel);
+        var command = form.ToCommand();
+        StepHandler? handler = null;
+        var outcome = await sessions.Add(user, id, session =>
+        {
+            handler = new StepHandler(Read(session), command);
+            return handler.Handle();
+        });
+        if (outcome != MockOutcome.Succeeded || await sessions.Find(user, id, cancel) is not { } saved)
+        {
+            return new RefusalResult(MockRefusals.Describe(outcome), command.Text);
+        }
+
+        var solo = Read(saved);
+        if (handler!.Refusal is not null)
+        {
+            return Refuse(handler, solo, command, context);
+        }
+
+        // The answer is already stored, so a slow model can't lose it.
+        if (solo.Current is { } state && await model.WordFollowUp(state, context) is { } followUp)
+        {
+            await sessions.Add(user, id, session =>
+                Read(session).Current?.Version == state.Version ? [SoloRound.ToMockEvent(followUp)] : []);
+        }
+
+        return Redirect(solo, context.Request.QueryString);
+
+        SoloRound Read(MockSession session) => SoloRound.Of(Round.Of(bank, session, papers))!;
+    }
+
+    private static IResult Refuse(StepHandler handler, SoloRound solo, StepCommand command, HttpContext context)
+    {
+        if (handler.Refusal != StepRefusal.Stale)
+        {
+            DraftCleanupMiddleware.Keep(context);
+            var query = context.Request.QueryString.Add("refusal", $"{handler.Refusal}");
+            return Redirect(solo, handler.UnreadableEstimate is { } field ? query.Add("field", $"{field}") : query);
+        }
+
+        // A second click sends what's already stored. Another tab's text would be lost, so it's shown.
+        var stored = solo.Events.SelectMany(ListTexts).Append("");
+        if (command.Texts.Except(stored, StringComparer.Ordinal).Any())
+        {
+            return new RefusalResult("That wasn't saved, because this mock has moved on in another tab.", command.Text);
+        }
+
+        return Redirect(solo, context.Request.QueryString);
+    }
+
+    private static IEnumerable<string> ListTexts(StepEvent stepEvent) => stepEvent switch
+    {
+        QuestionAsked question => [question.Text],
+        TextAnswered answer => [answer.Text],
+        EstimatesChecked answer => answer.Estimates.Select(estimate => estimate.Text),
+        _ => [],
+    };
+
+    private static RedirectHttpResult Redirect(SoloRound solo, QueryString query)
+    {
+        var id = solo.Round.Session.Id;
+        var url = solo.Current is null ? MockReportEndpoints.GetUrl(id) : $"{RoomEndpoints.GetUrl(id)}{query}";
+        return TypedResults.LocalRedirect(url);
+    }
+}

@@ -1,0 +1,116 @@
+using Interview.Architecture.Tests;
+using Interview.Mocks.Designs;
+
+namespace Interview.Mocks.Tests.Designs;
+
+/// <summary>What a round's run says about drawings. The figures follow from the tasks and the capacities.</summary>
+public sealed class DrawingRunTests
+{
+    private const string Lazy = "Client > Server > Database";
+    private const string Counter = "Browser > Load balancer > API > Redis; API > Postgres";
+    private const string OneQueue = "Client > API > Postgres; API > Kafka > Workers > Postgres";
+    private const string Crawler =
+        "Seed URLs > FIFO queue > Crawler workers > S3; Crawler workers > URL DB; Crawler workers > FIFO queue";
+
+    private const string QueuedClicks =
+        "Client > App server > Redis; App server > SQL database; App server > Queue > Worker > SQL database";
+
+    [Theory]
+    [InlineData("news-feed", "User > Load balancer > Feed service > Posts DB; Feed service > Follows DB")]
+    [InlineData("url-shortener", Counter)]
+    [InlineData("notifications", OneQueue)]
+    public void The_question_is_not_answered_for_the_user(string mock, string chains)
+    {
+        var run = new SampleBoard(mock, chains).Run();
+
+        Assert.Equal((true, DrawingOutcome.Unread), (run.NeedsAnswer, run.Outcome));
+    }
+
+    [Theory]
+    [InlineData("url-shortener", Counter, "counter", "Postgres can't take the hottest key", "10,000 writes.*5,000")]
+    [InlineData("web-crawler", Crawler, null, "“Fetch a page” waits 116 days", "116 days")]
+    [InlineData("notifications", OneQueue, "fifo", "“Send a login code” waits 83 minutes", "10 seconds")]
+    [InlineData("video-streaming", "Viewer > Load balancer > Video service > Postgres; Video service > S3", null,
+        "Video service would have to send 8.3 Tbit/s", "90 MB.*8.3 Tbit/s")]
+    [InlineData("ride-matching", "Driver > Location service > PostGIS; Rider > Matching service > PostGIS", null,
+        "PostGIS is one server, and needs at least 6 shards.", "551%")]
+    [InlineData("video-streaming", Lazy, null, "Server would have to send", "8.3 Tbit/s")]
+    [InlineData("chat", Lazy, "conversation", "Database is one server", "1.1 PB")]
+    [InlineData("ad-clicks", Lazy, null, "Database is one server", "writes")]
+    [InlineData("metrics-platform", Lazy, null, "Database is one server", "writes")]
+    [InlineData("ride-matching", Lazy, null, "Database is one server", "writes")]
+    public void A_fault_comes_with_its_own_arithmetic(
+        string mock, string chains, string? answer, string summary, string detail)
+    {
+        var run = new SampleBoard(mock, chains, answer).Run();
+
+        Assert.StartsWith(summary, run.Summary, StringComparison.Ordinal);
+        Assert.Matches(detail, run.Detail);
+        Assert.Equal(DrawingOutcome.Fails, run.Outcome);
+    }
+
+    [Theory]
+    [InlineData("url-shortener", QueuedClicks, "event", "count", "App server > Queue > Worker > SQL database")]
+    [InlineData("url-shortener", QueuedClicks, "counter", "redirect", "Client > App server > Redis > SQL database")]
+    [InlineData("video-streaming",
+        "Viewer > API > Metadata DB; API > Original storage > Transcoder > Transcoded storage > CDN > Viewer",
+        null, "play", "Viewer > CDN > Transcoded storage")]
+    [InlineData("chat", "User > Server > Sharded MySQL", "conversation", "deliver", "Server")]
+    [InlineData("chat", "User > API 1 > Cassandra; User > API 2", "conversation", "send", "User > API 1 > Cassandra")]
+    [InlineData("notifications", OneQueue, "lanes", "code", "API > Kafka > Workers > Postgres")]
+    [InlineData("notifications", "Client > API > DB; API > Bulk queue > Senders > DB; API > OTP queue > Senders",
+        "fifo", "code", "API > OTP queue > Senders > DB")]
+    [InlineData("ad-clicks", "User > API > Queue; Worker > Queue; Worker > MySQL; API > MySQL", null,
+        "click", "User > API > Queue > Worker > MySQL")]
+    public void A_design_that_machines_can_carry_fits(
+        string mock, string chains, string? answer, string flow, string path)
+    {
+        var board = new SampleBoard(mock, chains, answer);
+
+        Assert.Equal("No fault found at the peak.", board.Run().Summary);
+        Assert.Equal(path, board.GetPath(flow));
+    }
+
+    [Theory]
+    [InlineData("url-shortener", "Purple walrus > teapot", "event", "What are these boxes?")]
+    [InlineData("url-shortener", "Client > API; MySQL", "event", "Where is a link saved?")]
+    [InlineData("ad-clicks", "Client > Cassandra", null, "What handles the requests?")]
+    [InlineData("notifications", Lazy, "lanes", "Where does a campaign wait?")]
+    [InlineData("metrics-platform", "Agent > API > Postgres; API > M3", null, "Where do samples end up?")]
+    [InlineData("video-streaming", "User > API > S3; API > MySQL; CDN", null, "Where does the CDN come in?")]
+    public void A_doubt_is_a_question_and_not_a_fault(string mock, string chains, string? answer, string question)
+    {
+        var run = new SampleBoard(mock, chains, answer).Run();
+
+        Assert.Equal((DrawingOutcome.Unread, question), (run.Outcome, run.Headline));
+    }
+
+    [Fact]
+    [Trait("Category", "Sampled")]
+    public void Any_drawing_gets_a_sentence_and_a_picture()
+    {
+        string[] names =
+            ["Client", "API 1", "API 2", "Worker", "Redis", "MySQL", "Replica", "Kafka", "S3", "CDN", "x", ""];
+        var random = new Random(72);
+        var mocks = ShippedContent.Bank.Mocks.Where(mock => mock.Workload is not null).ToArray();
+        foreach (var mock in random.GetItems(mocks, Sweep.Count(400)))
+        {
+            var answer = mock.Workload!.Answers.MinBy(_ => random.Next())?.Id;
+            var board = new SampleBoard(mock.Slug, $"{CreateChain()}; {CreateChain()}", answer);
+            var box = board.Run().Drawn.BoxesAsRead.MinBy(_ => random.Next())!;
+            board.Correct(box.Name, DrawingFields.ListKinds(box).MinBy(_ => random.Next())!.Kind);
+            board.ChooseHome(mock.Workload.Workload.Flows.MinBy(_ => random.Next())!.Id, box.Name);
+
+            var run = board.Run();
+            var model = run.Drawn.Model;
+            var frame = new DesignWidget(model.Workload, ShippedContent.Bank.Capacities, _ => model.Design)
+                .CreateFrame("down=machine");
+
+            Assert.EndsWith(".", run.Summary, StringComparison.Ordinal);
+            Assert.DoesNotMatch("NaN|Infinity|∞", $"{run.Summary}{run.Detail}{frame.Formula[0].Text}{frame.Picture}");
+            Assert.False(run.Outcome == DrawingOutcome.Fits && run.Model.AtPeak.Findings.Count > 0, board.Chains);
+        }
+
+        string CreateChain() => string.Join('>', random.GetItems(names, random.Next(1, 9)));
+    }
+}

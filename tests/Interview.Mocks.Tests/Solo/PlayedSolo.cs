@@ -1,0 +1,66 @@
+using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
+using Interview.Mocks.Verdicts;
+
+namespace Interview.Mocks.Tests.Solo;
+
+/// <summary>A solo round without a web host. Each command sees only what the earlier ones stored.</summary>
+internal sealed class PlayedSolo
+{
+    public PlayedSolo(string mock = "url-shortener", SoloMode mode = SoloMode.Alone)
+        : this(new PlayedRound(mock), mode)
+    {
+    }
+
+    public PlayedSolo(PlayedRound stored, SoloMode mode = SoloMode.Alone)
+    {
+        Stored = stored;
+        stored.Session = stored.Session with { Events = [] };
+        stored.Add(SoloRound.Start(stored.Round, mode));
+    }
+
+    public PlayedRound Stored { get; }
+
+    public SoloRound Solo => SoloRound.Of(Stored.Round)!;
+
+    public StepState Current => Solo.Current!;
+
+    public RoundResult Result => new ReviewLog(Stored.Session.Events).Result!;
+
+    public StepCommand CreateCommand(StepAction action = StepAction.Answer) => new(action, Solo.Current?.Version ?? "");
+
+    public StepRefusal? Send(StepCommand command)
+    {
+        var handler = new StepHandler(Solo, command);
+        Stored.Add(handler.Handle());
+        return handler.Refusal;
+    }
+
+    public void Press(StepAction action) => Assert.Null(Send(CreateCommand(action)));
+
+    public void Answer(params string[] texts) => Assert.Null(Send(CreateCommand() with { Texts = [.. texts] }));
+
+    public void Choose(string option) =>
+        Assert.Null(Send(CreateCommand() with { Options = [new DrillStep(Current).Options.IndexOf(option)] }));
+
+    /// <summary>Skips to a step such as <c>dive-1</c>, or to the end for null.</summary>
+    public PlayedSolo SkipTo(string? step)
+    {
+        while (Solo.Current?.Step.Id != step)
+        {
+            Press(StepAction.Next);
+        }
+
+        return this;
+    }
+
+    public void Finish(bool isRight)
+    {
+        var candidate = new SoloCandidate(isRight);
+        Stored.Write(MockDocument.Board, candidate.Draw(Stored.Round.Mock));
+        while (Solo.Current is { } state)
+        {
+            Assert.Null(Send(candidate.Decide(state)));
+        }
+    }
+}

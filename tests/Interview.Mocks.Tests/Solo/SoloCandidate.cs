@@ -1,0 +1,56 @@
+using System.Globalization;
+using Interview.Mocks.Designs;
+using Interview.Mocks.Solo;
+using Interview.Mocks.Whiteboards;
+using Interview.Questions.Mocks;
+
+namespace Interview.Mocks.Tests.Solo;
+
+/// <summary>Someone who gets every first try right, or every one wrong. The answers come from the content.</summary>
+internal sealed class SoloCandidate(bool isRight)
+{
+    public const string Words = "I'd keep it in <b>one</b> table.";
+
+    public string Draw(MockInterview mock)
+    {
+        if (mock.Workload is not { IsOfferedInRounds: true, Tempting: { } tempting } workload)
+        {
+            return BoardWriter.Write(["Client -> API -> Database"], answer: null);
+        }
+
+        var worked = BoardWriter.WriteWorkedDesign(workload);
+        var usual = Whiteboard.Parse(worked).Confirmations[DrawingFields.Answer];
+        var answer = tempting.Choice ?? (usual == MockWorkload.LanesAnswer ? MockWorkload.FifoAnswer : usual);
+        return isRight ? worked : BoardWriter.Write(tempting.Drawing, answer);
+    }
+
+    /// <summary>Either candidate checks off the first three model answers, wherever there are any.</summary>
+    public StepCommand Decide(StepState state)
+    {
+        var answer = new StepCommand(StepAction.Answer, state.Version);
+        return state.Step.Kind switch
+        {
+            StepKind.Clarify when !state.IsRevealed => answer with { Action = StepAction.Reveal },
+            StepKind.Estimate when state.Events.IsEmpty => answer with { Texts = [.. Estimate(state)] },
+            StepKind.Design when state.Events.IsEmpty => answer,
+            StepKind.Prediction or StepKind.Fix when state.Events.IsEmpty => answer with { Options = [Choose(state)] },
+            StepKind.Fix when !new DrillStep(state).IsOver => answer with { Action = StepAction.Reveal },
+            StepKind.Answer or StepKind.Dive or StepKind.OpenDrill when !new OpenStep(state).HasFeedback =>
+                answer with { Texts = [Words] },
+            _ => answer with { Action = StepAction.Next, Options = [0, 1, 2] },
+        };
+    }
+
+    private IEnumerable<string> Estimate(StepState state) => new EstimateStep(state).Numbers
+        .Select(number => isRight ? (number.From + number.To) / 2 : number.To * 2)
+        .Select(value => value.ToString("0.####", CultureInfo.InvariantCulture));
+
+    private int Choose(StepState state)
+    {
+        var drill = new DrillStep(state);
+        var right = state.Step.Kind == StepKind.Prediction
+            ? drill.Prediction.Options.Take(1)
+            : drill.Script.Options.Where(fix => fix.Holds).Select(fix => fix.Text);
+        return drill.Options.ToList().FindIndex(option => right.Contains(option, StringComparer.Ordinal) == isRight);
+    }
+}

@@ -1,0 +1,65 @@
+using Interview.Data.Mocks;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Rounds;
+using Interview.Mocks.Tests;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Interviews.Room;
+
+/// <summary>Puts the solo conversations of earlier releases into an app's database.</summary>
+internal static class StoredRounds
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public static Guid GetId(string room) => Guid.Parse(room.Split('/')[^1]);
+
+    public static async Task<Guid> FindCandidate(this App app, string room) => Guid.Parse((string)(await app.Query(
+        "SELECT candidate_id FROM mock_sessions WHERE upper(id) = upper($id)", ("$id", $"{GetId(room)}")))!);
+
+    /// <summary>Stores a conversation in which nothing has been said, and returns its URL.</summary>
+    public static async Task<string> StartConversation(this App app, HttpClient browser, string mock = Rehearsal.Slug)
+    {
+        var room = await CreateRoom(app, browser, mock, InterviewLevel.Senior);
+        await app.AddEvents(room, RoundAgenda.StartEvents);
+        return room;
+    }
+
+    /// <summary>Stores a round of data format 6 with its own snapshot, and returns its URL.</summary>
+    public static async Task<string> Restore(this App app, HttpClient browser, StoredRound round)
+    {
+        var room = await CreateRoom(app, browser, "url-shortener", round.Level);
+        foreach (var (paper, document) in round.Papers)
+        {
+            using var saved = await browser.Send($"{room}/papers/{paper}", ("text", document.Text));
+            saved.EnsureSuccessStatusCode();
+        }
+
+        // A stored review cites events by number, and saving a document uses one up.
+        await Update(app, room, "last_change = 0");
+        await app.AddEvents(room, round.Events.Select(stored => new NewMockEvent(stored.By, stored.Kind, stored.Text)));
+        await Update(app, room, "content_hash = NULL");
+        await app.Services.GetRequiredService<MockSessions>().BackfillSnapshots(_ => StoredRound.Snapshot, Cancel);
+        return room;
+    }
+
+    public static async Task AddEvents(this App app, string room, IEnumerable<NewMockEvent> events)
+    {
+        var sessions = app.Services.GetRequiredService<MockSessions>();
+        var outcome = await sessions.Add(await app.FindCandidate(room), GetId(room), _ => events, Cancel);
+        Assert.Equal(MockOutcome.Succeeded, outcome);
+    }
+
+    /// <summary>Only a round with a partner starts without events, so this takes its invitation away.</summary>
+    private static async Task<string> CreateRoom(App app, HttpClient browser, string mock, InterviewLevel level)
+    {
+        using var started = await browser.Submit(
+            $"/mock/{mock}", "form.mock-setup", ("partner", "candidate"), ("level", $"{level}"));
+        var room = started.Headers.Location!.OriginalString;
+        await Update(app, room, "invite_key = NULL");
+        return room;
+    }
+
+    private static Task<object?> Update(App app, string room, string assignment) => app.Query(
+        $"UPDATE mock_sessions SET {assignment} WHERE upper(id) = upper($id)", ("$id", $"{GetId(room)}"));
+}

@@ -1,0 +1,74 @@
+using AngleSharp.Html.Dom;
+using Interview.Data.Mocks;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Designs;
+using Interview.Mocks.Solo;
+using Interview.Questions;
+using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Room;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Interviews.Solo;
+
+/// <summary>Extension methods that take a solo round without JavaScript.</summary>
+internal static class SoloBrowsing
+{
+    public static Task<string> StartSolo(
+        this HttpClient browser, string mock = "url-shortener", string mode = "alone") =>
+        browser.StartMock(("mock", mock), ("start", mode));
+
+    /// <summary>Presses a button of the current step, and returns the page that follows.</summary>
+    public static async Task<IHtmlDocument> Step(
+        this HttpClient browser, string room, string act, params (string Name, string Value)[] fields) =>
+        await browser.Step(await browser.Page(room), act, fields);
+
+    /// <summary>Presses a button of a screen that's already open.</summary>
+    public static async Task<IHtmlDocument> Step(
+        this HttpClient browser, IHtmlDocument screen, string act, params (string Name, string Value)[] fields)
+    {
+        var form = screen.QuerySelector("form[action$='/step']")!;
+        var hidden = form.QuerySelectorAll("input[type=hidden][value]")
+            .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
+        using var response = await browser.Post(form.GetAttribute("action")!, [("act", act), .. hidden, .. fields]);
+        return response.Headers.Location is null ? await response.Page() : await browser.Page(response.Target()!);
+    }
+
+    /// <summary>Skips to a step such as <c>dive-1</c>.</summary>
+    public static async Task<IHtmlDocument> SkipTo(this HttpClient browser, string room, string step)
+    {
+        var page = await browser.Page(room);
+        while (page.QuerySelector("question-screen")!.GetAttribute("data-question")!.Split(' ')[0] != step)
+        {
+            page = await browser.Step(page, "next");
+        }
+
+        return page;
+    }
+
+    public static async Task<IHtmlDocument> Choose(this HttpClient browser, string room, string option)
+    {
+        var page = await browser.Page(room);
+        var input = page.QuerySelectorAll("[name=option]").Single(
+            input => input.ParentElement!.QuerySelector(".choice-text")!.TextContent.Trim() == option);
+        return await browser.Step(page, "answer", ("option", input.GetAttribute("value")!));
+    }
+
+    public static async Task Draw(this HttpClient browser, string room, string chain)
+    {
+        var drawing = BoardWriter.Write([chain], answer: null);
+        using var saved = await browser.Send($"{room}/papers/Board", ("text", drawing));
+        saved.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>Returns an element's text, with single spaces.</summary>
+    public static string Read(this IHtmlDocument page, string selector) => string.Join(
+        ' ', page.QuerySelector(selector)!.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    public static async Task<SoloRound> LoadSolo(this App app, string room)
+    {
+        var session = await app.Services.GetRequiredService<MockSessions>()
+            .Find(await app.FindCandidate(room), StoredRounds.GetId(room), TestContext.Current.CancellationToken);
+        return SoloRound.Of(Round.Of(app.Services.GetRequiredService<QuestionBank>(), session!))!;
+    }
+}

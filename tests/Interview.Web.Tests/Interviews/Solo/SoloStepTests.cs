@@ -1,0 +1,118 @@
+using System.Net;
+using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Room;
+
+namespace Interview.Web.Tests.Interviews.Solo;
+
+[Collection(nameof(SharedApp))]
+public sealed class SoloStepTests(App app)
+{
+    private readonly HttpClient _browser = app.CreateClient();
+
+    [Theory]
+    [InlineData("May a client send all 100 at once?", "Ten at once is enough.", 1)]
+    [InlineData("Do rejected requests count toward the limit?", "I found no requirement for that.", 0)]
+    public async Task A_question_adds_a_requirement_if_the_mock_has_one(string question, string reply, int facts)
+    {
+        var page = await _browser.Step(await _browser.StartMock(), "answer", ("text", question));
+
+        Assert.Contains(reply, page.Read(".reply"), StringComparison.Ordinal);
+        Assert.Equal(facts, page.QuerySelectorAll(".answer-panel dd:not(.blank)").Length);
+    }
+
+    [Fact]
+    public async Task An_unclear_question_is_asked_back_and_one_tap_answers_it()
+    {
+        var room = await _browser.StartMock();
+        var page = await _browser.Step(room, "answer", ("text", "What about the keys?"));
+        var offer = page.QuerySelectorAll("[name=intent]")[1].GetAttribute("value")!;
+
+        page = await _browser.Step(page, "answer", ("intent", offer));
+
+        Assert.Equal((await app.LoadSolo(room)).Round.Script.Find(offer)!.Says, page.Read(".reply p + p"));
+        Assert.Null(page.QuerySelector("[name=intent]"));
+    }
+
+    [Fact]
+    public async Task An_unreadable_estimate_is_marked_and_wrong_ones_show_their_sums()
+    {
+        var page = await _browser.SkipTo(await _browser.StartSolo("news-feed"), "estimate-1");
+
+        page = await _browser.Step(page, "answer", ("text", "6k"), ("text", "lots"));
+        Assert.Equal("estimate-1", page.QuerySelector("[aria-invalid]")!.Id);
+        page = await _browser.Step(page, "answer", ("text", "6k"), ("text", "115"), ("text", "35k"), ("text", "200"));
+
+        Assert.Equal(3, page.QuerySelectorAll("[data-state=TooLow]").Length);
+        Assert.Matches("= 231 a second.*= 69,444 a second.*= 800 GB", page.Read(".answer-panel"));
+    }
+
+    [Fact]
+    public async Task A_second_click_goes_on_and_another_tabs_text_is_given_back()
+    {
+        var room = await _browser.StartSolo();
+        var tab = await _browser.SkipTo(room, "dive-1");
+        await _browser.Step(tab, "answer", ("text", "A counter."));
+
+        var stale = await _browser.Step(tab, "answer", ("text", "Random codes."));
+        var repeated = await _browser.Step(tab, "answer", ("text", "A counter."));
+
+        Assert.Equal("Random codes.", stale.Read("main textarea"));
+        Assert.Equal("A counter.", Assert.Single(repeated.QuerySelectorAll(".said")).TextContent);
+    }
+
+    [Theory]
+    [InlineData(10_000, ".follow-up", "It's year ten")]
+    [InlineData(10_001, ".question-notice", "Shorten it to 10,000 characters.")]
+    public async Task An_answer_has_a_limit(int length, string element, string expected)
+    {
+        var page = await _browser.SkipTo(await _browser.StartSolo(), "dive-1");
+
+        page = await _browser.Step(page, "answer", ("text", new string('限', length)));
+
+        Assert.StartsWith(expected, page.Read(element), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task What_is_typed_or_drawn_stays_text()
+    {
+        const string Words = "</textarea><q>Why</q>";
+        var room = await _browser.StartSolo();
+        using var notes = await _browser.Send($"{room}/papers/Notes", ("text", Words));
+        await _browser.Draw(room, $"API -> {Words}");
+
+        var asked = await _browser.Step(room, "answer", ("text", Words));
+        var answered = await _browser.Step(await _browser.SkipTo(room, "dive-1"), "answer", ("text", Words));
+        var report = await _browser.Step(room, "end");
+
+        Assert.All(
+            [asked.Read(".reply p"), asked.Read("#notes textarea"), answered.Read(".said"), report.Read(".notes")],
+            text => Assert.Equal(Words, text));
+        Assert.All([asked, answered, report], page => Assert.Null(page.QuerySelector("q")));
+    }
+
+    [Fact]
+    public async Task No_address_shows_a_step_that_was_not_answered_or_the_report_before_the_end()
+    {
+        var room = await _browser.StartSolo();
+
+        Assert.Equal("What do you need to know?", (await _browser.Page($"{room}?step=fix-1")).Read("h1"));
+        await _browser.Page($"{room}/report", HttpStatusCode.Redirect);
+        using var shared = await _browser.Send($"{room}/share", ("shared", "on"));
+        Assert.Equal(HttpStatusCode.NotFound, shared.StatusCode);
+
+        await _browser.Step(room, "end");
+        await _browser.Page($"{room}?step=fix-1", HttpStatusCode.Redirect);
+    }
+
+    [Theory]
+    [InlineData("reveal", "12 seconds behind")]
+    [InlineData("end", "are 2 seconds behind")]
+    public async Task The_next_round_asks_a_variant_only_if_the_answer_was_shown(string act, string setup)
+    {
+        await _browser.Step(await _browser.StartSolo(mode: "drills"), act);
+
+        var page = await _browser.Page(await _browser.StartSolo(mode: "drills"));
+
+        Assert.Contains(setup, page.Read(".prompt"), StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,49 @@
+// @ts-check
+// <answer-clock> counts the seconds that are spent on answering. It stands still during feedback, in a hidden tab, and
+// while the page is closed. The browser keeps the count between answers, and each answer stores it.
+
+export class AnswerClock extends HTMLElement {
+  #seconds = 0;
+  #isPaused = false;
+  #timer = 0;
+
+  get #storageKey() { return `answer-clock ${this.dataset.round}`; }
+
+  connectedCallback() {
+    this.#seconds = Math.max(Number(this.dataset.seconds), Number(localStorage.getItem(this.#storageKey)));
+    if (this.#seconds === Number(this.dataset.seconds)) {
+      localStorage.removeItem(this.#storageKey); // The server has caught up.
+    }
+
+    this.#timer = setInterval(() => this.#tick(), 1000);
+    this.addEventListener("click", () => {
+      this.#isPaused = !this.#isPaused;
+      this.#show();
+    });
+    queueMicrotask(() => this.#show());
+  }
+
+  disconnectedCallback() {
+    clearInterval(this.#timer);
+  }
+
+  get seconds() { return this.#seconds; }
+
+  #tick() {
+    // A button is busy while its answer waits for the server.
+    const isWaiting = document.querySelector(".question-actions [aria-busy]") !== null;
+    if (this.hasAttribute("data-answering") && !this.#isPaused && !isWaiting && !document.hidden) {
+      this.#seconds++;
+      localStorage.setItem(this.#storageKey, String(this.#seconds));
+      this.#show();
+    }
+  }
+
+  #show() {
+    const left = Number(this.dataset.limit) - this.#seconds;
+    const time = `${Math.floor(Math.abs(left) / 60)}:${String(Math.abs(left) % 60).padStart(2, "0")}`;
+    this.querySelector("time")?.replaceChildren(left < 0 ? `${time} over` : time);
+    this.querySelector("button")?.setAttribute("aria-pressed", String(this.#isPaused));
+    this.toggleAttribute("data-late", left < 0);
+  }
+}

@@ -1,0 +1,121 @@
+// @ts-check
+// What a solo mock adds to the quiz's screen: the calculator, the clock, the whiteboard's saving, and two dialogs.
+import { openVersions } from "../room/versions.js";
+import { AnswerClock } from "./clock.js";
+import { calculate, format } from "./estimate.js";
+
+/** @type {(selector: string, root?: ParentNode) => HTMLInputElement | null} */
+const find = (selector, root = document) => root.querySelector(selector);
+
+/** @type {(selector: string) => HTMLInputElement[]} */
+const findAll = (selector) => /** @type {HTMLInputElement[]} */ ([...document.querySelectorAll(selector)]);
+
+/** Shows what an estimate comes to, and puts that into the form. @param {HTMLInputElement} input */
+function showResult(input) {
+  const field = /** @type {HTMLElement} */ (input.parentElement);
+  const value = calculate(input.value, field.dataset.unit ?? "");
+  const isPlain = /^[\d.,\s]*$/.test(input.value);
+  find("output", field)?.replaceChildren(value === null || isPlain ? "" : `= ${format(value)}`);
+  find("[name=calculated]", field)?.setAttribute("value", String(value ?? ""));
+}
+
+/** The board is saved as a hidden field, which a draft that wasn't sent can fill first. */
+function showSavedBoard() {
+  find(".board-panel white-board")?.setAttribute("value", find(".board-panel > [name=text]")?.value ?? "");
+}
+
+/** @param {Event} event */
+function handleEdit(event) {
+  const target = /** @type {HTMLInputElement} */ (event.target);
+  const boardField = find(".board-panel > [name=text]");
+  if (target.matches("estimate-field [name=text]")) {
+    showResult(target);
+  } else if (target.matches(".solo white-board") && boardField) {
+    boardField.value = target.value;
+    boardField.dispatchEvent(new Event("input", { bubbles: true }));
+  } else if (target === boardField && event.type === "change") {
+    showSavedBoard();
+  }
+}
+
+/** @param {Event} event */
+function handleClick(event) {
+  const button = /** @type {HTMLElement | null} */ (/** @type {Element} */ (event.target).closest(".solo button"));
+  const { opens, closes, showsHint, versions } = button?.dataset ?? {};
+  if (opens) {
+    /** @type {HTMLDialogElement} */ (document.getElementById(opens)).showModal();
+  } else if (versions) {
+    openVersions(button);
+  } else if (closes !== undefined) {
+    button?.closest("dialog")?.close();
+  } else if (showsHint !== undefined) {
+    find("#hint")?.removeAttribute("hidden");
+    find("#hint")?.focus();
+  }
+}
+
+/**
+ * Enter moves to the next estimate, since checking them all would use up their first tries.
+ * @param {KeyboardEvent} event
+ */
+function handleKey(event) {
+  const target = /** @type {HTMLInputElement} */ (event.target);
+  if (event.key !== "Enter" || event.isComposing) {
+    return;
+  }
+
+  const mainButton = find(".solo .question-actions .primary");
+  if (target.matches("estimate-field [name=text]")) {
+    const fields = findAll("estimate-field [name=text]");
+    event.preventDefault();
+    (fields[fields.indexOf(target) + 1] ?? mainButton).focus();
+  } else if (target.matches(".solo .say textarea") && (event.ctrlKey || event.metaKey)) {
+    mainButton?.click();
+  }
+}
+
+/** Adds what's outside the step's form: the time, and the checks in the panel. @param {FormDataEvent} event */
+function completeForm({ target, formData }) {
+  if (/** @type {Element} */ (target).matches(".solo .question")) {
+    const clock = /** @type {AnswerClock | null} */ (document.querySelector("answer-clock"));
+    formData.set("seconds", String(clock?.seconds ?? 0));
+    findAll(".answer-panel :is([name=option]:checked, [name=draft])")
+      .forEach((input) => formData.append(input.name, input.value));
+  }
+}
+
+/** <step-start> comes with each screen. It runs after the question screen has placed the focus. */
+class StepStart extends HTMLElement {
+  connectedCallback() {
+    setTimeout(() => {
+      const news = findAll(".solo [data-announces]");
+      findAll("estimate-field [name=text]").forEach(showResult);
+      showSavedBoard();
+      if (news.length > 0) {
+        find("[data-announcer]")?.replaceChildren(news.map(({ innerText }) => innerText).join(" "));
+        news[0].scrollIntoView({ block: "nearest" });
+      }
+
+      // On a new question, the focus stays on its heading, so that it's read out and no keyboard covers it.
+      if (news.length > 0 || find(".solo .question-notice")) {
+        find(".solo [data-takes-focus]")?.focus();
+      }
+    });
+  }
+
+  /** Enhanced navigation keeps the scroll position after a form, which would hide the report's score. */
+  disconnectedCallback() {
+    setTimeout(() => find(".solo-report") && scrollTo(0, 0));
+  }
+}
+
+customElements.define("answer-clock", AnswerClock);
+customElements.define("step-start", StepStart);
+document.addEventListener("input", handleEdit);
+document.addEventListener("change", handleEdit);
+document.addEventListener("click", handleClick);
+document.addEventListener("keydown", handleKey);
+for (const use of ["pointerdown", "keydown"]) {
+  document.addEventListener(use, () => find(".solo .question-notice")?.remove(), true);
+}
+document.addEventListener("formdata", completeForm, true);
