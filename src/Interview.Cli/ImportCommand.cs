@@ -22,6 +22,9 @@ internal sealed class ImportCommand
         new("--source") { Description = "The source for questions without one." };
     private readonly Option<bool> _dryRun = new("--dry-run") { Description = "Only show what would be written." };
     private readonly Option<bool> _replace = new("--replace") { Description = "Overwrite existing files." };
+    private readonly Option<bool> _includeHeld =
+        new("--include-held") { Description = "Also write questions that would be held back." };
+
     private readonly Option<bool> _json = new("--json") { Description = "Write JSON." };
 
     private readonly Option<string> _to = new("--to")
@@ -37,7 +40,7 @@ internal sealed class ImportCommand
         var command = new Command("import", "Converts another program's export into question files.")
         {
             import._file, import._format, import._to, import._topic, import._level, import._source, import._dryRun,
-            import._replace, import._json,
+            import._replace, import._includeHeld, import._json,
         };
         import._sheet.AddTo(command);
         command.SetAction(import.Run);
@@ -120,6 +123,12 @@ internal sealed class ImportCommand
             SheetOptions = _sheet.Parse(arguments),
         };
         var import = reader.Read(input, path);
+        if (!arguments.GetValue(_includeHeld) && import.Files.Any(file => file.Warning is not null))
+        {
+            console.Error.WriteLine("Fix the questions that are held back, or import them with --include-held.");
+            import = import.HoldBack();
+        }
+
         if (import.Layout is not { } layout)
         {
             return import;

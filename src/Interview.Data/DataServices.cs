@@ -34,6 +34,7 @@ using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
+using Interview.Data.Teams.Updates;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Visitors;
 using Interview.Data.Writing;
@@ -155,6 +156,13 @@ public static class DataServices
         .AddService<TeamItems>()
         .AddService<QuestionSets>()
         .AddService<SetImports>()
+        .AddService<SetLifecycle>()
+        .AddService<SetOverviews>()
+        .AddService<PendingEditLoader>()
+        .AddService<SetUpdatePlanner>()
+        .AddService<SetUpdates>()
+        .AddService<SetDiscards>()
+        .AddService<ItemAutosave>()
         .AddService<ItemBatches>()
         .AddService<ItemImports>()
         .AddService<SetReviews>();

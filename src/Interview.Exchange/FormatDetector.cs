@@ -91,7 +91,8 @@ internal static partial class FormatDetector
 
         if (AikenRegex().Count(text) > GiftRegex().Count(text))
         {
-            return "aiken";
+            // A numbered list can mix choices with written questions, which Aiken doesn't have.
+            return NumberedQuestionRegex().Count(text) > AikenRegex().Count(text) ? "markdown" : "aiken";
         }
 
         if (MostLinesHaveTabs(text) && !IsMostlyGift(text))
@@ -133,6 +134,9 @@ internal static partial class FormatDetector
 
     [GeneratedRegex(@"^[ \t]*[B-Zb-z][.)].*\n\s*(?i:answer)\s*[:：]", Options)]
     private static partial Regex AikenRegex();
+
+    [GeneratedRegex(@"^[0-9]+[.)] (.*\?|(Explain|Describe|Design|Compare) )", Options)]
+    private static partial Regex NumberedQuestionRegex();
 
     [GeneratedRegex(@"\{\{c[0-9]+::|<br ?/?>|</(b|i|div|span)>|<img |&nbsp;", Options)]
     private static partial Regex AnkiMarkupRegex();

@@ -1,6 +1,7 @@
 using Interview.Exchange.Items;
 using Interview.Exchange.Limits;
 using Interview.Exchange.OwnMarkdown;
+using Interview.Exchange.Prompts;
 using Interview.Exchange.Spreadsheets;
 
 namespace Interview.Exchange;
@@ -61,7 +62,8 @@ internal sealed class ImportReader(string module, ImportDefaults defaults, IProg
         var name = _names.Next(item);
         var id = $"{module}/{name}";
         var text = item.File is { } file ? MarkdownFormat.Rename(file, id) : BankText.Write(item, id, defaults);
-        _files.Add(new ImportedFile(name, text) { Line = item.Line });
+        var warning = new PromptCheck(item, corrected => BankText.Write(corrected, id, defaults)).FindWarning();
+        _files.Add(new ImportedFile(name, text) { Line = item.Line, Warning = warning });
         if (FileNames.IsIdentified(item, module, name))
         {
             _identified.Add(name);

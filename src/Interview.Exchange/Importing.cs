@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using Interview.Exchange.Items;
 using Interview.Exchange.OwnMarkdown;
+using Interview.Exchange.Prompts;
 using Interview.Exchange.Spreadsheets;
 using Interview.Exchange.Unused;
 using Interview.Questions;
@@ -38,7 +39,10 @@ public static class Importing
             .Select(text => new Note(
                 text.Source.Line,
                 $"{ImportCollector.QuoteName(text.Source.Text)} wasn't imported. {text.Reason.Description}"));
-        return import with { Notes = import.Notes.AddRange(losses) };
+        var warnings = import.Files
+            .Where(file => file.Warning is not null)
+            .Select(file => new Note(file.Line, file.Warning!.Message));
+        return import with { Notes = [.. import.Notes, .. losses, .. warnings] };
 
         bool IsNoted(UnusedText text) => text.Note is not null
             || notedLines.Contains(text.Source.Line)
@@ -78,6 +82,28 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
         return this with { Files = [.. Files.Select(file => file.WithId($"{module}/{matcher.GetName(file)}"))] };
     }
 
+    /// <summary>Returns a copy that has a note in place of each question with a warning.</summary>
+    internal Import HoldBack()
+    {
+        var notes = Files.Where(file => file.Warning is not null)
+            .Select(file => new Note(file.Line, $"{file.Name}.md was held back. {file.Warning!.Message}"))
+            .ToList();
+        if (notes.Count == 0)
+        {
+            return this;
+        }
+
+        var kept = Files.RemoveAll(file => file.Warning is not null);
+        var shown = kept.SelectMany(file => PictureLinks.FindAll(file.Text)).Select(address => address.Split('/')[^1]);
+        return this with
+        {
+            Files = kept,
+            Notes = Notes.AddRange(notes),
+            Pictures = Pictures.RemoveRange(Pictures.Keys.Except(shown, StringComparer.Ordinal)),
+            Problem = kept.IsEmpty ? new Note(notes[0].Line, "Every question was held back.") : null,
+        };
+    }
+
     /// <summary>Returns a copy with rejected images replaced by alt text, and a warning for each.</summary>
     /// <param name="why">Returns the reason to reject an image, given its name and bytes, or null to keep it.</param>
     public Import WithoutPictures(Func<string, ReadOnlyMemory<byte>, string?> why)
@@ -92,7 +118,7 @@ public sealed record Import(ImmutableArray<ImportedFile> Files, ImmutableArray<N
 
         return this with
         {
-            Files = [.. Files.Select(file => file with { Text = PictureLinks.ReplaceWithAltText(file.Text, IsKept) })],
+            Files = [.. Files.Select(file => file.Edit(text => PictureLinks.ReplaceWithAltText(text, IsKept)))],
             Notes = Notes.AddRange(reasons.Select(
                 picture => new Note(1, $"The picture \"{picture.Key}\" was skipped. {picture.Value}"))),
             Pictures = Pictures.RemoveRange(reasons.Keys),
@@ -120,6 +146,9 @@ public sealed record ImportedFile(string Name, string Text)
     /// <summary>The line or row of the imported file where the question starts.</summary>
     internal int Line { get; init; } = 1;
 
+    /// <summary>Why the question should be held back, or null.</summary>
+    internal PromptWarning? Warning { get; init; }
+
     /// <summary>Converts a family's variant to a standalone question with fixed numbers.</summary>
     /// <param name="variant">The question as it was drawn.</param>
     public static ImportedFile OfVariant(Question variant) => new(
@@ -140,4 +169,11 @@ public sealed record ImportedFile(string Name, string Text)
 
     /// <inheritdoc/>
     public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(Name);
+
+    /// <summary>Changes the text, and the correction that its warning offers.</summary>
+    internal ImportedFile Edit(Func<string, string> change) => this with
+    {
+        Text = change(Text),
+        Warning = Warning is { Corrected: { } corrected } ? Warning with { Corrected = change(corrected) } : Warning,
+    };
 }

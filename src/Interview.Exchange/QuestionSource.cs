@@ -58,36 +58,6 @@ internal static partial class QuestionSource
         return changed is null ? source : SetField(changed.Source, "id", GetField(source, "id"));
     }
 
-    /// <summary>Appends the model answer to the prompt, for lists with a title above each question.</summary>
-    public static string MoveAnswerToPrompt(string source)
-    {
-        var merged = source.Replace($"\n## {Sections.ModelAnswer}\n\n", "\n", StringComparison.Ordinal);
-        return Parse(merged) is { } question && question.Prompt != Parse(source)?.Prompt ? merged : source;
-    }
-
-    /// <summary>Adds Markdown to the model answer or, if the question has a key, to the explanation.</summary>
-    public static string AppendToAnswer(string source, string markdown)
-    {
-        var title = GetField(source, "kind") == ItemKind.Open ? Sections.ModelAnswer : Sections.Why;
-        var heading = $"## {title}";
-        var section = SectionHeading.Matches(source).FirstOrDefault(match => match.Value == heading);
-        if (section is null)
-        {
-            return $"{source.TrimEnd()}\n\n{heading}\n\n{markdown}\n";
-        }
-
-        var next = section.NextMatch();
-        var end = next.Success ? next.Index : source.Length;
-
-        // The same text may have been added when the file was last imported.
-        if ($"{source[section.Index..end]}\n".Contains($"\n{markdown}\n", StringComparison.Ordinal))
-        {
-            return source;
-        }
-
-        return $"{source[..end].TrimEnd()}\n\n{markdown}\n\n{source[end..]}".TrimEnd() + "\n";
-    }
-
     /// <summary>Returns the text below the front matter, without any empty sections.</summary>
     public static string GetBody(string source)
     {

@@ -15,6 +15,9 @@ public sealed class DeletionLogTests
         // This undoes an import, which is an edit like any other that a restore takes back.
         "ItemImports.cs",
 
+        // These update a test or undo that. They replace its corrections and estimates, and move its invitations.
+        "AppliedUpdate.cs", "SetUpdateWriter.cs", "TestSplit.cs",
+
         // These delete rows along with a user, a member, or a candidate.
         "CandidateMocks.cs", "InvitationStore.Bookkeeping.cs", "LearnerMatches.cs", "LearnerMocks.cs",
         "LearnerTable.cs", "TrialRuns.cs",

@@ -52,6 +52,22 @@ public sealed class ExchangeTests : IDisposable
     }
 
     [Fact]
+    public async Task A_prompt_with_its_answer_is_written_only_on_request()
+    {
+        _folder.Write("list.txt", "- Why log?\n- Why lock? (Expected: races)\n");
+
+        var held = await Cli.Run(_folder.Path, "import", "list.txt", "--to", Module);
+
+        Assert.Equal(2, held.ExitCode);
+        Assert.Matches("list.txt:2: .* was held back. The prompt seems to contain its answer", held.Output);
+        Assert.Empty(Directory.GetFiles(Module, "why-lock*"));
+
+        await Cli.Run(_folder.Path, "import", "list.txt", "--to", Module, "--replace", "--include-held");
+
+        Assert.Single(Directory.GetFiles(Module, "why-lock*"));
+    }
+
+    [Fact]
     public async Task A_question_that_cannot_be_read_is_named_and_the_others_are_written()
     {
         _folder.Write("quiz.aiken", Aiken + "\nAnd this?\nA) One\n");

@@ -45,7 +45,7 @@ public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTe
 
         await Page.GotoAsync("/teams?all=yes");
         await Page.Locator("main .account-list a").First.ClickAsync();
-        await Expect(Page.Locator("h1")).ToContainTextAsync(BadInput.Text);
+        await Expect(Page.Locator(".team-tabs")).ToContainTextAsync(BadInput.Text);
         var team = new Uri(Page.Url).AbsolutePath;
         foreach (var part in new[] { "", "/items", "/items/new", "/members", "/integrations", "/log" })
         {
@@ -94,9 +94,8 @@ public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.GotoAsync($"{team.Address}/items/new?tab=markdown");
         await Page.UntilReady();
         await Page.GetByLabel("Question, in Markdown").FillAsync("Which one?\n- [x] Raft\n- [ ] FTP");
-        await Press("Save question");
-        await Expect(Page.Locator("h1")).Not.ToHaveTextAsync("Write a question");
-        var question = new Uri(Page.Url).AbsolutePath;
+        await Press("Add 1 question");
+        var question = (await Page.GetByLabel("Open: Which one?").GetAttributeAsync("href"))!;
         var assessment = $"{team.Address}/assessments/{team.Assessment}";
         string[] pages =
         [

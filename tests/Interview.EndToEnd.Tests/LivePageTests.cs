@@ -93,32 +93,6 @@ public sealed class LivePageTests(Chromium chromium, AppProcess app) : BrowserTe
         Assert.InRange(connections, 2, int.MaxValue);
     }
 
-    [Fact]
-    public async Task What_is_typed_before_the_page_is_live_stays_and_so_does_the_focus()
-    {
-        var isFilled = new TaskCompletionSource();
-        await Page.RouteAsync("**/_blazor/negotiate*", async route =>
-        {
-            await isFilled.Task;
-            await route.ContinueAsync();
-        });
-        await new AccountPages(Page, App).Register();
-        await Page.GotoAsync("/teams");
-        await Page.Locator("main input[name=name]").FillAsync("Platform");
-        await Page.Keyboard.PressAsync("Enter");
-        await Expect(Page.Locator("h1")).ToHaveTextAsync("Platform");
-        await Page.GotoAsync($"{Page.Url}/items/new?tab=markdown");
-        var text = Page.GetByLabel("Question, in Markdown");
-        await text.FillAsync("Typed early");
-        var first = await text.ElementHandleAsync();
-
-        isFilled.SetResult();
-        await Page.WaitForFunctionAsync("field => !field.isConnected", first);
-
-        await Expect(text).ToHaveValueAsync("Typed early");
-        await Expect(text).ToBeFocusedAsync();
-    }
-
     /// <summary>Opens a circuit's WebSocket with the given cookies. Returns null if it's rejected.</summary>
     private async Task<ClientWebSocket?> Open(string cookies)
     {

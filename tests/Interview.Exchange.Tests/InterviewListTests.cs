@@ -120,17 +120,6 @@ public sealed class InterviewListTests
     }
 
     [Fact]
-    public void Text_that_was_taken_as_the_answer_can_join_the_prompt()
-    {
-        var source = Read("## Why globals?\n\nShow an example.\n\nRed flags: Never tested")[0].Source;
-
-        var moved = Parse(QuestionSource.MoveAnswerToPrompt(source));
-
-        Assert.Matches(@"^Why globals\?\s+Show an example\.$", moved.Prompt.Plain);
-        Assert.Equal(("", "Never tested"), (moved.RightAnswer.Plain, moved.RedFlags[0].Plain));
-    }
-
-    [Fact]
     public void A_deck_of_cards_is_refused() => Assert.Contains(
         "Cards between",
         Reading.Of("markdown", "---\ndeck: Locks\n---\n\nWhy lock?\n\n. . .\n\nRaces.\n\n---\n").Problem?.What,

@@ -14,6 +14,7 @@ public sealed class LeftOutTests
     [Theory]
     [InlineData("gift", "::First::What? {=a ~b\n\n::Second::Why? {}", "\"First\" was skipped.")]
     [InlineData("gift", "::First::How many? {#many}\n\n::Second::Why? {}", "\"First\" was skipped.")]
+    [InlineData("gift", "::First::Safe? {\nYes\nNo\n}\n\n::Second::Why? {}", "\"First\" was skipped.")]
     [InlineData("aiken", "First?\nA) 1\nANSWER: C\n\nSecond?\nA) 1\nB) 2\nANSWER: A\n", "\"First?\" was skipped.")]
     [InlineData("aiken", "First?\nA) 1\nSecond?\nA) 1\nB) 2\nANSWER: A\n", "\"First?\" was skipped.")]
     [InlineData("csv", "kind,title,text,right\nopen,Second,Why?,\nriddle,First,What?,\n,,a,\n", "\"First\" was")]

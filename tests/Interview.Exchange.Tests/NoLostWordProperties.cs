@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Interview.Exchange.Unused;
 
 namespace Interview.Exchange.Tests;
 
@@ -19,6 +18,7 @@ public sealed partial class NoLostWordProperties
         "<details>\n<summary>Answer</summary>\n@\n</details>", "```\n## @?\n@\n```", "```\n@", "[@](#top)", "---",
         "<!-- @ -->", "[@]: https://example.org", "| @ | @ |\n|---|---|\n| @ | @ | @ |", "@\n===",
         "Question: Explain @. **Answer: @.**", "<script>@</script>", "![@](missing.png)",
+        "## Question 2", "**3. Why @?", "1. @\n2. @\n\nThe correct answer is 2.", "The answer is @.", "**@**",
     ];
 
     private static readonly string[] TableRows =
@@ -63,12 +63,6 @@ public sealed partial class NoLostWordProperties
             var kept = import.Files.Select(file => file.Text)
                 .Concat(import.Unused.Select(unused => unused.Source.Text));
             AssertHasWords(text, string.Join('\n', kept), seed);
-            foreach (var unused in import.Unused)
-            {
-                var question = UnusedTextConverter.ListQuestions(unused.Source, "own/a", new()).First();
-                AssertHasWords(unused.Source.Text, question, seed);
-                AssertHasWords(unused.Source.Text, UnusedTextConverter.ToMarkdown(unused.Source), seed);
-            }
         }
 
         Assert.InRange(read, Files / 2, Files);

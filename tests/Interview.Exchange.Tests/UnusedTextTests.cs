@@ -1,5 +1,4 @@
 using System.Text;
-using Interview.Exchange.Unused;
 
 namespace Interview.Exchange.Tests;
 
@@ -104,27 +103,6 @@ public sealed class UnusedTextTests
     [Fact]
     public void A_no_break_space_can_follow_a_bullet() =>
         Assert.Equal(2, Read("- Why lock?\n-\u00A0Why retry?").Files.Length);
-
-    [Theory]
-    [InlineData("1. Describe anycast", "---\n\nDescribe anycast\n")]
-    [InlineData("Question: Explain 429. **Answer: Slow.**", "---\n\nExplain 429.\n\n## Model answer\n\nSlow.\n")]
-    [InlineData("- Which?\n  - [ ] Mutex\n  - [x] Lease", "---\n\nWhich?\n\n- [ ] Mutex\n- [x] Lease\n")]
-    [InlineData("<!-- Why lock? -->", "Why lock?")]
-    public void Unused_text_becomes_a_question(string text, string expected) => Assert.Contains(
-        expected,
-        UnusedTextConverter.ListQuestions(new SourceText(1, text) { IsMarkdown = true }, "own/a", new()).First(),
-        StringComparison.Ordinal);
-
-    [Theory]
-    [InlineData("## Why?\nRaces.\n\nRed flags: Guesses", "## Model answer\n\nRaces.\n\nMore\n\n## Rubric")]
-    [InlineData("## Which?\n- [x] One\n- [ ] Two", "## Why\n\nMore\n")]
-    public void Unused_text_joins_the_answer_once(string text, string expected)
-    {
-        var appended = QuestionSource.AppendToAnswer(Read(text).Files[0].Text, "More");
-
-        Assert.Contains(expected, appended, StringComparison.Ordinal);
-        Assert.Equal(appended, QuestionSource.AppendToAnswer(appended, "More"));
-    }
 
     [Fact]
     public void A_program_that_imports_gets_a_note_for_each_loss()

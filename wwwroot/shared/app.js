@@ -115,39 +115,6 @@ document.addEventListener("submit", (event) => {
   }
 }, true);
 
-// A live part whose form works without the circuit can be filled in before it's live. Its first live rendering replaces
-// every field: what was typed or picked by then, and the focus, move over to the new field with the same id.
-const early = new Map();
-for (const use of ["input", "focusin"]) {
-  document.addEventListener(use, ({ target }) => {
-    if (target.id && target.closest("[data-early]")) {
-      early.set(target, { hasFocus: true, isFilled: use === "input" || early.get(target)?.isFilled });
-      early.forEach((was, field) => { was.hasFocus = field === target; });
-      firstRendering.observe(document.body, { childList: true, subtree: true });
-    }
-  }, true);
-}
-
-const firstRendering = new MutationObserver(() => {
-  for (const [field, { hasFocus, isFilled }] of [...early].filter(([one]) => !one.isConnected)) {
-    early.delete(field);
-    const [next, what] = [document.getElementById(field.id), isPick(field) ? "checked" : "value"];
-    if (next && isFilled && next[what] !== field[what]) {
-      next[what] = field[what];
-      ["input", "change"].forEach((type) => next.dispatchEvent(new Event(type, { bubbles: true })));
-    }
-
-    if (next && hasFocus && document.activeElement === document.body) {
-      next.focus();
-      field.matches("textarea") && next.setSelectionRange(field.selectionStart, field.selectionEnd);
-    }
-  }
-
-  if (early.size === 0) {
-    firstRendering.disconnect();
-  }
-});
-
 function isPick(field) {
   return field.matches("[type=radio], [type=checkbox]");
 }

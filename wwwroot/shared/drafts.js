@@ -219,7 +219,7 @@ class SavedDraft extends HTMLElement {
     draft.save();
 
     // The first live rendering replaces the fields.
-    const waiting = form.querySelector(".live:disabled, [data-early]");
+    const waiting = form.querySelector(".live:disabled");
     const changes = new MutationObserver(() => waiting.isConnected || this.begin());
     waiting && changes.observe(form, { childList: true, subtree: true });
     signal.addEventListener("abort", () => changes.disconnect());

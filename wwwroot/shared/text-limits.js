@@ -6,6 +6,10 @@
 /** @typedef {EventTarget & { state: string, address: string }} Draft */
 
 const limitedFields = ":is(input, textarea)[data-max-length]";
+const maxEventTextLength = 20_000;
+const dialogEvents = [
+  "keydown", "keyup", "click", "mousedown", "mouseup", "pointerdown", "pointerup", "focusin", "focusout",
+];
 
 /** @type {WeakMap<Field, HTMLElement>} */
 const messages = new WeakMap();
@@ -129,6 +133,14 @@ function keepFromCircuit(event) {
   }
 }
 
+/** Blazor sends a field's whole text with each event that a dialog around it handles. @param {Event} event */
+function keepFromDialog(event) {
+  const { target } = event;
+  if (isLimited(target) && target.closest(".mud-dialog") && target.value.length > maxEventTextLength) {
+    event.stopPropagation();
+  }
+}
+
 function checkPage() {
   listTooLong(document.querySelectorAll(limitedFields));
 }
@@ -168,6 +180,10 @@ customElements.define("long-answers", LongAnswers);
 
 for (const type of ["input", "change", "focusin"]) {
   addEventListener(type, ({ target }) => isLimited(target) && check(target), true);
+}
+
+for (const type of dialogEvents) {
+  document.documentElement.addEventListener(type, keepFromDialog);
 }
 
 // Blazor listens on the document, where input events bubble up and change events are captured on their way down.

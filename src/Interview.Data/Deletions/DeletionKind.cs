@@ -49,4 +49,6 @@ internal enum DeletionKind
     Webhook,
 
     Announcement,
+
+    QuestionSet,
 }

@@ -3,7 +3,7 @@ using Interview.Data.Teams.Assessing;
 namespace Interview.Data.Model;
 
 /// <summary>An assessment, which gives one version of a question set to candidates.</summary>
-internal sealed class AssessmentRow
+internal sealed record AssessmentRow
 {
     public required Guid Id { get; init; }
 
@@ -11,8 +11,17 @@ internal sealed class AssessmentRow
 
     public required Guid SetId { get; init; }
 
-    /// <summary>The number of the set's version.</summary>
+    /// <summary>The version of the set that slots, estimates, and corrections refer to.</summary>
     public required int Version { get; init; }
+
+    /// <summary>The version that candidates get instead of <see cref="Version"/>, after a comparable update.</summary>
+    public int? UpdatedVersion { get; init; }
+
+    /// <summary>How updated questions and points map to <see cref="Version"/>, as JSON, or null.</summary>
+    public string? VersionMap { get; init; }
+
+    /// <summary>The assessment that now takes its invitations, after an update that wasn't comparable.</summary>
+    public Guid? ReplacedBy { get; init; }
 
     public required AssessmentTerms Terms { get; init; }
 
@@ -42,4 +51,7 @@ internal sealed class AssessmentRow
 
     /// <summary>Whether it has no test, and only holds interviewed candidates until their deletion date.</summary>
     public bool IsInterviewOnly { get; init; }
+
+    /// <summary>Returns the version for a candidate who starts now.</summary>
+    public int GetCurrentVersion() => UpdatedVersion ?? Version;
 }

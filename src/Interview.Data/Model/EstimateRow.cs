@@ -1,7 +1,7 @@
 namespace Interview.Data.Model;
 
 /// <summary>A member's estimate of how many of ten borderline candidates would answer a question correctly.</summary>
-internal sealed class EstimateRow
+internal sealed record EstimateRow
 {
     public required Guid AssessmentId { get; init; }
 

@@ -1,7 +1,7 @@
 namespace Interview.Data.Model;
 
 /// <summary>Overrides whether a member grades an assessment. By default, only reviewers do.</summary>
-internal sealed class MarkerRow
+internal sealed record MarkerRow
 {
     public required Guid AssessmentId { get; init; }
 

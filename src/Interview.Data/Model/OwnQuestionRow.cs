@@ -4,7 +4,7 @@ using Interview.Data.Teams.Items;
 namespace Interview.Data.Model;
 
 /// <summary>A custom question, visible only to its owner.</summary>
-internal sealed class OwnQuestionRow
+internal sealed record OwnQuestionRow
 {
     /// <summary>A time-ordered ID.</summary>
     public required Guid Id { get; init; }
@@ -24,4 +24,7 @@ internal sealed class OwnQuestionRow
 
     /// <summary>The review status of an organization's question, or null for a learner's question.</summary>
     public ItemState? State { get; init; }
+
+    /// <summary>A team's latest edit, while it isn't a valid question. Sets can't use the question meanwhile.</summary>
+    public string? IncompleteSource { get; init; }
 }

@@ -19,4 +19,10 @@ internal sealed class QuestionSetRow
 
     /// <summary>Whether the draft is awaiting another member's approval.</summary>
     public bool IsInReview { get; init; }
+
+    /// <summary>Whether the set takes no new candidates.</summary>
+    public bool IsArchived { get; init; }
+
+    /// <summary>The update of its open tests that approving the draft applies, as JSON, or null.</summary>
+    public string? RequestedUpdate { get; init; }
 }

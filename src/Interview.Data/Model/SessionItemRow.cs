@@ -44,4 +44,7 @@ internal sealed class SessionItemRow
 
     /// <summary>The final code, if it failed and <see cref="PassingCode"/> became the answer instead.</summary>
     public string? FailedCode { get; init; }
+
+    /// <summary>In an assessment, the index of the set's row that it fills. Null before data format 7.</summary>
+    public int? SetRow { get; init; }
 }

@@ -121,6 +121,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
         var items = asked.Select((item, place) => new
         {
             Place = place,
+            item.SetRow,
             item.Section,
             item.SectionTitle,
             item.QuestionId,
@@ -135,10 +136,11 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
             INSERT INTO session_items (
                 session_id, place, section, section_title,
                 question_id, content_hash, seed,
-                is_flagged, is_shown, hints, draft_number)
+                is_flagged, is_shown, hints, draft_number, set_row)
             SELECT {1}, CAST(value ->> 'Place' AS integer), value ->> 'Section', value ->> 'SectionTitle',
                 value ->> 'QuestionId', value ->> 'ContentHash', CAST(value ->> 'Seed' AS bigint),
-                false, false, 0, 0
+                false, false, 0, 0,
+                CAST(value ->> 'SetRow' AS integer)
             FROM new_rows
             """,
             session.Id);
@@ -151,5 +153,8 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
     {
         /// <summary>The seed for the question's variant and option order, or null for a random seed.</summary>
         public ulong? Seed { get; init; }
+
+        /// <inheritdoc cref="SessionItemRow.SetRow"/>
+        public int? SetRow { get; init; }
     }
 }

@@ -233,4 +233,19 @@ public enum TeamAction
 
     /// <summary>Merged two candidates into one.</summary>
     MergedCandidates,
+
+    /// <summary>Archived a question set.</summary>
+    ArchivedSet,
+
+    /// <summary>Took a question set out of the archive.</summary>
+    RestoredSet,
+
+    /// <summary>Deleted an unused question set.</summary>
+    DeletedSet,
+
+    /// <summary>Gave a set's edits to an open test. The detail is the name of their effect on results.</summary>
+    UpdatedTest,
+
+    /// <summary>Undid the update of a test.</summary>
+    UndidTestUpdate,
 }

@@ -200,6 +200,18 @@ public enum TeamOutcome
 
     /// <summary>The team has the maximum number of webhook endpoints.</summary>
     TooManyWebhooks,
+
+    /// <summary>The set is archived, so it takes no new candidates.</summary>
+    SetArchived,
+
+    /// <summary>The set has a test or an interview.</summary>
+    SetInUse,
+
+    /// <summary>The question has an unfinished edit, which the change would overwrite.</summary>
+    QuestionIncomplete,
+
+    /// <summary>A candidate has started, or a member has changed the test, since the update.</summary>
+    UpdateInUse,
 }
 
 /// <summary>The value that a command on a team's data produced, or the reason why it was refused.</summary>

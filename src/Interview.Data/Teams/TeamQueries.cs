@@ -71,10 +71,13 @@ internal static class TeamQueries
         return db.Candidates.Where(row => row.KeyHash == hash);
     }
 
-    /// <summary>Loads an assessment's question set.</summary>
-    public static async Task<FrozenSet> LoadSet(InterviewDb db, AssessmentRow assessment, CancellationToken cancel) =>
+    /// <summary>Loads the questions for a candidate who starts now.</summary>
+    public static Task<FrozenSet> LoadSet(InterviewDb db, AssessmentRow assessment, CancellationToken cancel) =>
+        LoadVersion(db, assessment.SetId, assessment.GetCurrentVersion(), cancel);
+
+    public static async Task<FrozenSet> LoadVersion(InterviewDb db, Guid set, int number, CancellationToken cancel) =>
         FrozenSet.Deserialize(await db.SetVersions
-            .Where(version => version.SetId == assessment.SetId && version.Number == assessment.Version)
+            .Where(version => version.SetId == set && version.Number == number)
             .Select(version => version.Frozen)
             .SingleAsync(cancel));
 
@@ -84,12 +87,13 @@ internal static class TeamQueries
         // An update that changes nothing locks the assessment.
         await db.Assessments.Where(row => row.Id == assessment)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Version, row => row.Version));
+        var series = db.QuerySeries(assessment);
         var highestExisting = await db.Candidates
-            .Where(row => row.AssessmentId == assessment).MaxAsync(row => (int?)row.Number);
+            .Where(row => series.Contains(row.AssessmentId)).MaxAsync(row => (int?)row.Number);
 
         // The audit log refers to deleted candidates by number, so don't reuse their numbers.
         var highestLogged = await db.AuditEntries
-            .Where(row => row.AssessmentId == assessment).MaxAsync(row => row.CandidateNumber);
+            .Where(row => series.Contains(row.AssessmentId!.Value)).MaxAsync(row => row.CandidateNumber);
         return 1 + Math.Max(highestExisting ?? 0, highestLogged ?? 0);
     }
 }

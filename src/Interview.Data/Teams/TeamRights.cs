@@ -15,6 +15,10 @@ public static class TeamRights
         _ => false,
     };
 
+    /// <summary>Returns the right that a member loses with any demotion.</summary>
+    public static TeamRight GetHighestRight(this TeamRole role) =>
+        Enum.GetValues<TeamRight>().Last(right => role.Allows(right));
+
     /// <summary>
     /// Returns the least privileged role that gives an API key a right, or null if its scopes don't allow it.
     /// </summary>

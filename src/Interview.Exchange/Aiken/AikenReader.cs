@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Interview.Exchange.Items;
 using Interview.Exchange.Limits;
 using Interview.Exchange.Markup;
+using Interview.Exchange.Prompts;
 using Interview.Exchange.Unused;
 
 namespace Interview.Exchange.Aiken;
@@ -32,6 +33,11 @@ internal sealed partial class AikenReader(ImportCollector collector)
             }
             else if (_prompt.Count > 0 && OptionRegex().Match(line) is { Success: true } option && IsOption(option))
             {
+                if (_options.Count == 0)
+                {
+                    SeparateEarlierBlocks();
+                }
+
                 _options.Add((char.ToUpperInvariant(line[0]), option.Groups["text"].Value));
                 _source.Add(new SourceText(number, line));
             }
@@ -78,6 +84,32 @@ internal sealed partial class AikenReader(ImportCollector collector)
         _prompt.Add(line);
         _source.Add(new SourceText(number, line));
     }
+
+    // Text above a blank line is either the start of this prompt, or a question that has no options.
+    private void SeparateEarlierBlocks()
+    {
+        var start = Enumerable.Range(1, _prompt.Count - 1)
+            .LastOrDefault(index => _source[index].Line > _source[index - 1].Line + 1);
+        if (start == 0)
+        {
+            return;
+        }
+
+        if (!Asks(_prompt[..start]) || !(Asks(_prompt[start..]) || _prompt[^1].EndsWith(':')))
+        {
+            collector.Note(
+                _firstLine,
+                $"{ImportCollector.QuoteName(_prompt[0])} and the text after the blank line were read as one prompt.");
+            return;
+        }
+
+        collector.Skip(_firstLine, _prompt[0], "It has no options, unlike the other questions.", _source[..start]);
+        _prompt.RemoveRange(0, start);
+        _source.RemoveRange(0, start);
+        _firstLine = _source[0].Line;
+    }
+
+    private static bool Asks(List<string> lines) => lines.Exists(line => PromptSyntax.Request.IsMatch(line));
 
     private void FinishQuestion(string answer, int number, string[] remarks)
     {

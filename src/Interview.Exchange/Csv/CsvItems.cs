@@ -107,7 +107,6 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
             {
                 Location = $"Line {row.Number}, column {column + 1}",
                 Content = isValue ? "" : SourceSyntax.RemoveNumbers(SourceSyntax.RemoveMarkup(text)),
-                IsMarkdown = true,
             };
         }
     }

@@ -49,6 +49,11 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
             return ReadPairs(asked, answers);
         }
 
+        if (!answers.Contains('=', StringComparison.Ordinal) && answers.Contains('\n', StringComparison.Ordinal))
+        {
+            throw new UnreadableException("Start each correct answer with = and each wrong one with ~.");
+        }
+
         return ReadWords(item, answers, before, after);
     }
 

@@ -21,7 +21,7 @@ internal sealed class ListDoubts(ImportCollector collector)
         }
 
         _writtenCount++;
-        if (!marker.LooksLikeQuestion)
+        if (!marker.LooksLikeQuestion && item.Title.Length == 0)
         {
             _unlikelyCount++;
             _firstUnlikely ??= (item.Line, marker);

@@ -10,6 +10,9 @@ internal sealed record ListMarker(string Style, string Text, string Number)
 {
     public const string Summary = "<summary>";
 
+    private const string QuestionLabel = "Question:";
+    private const int MaxTitleWords = 8;
+
     public bool IsHeading => Style[0] == '#';
 
     public bool IsListItem => Style is "-" or "1.";
@@ -21,6 +24,15 @@ internal sealed record ListMarker(string Style, string Text, string Number)
         int.TryParse(string.Concat(Number.Where(char.IsDigit)), CultureInfo.InvariantCulture, out var n) ? n : null;
 
     public bool LooksLikeQuestion => IsLabeled || ListSyntax.AsksRegex().IsMatch(Text);
+
+    /// <summary>Whether it's styled as a heading and has no question mark, so the question may be below it.</summary>
+    public bool CanIntroducePrompt => (IsHeading || Style == "**") && !Text.AsSpan().ContainsAny('?', '？');
+
+    /// <summary>Whether it reads as a name, which the prompt can do without.</summary>
+    public bool LooksLikeTitle =>
+        Text is [.., not ('.' or ':' or ',')]
+        && Text.AsSpan().Count(' ') < MaxTitleWords
+        && !ListSyntax.AsksRegex().IsMatch(Text);
 
     /// <summary>What people call its style, as in "each numbered line".</summary>
     public string StyleName => Style switch
@@ -74,9 +86,22 @@ internal sealed record ListMarker(string Style, string Text, string Number)
 
     private static ListMarker Create(string style, string text)
     {
-        text = ListSyntax.TightNumberRegex().Replace(RemoveBold(text.Trim()), "${number} ${word}");
+        text = ListSyntax.TightNumberRegex().Replace(RemoveBold(RemoveUnpairedBold(text.Trim())), "${number} ${word}");
         var number = ListSyntax.NumberRegex().Match(text);
-        return new ListMarker(style, RemoveBold(text[number.Length..]), number.Value);
+        var rest = RemoveBold(text[number.Length..]);
+        if (rest.StartsWith(QuestionLabel, StringComparison.Ordinal) && number.Success)
+        {
+            rest = rest[QuestionLabel.Length..].TrimStart();
+        }
+
+        return new ListMarker(style, rest, number.Value);
+    }
+
+    private static string RemoveUnpairedBold(string text)
+    {
+        var isAtEdge = text is ['*', '*', not (>= 'a' and <= 'z'), ..] or [.., '?' or '.', '*', '*'];
+        var isUnpaired = isAtEdge && text.AsSpan().Count("**") == 1;
+        return isUnpaired ? text.Replace("**", "", StringComparison.Ordinal).Trim() : text;
     }
 
     private static string RemoveBold(string text) => ListSyntax.BoldRegex().Replace(text, "${bold}${rest}");

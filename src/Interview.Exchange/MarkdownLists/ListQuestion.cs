@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Interview.Exchange.Items;
 using Interview.Exchange.Markup;
-using Interview.Exchange.Spreadsheets;
+using Interview.Exchange.Prompts;
 
 namespace Interview.Exchange.MarkdownLists;
 
@@ -11,6 +11,10 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
     private const int MaxPromptLines = 3;
 
     private List<(string Text, bool IsCode)> _lines = [];
+    private bool _isPromptBelow;
+
+    /// <summary>Whether most of the list's questions are a title with the prompt below it.</summary>
+    public bool ListHasTitles { get; init; }
 
     public static bool IsOption(string line) =>
         ListSyntax.TaskOptionRegex().IsMatch(line) || ListSyntax.LetterOptionRegex().IsMatch(line);
@@ -39,7 +43,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
             .Where(line => line.IsCode || !ListSyntax.NavigationRegex().IsMatch(line.Text))
             .Select(line => line.IsCode ? line : (RemoveFoldTags(line.Text), false))];
         var notes = InterviewerNotes.Take(_lines);
-        var item = ReadQuestion(prompt);
+        _isPromptBelow = prompt.Length == 0 || (marker.CanIntroducePrompt && HasPromptBelow());
+        var item = _isPromptBelow && marker.LooksLikeTitle ? ReadTitled(prompt) : ReadQuestion(prompt);
         foreach (var section in notes)
         {
             var list = Sections.List(section.Select(Convert));
@@ -56,20 +61,82 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         return isBold ? answer.TrimEnd('*') : answer;
     }
 
-    private Item ReadQuestion(string prompt)
+    private bool HasPromptBelow()
     {
-        var labels = Find(ListSyntax.AnswerLabelRegex());
-        var answerStart = labels.Count > 0 ? labels[0].Index : _lines.Count;
+        var prose = _lines.Where(line => !line.IsCode && !string.IsNullOrWhiteSpace(line.Text))
+            .Select(line => line.Text.TrimEnd(' ', '*', '_'))
+            .TakeWhile(line => !IsOption(line) && !IsLabel(line))
+            .ToList();
+        return prose.Count > 0 && (ListHasTitles || (prose.Count <= MaxPromptLines && prose[^1].EndsWith('?')));
+    }
+
+    private Item ReadTitled(string title)
+    {
+        var item = ReadQuestion("") with { Title = Markdown.ToPlain(Convert(title)) };
+        if (!item.IsChoice && !PromptSyntax.Request.IsMatch(item.Prompt))
+        {
+            collector.Note(
+                lineNumber,
+                $"The text below {ImportCollector.QuoteName(title)} became its prompt, but doesn't seem to ask "
+                + "anything. If it's the answer, start it with \"Answer:\".");
+        }
+
+        return item;
+    }
+
+    /// <summary>Removes the labels, and returns where the answer starts.</summary>
+    private int TakeAnswerLabels()
+    {
+        var labels = FindAnswerLabels();
         foreach (var label in labels)
         {
             _lines[label.Index] = (label.Match.Groups["text"].Value, false);
         }
 
+        return labels.Count > 0 ? labels[0].Index : _lines.Count;
+    }
+
+    private List<(int Index, Match Match)> FindAnswerLabels()
+    {
+        var labels = Find(ListSyntax.AnswerLabelRegex());
+        if (labels.Count > 0)
+        {
+            WarnOfQuestionBetween(labels[0].Index, labels[^1].Index);
+            return labels;
+        }
+
+        return [.. Find(ListSyntax.KeySentenceRegex()).Take(1).Where(key => FollowsOptions(key.Index, key.Match))];
+
+        bool FollowsOptions(int index, Match key) =>
+            FindLetteredOptions(index).Count > 1 || FindNumberedOptions(index, key.Groups["text"].Value).Count > 1;
+    }
+
+    private void WarnOfQuestionBetween(int firstLabel, int lastLabel)
+    {
+        var question = _lines[firstLabel..lastLabel].Skip(1)
+            .FirstOrDefault(line => !line.IsCode && line.Text.TrimEnd(' ', '*', '_').EndsWith('?')).Text;
+        if (question is not null)
+        {
+            collector.Note(
+                lineNumber, $"{ImportCollector.QuoteName(question)} and its answer were read as part of this answer.");
+        }
+    }
+
+    private Item ReadQuestion(string prompt)
+    {
+        var answerStart = TakeAnswerLabels();
+        var hasLabel = answerStart < _lines.Count;
         var options = FindOptions(answerStart);
-        var isLetteredWithoutKey = labels.Count == 0 && options.Count > 0 && options[0].Match.Groups["letter"].Success;
+        var isLetteredWithoutKey = !hasLabel && options.Count > 0 && options[0].Match.Groups["letter"].Success;
+
+        var areParts = options.Count > 1 && options.TrueForAll(option => Asks(option.Match));
+        if (_isPromptBelow && isLetteredWithoutKey && areParts)
+        {
+            return ReadOpen(prompt, answerStart);
+        }
 
         // Without a key, lettered points after several lines of prose are part of a written answer.
-        if (isLetteredWithoutKey && CountProseLinesBefore(options[0].Index) > MaxPromptLines)
+        if (isLetteredWithoutKey && !_isPromptBelow && CountProseLinesBefore(options[0].Index) > MaxPromptLines)
         {
             var name = ImportCollector.QuoteName(prompt);
             collector.Note(lineNumber, $"The lettered list in {name} was read as part of its answer.");
@@ -89,8 +156,10 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
             return ReadOpen(prompt, index);
         }
 
-        return ReadOpen(prompt, labels.Count > 0 ? answerStart : 0);
+        return ReadOpen(prompt, hasLabel || _isPromptBelow ? answerStart : 0);
     }
+
+    private static bool Asks(Match option) => PromptSyntax.Request.IsMatch(option.Groups["text"].Value);
 
     private int CountProseLinesBefore(int end) => _lines.Take(end).Count(line => !line.IsCode && line.Text.Length > 0);
 
@@ -108,9 +177,29 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
             return tasks;
         }
 
-        return [.. Find(ListSyntax.LetterOptionRegex())
-            .TakeWhile((option, position) => option.Index < end && GetLetter(option.Match) == 'A' + position)];
+        var lettered = FindLetteredOptions(end);
+        return lettered.Count > 0 ? lettered : FindNumberedOptions(end, Join(end..).Split('\n')[0]);
     }
+
+    private List<(int Index, Match Match)> FindLetteredOptions(int end) => [.. Find(ListSyntax.LetterOptionRegex())
+        .TakeWhile((option, position) => option.Index < end && GetLetter(option.Match) == 'A' + position)];
+
+    /// <summary>Numbered lines are options only if they end the question, and the key names one of them.</summary>
+    private List<(int Index, Match Match)> FindNumberedOptions(int end, string key)
+    {
+        var options = Find(ListSyntax.NumberOptionRegex())
+            .TakeWhile((line, position) => line.Index < end && line.Match.Groups["number"].Value[0] == '1' + position)
+            .ToList();
+        if (key.Length == 0 || options.Count < 2 || Join((options[^1].Index + 1)..end).Length > 0)
+        {
+            return [];
+        }
+
+        var texts = options.ConvertAll(option => option.Match.Groups["text"].Value.Trim());
+        return ListKey.ParseNumbered(RemoveBold(key), texts) is null ? [] : options;
+    }
+
+    private static string RemoveBold(string key) => key.Replace("**", "", StringComparison.Ordinal).Trim();
 
     private static char GetLetter(Match option) => char.ToUpperInvariant(option.Groups["letter"].Value[0]);
 
@@ -132,7 +221,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
             .ToArray();
         if (correct.Length == 0)
         {
-            correct = TakeKey(answerStart, texts);
+            var areNumbered = options[0].Match.Groups["number"].Success;
+            correct = TakeKey(answerStart, texts, areNumbered ? ListKey.ParseNumbered : ListKey.ParseLettered);
         }
 
         var parts = texts.Select((text, index) => new ItemPart(ConvertOption(text), correct.Contains(index)));
@@ -185,7 +275,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         }
     }
 
-    private int[] TakeKey(int answerStart, List<string> options)
+    private int[] TakeKey(int answerStart, List<string> options, Func<string, List<string>, int[]?> parse)
     {
         var index = _lines.FindIndex(answerStart, line => !string.IsNullOrWhiteSpace(line.Text));
         if (index < 0)
@@ -193,9 +283,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
             throw new UnreadableException("No option is marked as correct. Use [x], or add a line like \"Answer: B\".");
         }
 
-        var key = _lines[index].Text.Replace("**", "", StringComparison.Ordinal).Trim();
-        var correct = AnswerKey.Parse(key, options, KeyStyle.Letter)
-            ?? AnswerKey.Parse(key, options, KeyStyle.Text)
+        var key = RemoveBold(_lines[index].Text);
+        var correct = parse(key, options)
             ?? throw new UnreadableException($"The answer {ImportCollector.QuoteName(key)} doesn't match an option.");
 
         // A line that's longer than the key also explains it.

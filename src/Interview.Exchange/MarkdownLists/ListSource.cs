@@ -10,7 +10,7 @@ internal static class ListSource
         foreach (var (index, (line, isCode)) in ListSyntax.MarkCode(lines).Index())
         {
             var content = isCode ? RemoveFence(line) : RemoveSyntax(line);
-            yield return new SourceText(firstLine + index, line) { Content = content, IsMarkdown = true };
+            yield return new SourceText(firstLine + index, line) { Content = content };
         }
     }
 
@@ -31,6 +31,8 @@ internal static class ListSource
         var text = ListMarker.Parse(line)?.Text ?? line;
         text = ListSyntax.FoldTagsRegex().Replace(text, " ").Trim();
         text = ListSyntax.AnswerLabelRegex().Replace(text, "${text}");
+        text = ListSyntax.KeySentenceRegex().Replace(text, "${text}");
+        text = ListSyntax.NumberKeyRegex().Replace(text, "${text}");
         text = ListSyntax.InlineAnswerRegex().Replace(text, " ");
         text = ListSyntax.NotesLabelRegex().Replace(text, "${text}");
         text = ListSyntax.ExplanationLabelRegex().Replace(text, "");

@@ -68,6 +68,20 @@ internal static partial class ListSyntax
         Options)]
     public static partial Regex AnswerLabelRegex();
 
+    /// <summary>Matches "The correct answer is B" and "Correct: B", which are keys only below options.</summary>
+    [GeneratedRegex(
+        @"^[^\w`]*((the )?((correct|right) )?(answer|option|choice)s? (is|are)(:[*_]*|\s)"
+            + @"|(correct( option| choice)?|solution|key)[*_]*:[*_]*|ans(wer)?[*_]*(\.| ?[-–=]))\s*(?<text>.*)",
+        Options)]
+    public static partial Regex KeySentenceRegex();
+
+    [GeneratedRegex(@"^\s*(?<number>[1-9])[.)]\s+(?<text>.*)", Options)]
+    public static partial Regex NumberOptionRegex();
+
+    /// <summary>Matches the keys "2" and "2. Three".</summary>
+    [GeneratedRegex(@"^[*( ]*(option )?(?<number>[1-9])([.)* ]*$|[.)]\**\s+(?<text>.*))", Options)]
+    public static partial Regex NumberKeyRegex();
+
     /// <summary>Matches the label in "Why lock? **Answer: Races.**", with the end of the sentence before it.</summary>
     [GeneratedRegex(@"(?<end>[.?])\s+(?<bold>\*\*)?(?-i:Answer):(\*\*)?", Options)]
     public static partial Regex InlineAnswerRegex();

@@ -14,42 +14,41 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
     private readonly ListDoubts _doubts = new(collector);
     private (int Index, ListMarker Marker)? _question;
     private int _questionsUnderHeading;
+    private int? _lastInnerPosition;
+
+    private bool HasTitles { get; init; }
 
     /// <summary>Returns null if nothing in the text looks like a question.</summary>
     public static MarkdownList? Detect(string text, ImportCollector collector)
     {
         var lines = new TextLines(text);
-        var questions = new List<(ListMarker Marker, ListMarker? Heading)>();
-        ListMarker? last = null;
-        ListMarker? heading = null;
-        foreach (var (line, isCode) in ListSyntax.MarkCode(lines.AsEnumerable().Take(MaxSampleLines)))
-        {
-            if (!isCode)
-            {
-                last = ListMarker.Parse(line) ?? last;
-            }
-
-            if (last is { IsHeading: true })
-            {
-                heading = last;
-            }
-
-            if (last is not null && !isCode && (last.LooksLikeQuestion || IsOptionOrLabel(line)))
-            {
-                questions.Add((last, heading));
-                last = null;
-            }
-        }
-
-        var best = ListWithoutFollowUps(questions).GroupBy(marker => marker.Style, StringComparer.Ordinal)
-            .MaxBy(group => group.Sum(GetWeight));
+        var sections = ListSection.Split(lines.AsEnumerable().Take(MaxSampleLines));
+        var questions = sections.FindAll(
+            section => section.Marker.LooksLikeQuestion || section.IsAnswered || section.HasPromptBelow);
+        var best = GroupByStyle(ListWithoutFollowUps(questions)).MaxBy(group => group.Sum(GetWeight));
         if (best is null)
         {
             return null;
         }
 
-        var isNumbered = best.Count(marker => marker.Number.Length > 0) * 2 > best.Count();
-        return new MarkdownList(lines, best.Key, isNumbered, collector);
+        return new MarkdownList(lines, best.Key, AreMostNumbered(best), collector)
+        {
+            HasTitles = best.Count(section => section.HasPromptBelow) * 2 > best.Count(),
+        };
+    }
+
+    /// <summary>Takes each heading above a paragraph as a question. Returns null if there's none.</summary>
+    public static MarkdownList? DetectTitles(string text, ImportCollector collector)
+    {
+        var lines = new TextLines(text);
+        var titles = ListSection.Split(lines.AsEnumerable().Take(MaxSampleLines))
+            .Where(section => section.Marker.IsHeading && section.HasParagraph);
+        if (GroupByStyle(titles).MaxBy(group => group.Sum(GetWeight)) is not { } best)
+        {
+            return null;
+        }
+
+        return new MarkdownList(lines, best.Key, AreMostNumbered(best), collector) { HasTitles = true };
     }
 
     public void Read()
@@ -76,37 +75,51 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         _doubts.Report();
     }
 
-    // Answers have lists with questions of their own, so headings count for more.
-    private static int GetWeight(ListMarker marker) => marker.IsHeading || marker.Style == ListMarker.Summary ? 3 : 2;
+    private static IEnumerable<IGrouping<string, ListSection>> GroupByStyle(IEnumerable<ListSection> sections) =>
+        sections.GroupBy(section => section.Marker.Style, StringComparer.Ordinal);
+
+    private static bool AreMostNumbered(IGrouping<string, ListSection> sections) =>
+        sections.Count(section => section.Marker.Number.Length > 0) * 2 > sections.Count();
+
+    // Answers have lists with questions of their own, so headings count for more, unless they may be the title.
+    private static int GetWeight(ListSection section) => section switch
+    {
+        { Marker: { Style: "#" or "**", LooksLikeQuestion: false }, IsAnswered: false } => 1,
+        { Marker.IsHeading: true } or { Marker.Style: ListMarker.Summary } => 3,
+        _ => 2,
+    };
 
     private static bool IsOptionOrLabel(string line) => ListQuestion.IsOption(line) || ListQuestion.IsLabel(line);
 
     /// <summary>Leaves out the lists below headings that ask something. One such heading may be a title.</summary>
-    private static IEnumerable<ListMarker> ListWithoutFollowUps(List<(ListMarker Marker, ListMarker? Heading)> found)
+    private static IEnumerable<ListSection> ListWithoutFollowUps(List<ListSection> found)
     {
-        var headingsAsk = found.Count(line => line.Marker.IsHeading && line.Marker.Text.EndsWith('?')) > 1;
-        foreach (var (marker, heading) in found)
-        {
-            var isFollowUp = headingsAsk && marker.IsListItem && heading is not null && heading.Text.EndsWith('?');
-            if (!isFollowUp)
-            {
-                yield return marker;
-            }
-        }
+        var headingsAsk = found.Count(section => section.IsAskingHeading) > 1;
+        return found.Where(
+            section => !headingsAsk || section is not { Marker.IsListItem: true, Heading.IsAskingHeading: true });
     }
+
+    /// <summary>Whether a line asks something and has the next question's number, whatever its markup.</summary>
+    private bool HasNextNumber(ListMarker marker) =>
+        marker.Position is { } position
+        && position - 1 == _question?.Marker.Position
+        && position - 1 != _lastInnerPosition
+        && marker.Text.EndsWith('?');
 
     private void ReadMarker(ListMarker marker, int index)
     {
-        if (StartsQuestion(marker, index) || IsNextItem(marker, index, _question?.Index))
+        if (StartsQuestion(marker, index) || IsNextItem(marker, index, _question?.Index) || HasNextNumber(marker))
         {
             EndQuestion(index);
             _between.EndBlock();
             _question = (index, marker);
             _questionsUnderHeading++;
+            _lastInnerPosition = null;
         }
         else if (_question is { } question && !EndsQuestion(marker, index))
         {
             WarnIfQuestion(marker, index, question.Marker);
+            _lastInnerPosition = marker.Position ?? _lastInnerPosition;
         }
         else if (marker.IsHeading)
         {
@@ -153,7 +166,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         _question = null;
         var text = lines[start..end];
         var name = ListSyntax.FoldTagsRegex().Replace(marker.Text, " ");
-        var source = ListSource.ListLines(start + 1, text).Select(line => line with { Topic = _between.Topic });
+        var source = ListSource.ListLines(start + 1, text);
         var isImported = collector.Take(start + 1, name, () => ReadQuestion(start + 1, marker, text), source);
         if (isImported)
         {
@@ -169,7 +182,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
             throw new UnreadableException("It's too long.");
         }
 
-        var item = new ListQuestion(lineNumber, collector).Read(marker, text[1..]);
+        var item = new ListQuestion(lineNumber, collector) { ListHasTitles = HasTitles }.Read(marker, text[1..]);
         _doubts.Add(marker, item);
         return item with { Tags = [.. Label.For(Label.TeamTopic, _between.Topic)] };
     }
@@ -180,7 +193,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         {
             if (!isCode && ListSource.IsPageLink(line))
             {
-                var source = new SourceText(firstLine + index, line.Trim()) { IsMarkdown = true };
+                var source = new SourceText(firstLine + index, line.Trim());
                 collector.AddUnused(source, UnusedReason.PageLink);
             }
         }
@@ -238,7 +251,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         if (marker.IsHeading || style == ListMarker.Summary)
         {
             var isTitle = index == 0 && marker.Style == "#" && !hasNumber && !marker.LooksLikeQuestion;
-            if (isTitle && !IsAnswered(index))
+            if (isTitle && !IsAnswered(index) && !HasPromptBelow(index))
             {
                 return false;
             }
@@ -246,8 +259,19 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
             return fitsNumbering || marker.LooksLikeQuestion || IsAnswered(index);
         }
 
+        if (!fitsNumbering)
+        {
+            return style == "**" && marker.Text.EndsWith('?') && IsAnswered(index);
+        }
+
         // Answers have bold lines and lists, too.
-        return fitsNumbering && (marker.LooksLikeQuestion || IsAnswered(index));
+        return marker.LooksLikeQuestion || IsAnswered(index) || HasPromptBelow(index);
+    }
+
+    private bool HasPromptBelow(int index)
+    {
+        var section = ListLinesBelow(index).TakeWhile(line => ListMarker.Parse(line) is null).Prepend(lines[index]);
+        return HasTitles && ListSection.Split(section) is [{ HasPromptBelow: true }];
     }
 
     private bool EndsQuestion(ListMarker marker, int index)

@@ -67,7 +67,7 @@ internal sealed class TextBetweenQuestions(string questionStyle, ImportCollector
             return;
         }
 
-        var source = new SourceText(_blockLine, text) { IsMarkdown = true, Topic = Topic };
+        var source = new SourceText(_blockLine, text);
         if (reason == UnusedReason.OtherStyle)
         {
             var firstLine = text.Split('\n', 2)[0];
@@ -110,7 +110,7 @@ internal sealed class TextBetweenQuestions(string questionStyle, ImportCollector
         }
         else
         {
-            _unusedHeading = new SourceText(number, line) { IsMarkdown = true };
+            _unusedHeading = new SourceText(number, line);
         }
 
         _hasHeading = true;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
+using Interview.Questions.Rendering;
 using Markdig;
 using Markdig.Parsers;
 using Markdig.Syntax;
@@ -87,6 +88,7 @@ internal static partial class ForeignMarkdown
     {
         var builder = new MarkdownPipelineBuilder().UsePipeTables().UseSoftlineBreakAsHardlineBreak();
         builder.BlockParsers.TryRemove<HtmlBlockParser>();
+        builder.InlineParsers.Insert(0, new MultiplicationParser());
         return builder.Build();
     }
 

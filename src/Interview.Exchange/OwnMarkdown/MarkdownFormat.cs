@@ -70,7 +70,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
     {
         // The file is kept whole, so Content is empty: the check for lost words has nothing to find.
         var text = LimitedReader.ReadText(bytes, collector);
-        var source = new SourceText(1, text) { Location = name, Content = "", IsMarkdown = true };
+        var source = new SourceText(1, text) { Location = name, Content = "" };
         collector.Take(1, name, () => ReadQuestion(name, text, importPicture), [source]);
     }
 
@@ -87,6 +87,10 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         {
             collector.Take(1, "", () => ReadQuestion("the file", text, _ => null), source: []);
         }
+        else if (MarkdownList.DetectTitles(text, collector) is { } titled)
+        {
+            titled.Read();
+        }
         else
         {
             var message = "No questions were found. Make each one a heading or a list item.";
@@ -95,7 +99,8 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
                 message += " Cards between --- lines aren't supported. A question file needs a kind.";
             }
 
-            throw new UnreadableException(message);
+            collector.Skip(1, message);
+            collector.AddUnused(new SourceText(1, text.TrimEnd()), UnusedReason.BetweenQuestions);
         }
     }
 

@@ -42,9 +42,7 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
 
     private static void ReportOtherSheet(Table sheet, ImportCollector collector)
     {
-        var reader = new Lazy<UnusedRowReader>(
-            () => new UnusedRowReader(sheet, LayoutDetector.Detect(sheet, new SheetOptions())));
-        var rows = sheet.Rows.Select(row => sheet.GetRow(row) with { ReadRow = () => reader.Value.Read(row) });
+        var rows = sheet.Rows.Select(row => sheet.GetRow(row));
         foreach (var row in rows.Concat(sheet.Omitted.Select(omitted => omitted.Source)))
         {
             var source = row with { Location = $"{row.Location} of \"{sheet.Name}\"" };
@@ -88,7 +86,9 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
             && layout.Roles.Any(role => role is ColumnRole.Option or ColumnRole.Options);
         if (!layout.Roles.Contains(ColumnRole.Question) || lacksKey)
         {
-            throw new UnreadableException("Choose a column for the question and, if it has options, for the answer.");
+            throw new UnreadableException(
+                "Choose a column for the question and, if it has options, for the answer. "
+                + "If this isn't a table, start each question with \"1.\" or \"-\".");
         }
 
         collector.ColumnParts.UnionWith(layout.Roles.SelectMany(ColumnParts.ForRole));
@@ -122,14 +122,7 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
     {
         while (_omitted.TryPeek(out var omitted) && omitted.Source.Line <= lastRow)
         {
-            var source = _omitted.Dequeue().Source;
-            if (omitted.Row is { } row)
-            {
-                var reader = new UnusedRowReader(table, layout);
-                source = source with { ReadRow = () => reader.Read(row) };
-            }
-
-            collector.AddUnused(source, omitted.Reason);
+            collector.AddUnused(_omitted.Dequeue().Source, omitted.Reason);
         }
     }
 

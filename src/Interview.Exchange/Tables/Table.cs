@@ -37,8 +37,4 @@ internal sealed record Table(string Name, IReadOnlyList<TableRow> Rows)
 }
 
 /// <summary>Text in a worksheet that isn't among its <see cref="Table.Rows"/>.</summary>
-internal sealed record OmittedText(SourceText Source, UnusedReason Reason)
-{
-    /// <summary>Its cells, if it's a whole row.</summary>
-    public TableRow? Row { get; init; }
-}
+internal sealed record OmittedText(SourceText Source, UnusedReason Reason);

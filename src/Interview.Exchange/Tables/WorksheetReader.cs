@@ -179,7 +179,7 @@ internal sealed class WorksheetReader(OpenXmlPart sheet, CellFormatter formatter
         if (limits.CreateRow(number, cells.Keys.Max() + 1, column => cells.GetValueOrDefault(column, "")) is { } row)
         {
             var source = new SourceText(number, string.Join('\n', row.Cells.Where(cell => cell.Length > 0)));
-            _omitted.Add(new OmittedText(source with { Location = $"Row {number}" }, reason) { Row = row });
+            _omitted.Add(new OmittedText(source with { Location = $"Row {number}" }, reason));
         }
     }
 

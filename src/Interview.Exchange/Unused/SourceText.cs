@@ -1,5 +1,3 @@
-using Interview.Exchange.Items;
-
 namespace Interview.Exchange.Unused;
 
 /// <summary>A piece of an imported file: a line, a paragraph, a cell, or a field.</summary>
@@ -12,12 +10,4 @@ internal sealed record SourceText(int Line, string Text)
 
     /// <summary>The text without the format's syntax. A question that has these words has lost nothing.</summary>
     public string Content { get; init; } = Text;
-
-    public bool IsMarkdown { get; init; }
-
-    /// <summary>Reads a table's row by its columns, or returns null if that would lose some of its text.</summary>
-    public Func<Item?>? ReadRow { get; init; }
-
-    /// <summary>The topic of the questions around it. May be empty.</summary>
-    public string Topic { get; init; } = "";
 }

@@ -130,6 +130,7 @@ internal sealed class MarkdownBody
             .DisableHtml()
             .UsePreciseSourceLocation();
         builder.InlineParsers.Add(new ScriptParser());
+        builder.InlineParsers.Insert(0, new MultiplicationParser());
         return builder.Build();
     }
 

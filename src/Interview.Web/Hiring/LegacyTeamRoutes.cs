@@ -1,5 +1,6 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Sets;
 using Interview.Web.Hiring.PassingScores;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -19,6 +20,8 @@ internal static class LegacyTeamRoutes
             "/sets/{set:guid}/changes", (_, query) => query.ContainsKey("from") ? "#changes" : "?from=1#changes");
 
         var assessment = team.MapGroup("/assessments/{assessment:guid}");
+        assessment.MapMethods("/questions", [HttpMethods.Get, HttpMethods.Post], RedirectToQuestions);
+        assessment.MapMethods("/questions/rescore", [HttpMethods.Get, HttpMethods.Post], RedirectToQuestions);
         assessment.MapMoved("/share", "#share");
         assessment.MapMoved("/records", "#records");
         assessment.MapMoved("/line", EstimateEndpoints.ViewPath);
@@ -65,4 +68,30 @@ internal static class LegacyTeamRoutes
                     QueryHelpers.AddQueryString(target, request.Query),
                     preserveMethod: HttpMethods.IsPost(request.Method));
             });
+
+    /// <summary>Statistics are on the set's page, except for viewers who can't open sets.</summary>
+    private static async Task<IResult> RedirectToQuestions(
+        Guid organization, Guid assessment, Assessments assessments, QuestionSets sets, HttpRequest request)
+    {
+        var user = request.HttpContext.GetMemberId();
+        if (await assessments.Find(user, organization, assessment) is not { } test)
+        {
+            return Results.NotFound();
+        }
+
+        var gradingUrl = $"/teams/{organization}/assessments/{assessment}/marking";
+        if (request.Query["view"] == "estimates")
+        {
+            return Results.LocalRedirect(QueryHelpers.AddQueryString(gradingUrl, request.Query));
+        }
+
+        if (await sets.Find(user, organization, test.Set) is null)
+        {
+            return Results.LocalRedirect($"{gradingUrl}?view=questions");
+        }
+
+        var setUrl = $"/teams/{organization}/sets/{test.Set}?test={assessment}";
+        var question = KeyValuePair.Create("question", request.Query["text"]);
+        return Results.LocalRedirect(QueryHelpers.AddQueryString(setUrl, [question, .. request.Query]));
+    }
 }

@@ -3,6 +3,7 @@ using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.Members;
 using Interview.Web.Hiring.Sets;
+using Interview.Web.Hiring.Sets.Importing;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Hiring.Webhooks;
 
@@ -24,6 +25,7 @@ internal static class TeamEndpoints
         team.MapKeys();
         team.MapWebhooks();
         team.MapLegacyRoutes();
+        team.MapLegacyImports();
         routes.MapGet($"/quiz/{SetTrial.Slug}", () => TypedResults.LocalRedirect("/teams"));
         routes.MapGet(
             SetTrial.Route, (Guid team, Guid set) => TypedResults.LocalRedirect($"/teams/{team}/sets/{set}"));

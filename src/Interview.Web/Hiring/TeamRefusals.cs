@@ -42,6 +42,9 @@ internal static class TeamRefusals
         TeamOutcome.UnverifiedDomain => "Sign in with your company account for this domain first.",
         TeamOutcome.InvalidTitle => $"Enter a title of up to {QuestionSets.MaxTitleLength} characters.",
         TeamOutcome.SetHasErrors => "This question set has errors. Fix them in the editor first.",
+        TeamOutcome.SetArchived => "This question set is archived. Restore it to invite more people.",
+        TeamOutcome.SetInUse => "This set has a test or an interview, so it can't be deleted. Archive it instead.",
+        TeamOutcome.QuestionIncomplete => "A question has an unfinished edit. Open it, and finish or discard that.",
         TeamOutcome.InvalidQuestionId => "Each question needs a valid ID of its own.",
         TeamOutcome.InvalidExercise => "A coding exercise didn't pass its checks.",
         TeamOutcome.TooManyQuestions =>
@@ -80,7 +83,9 @@ internal static class TeamRefusals
         TeamOutcome.NotLatestCorrection => "You can undo only a question's latest correction.",
         TeamOutcome.InvalidInterview => "Use the link to a finished interview that you held with this candidate.",
         TeamOutcome.AlreadyAttached => "This interview is already in a report.",
-        TeamOutcome.SetNotPublished => "This set has to be published first.",
+        TeamOutcome.SetNotPublished =>
+            "This set isn't in use yet. Ask a curator to invite someone, or to get it approved.",
+        TeamOutcome.UpdateInUse => "It's too late to undo: someone has started or changed the test since.",
         TeamOutcome.InvalidCandidateName => "Enter the candidate's name, as plain text.",
         TeamOutcome.AlreadyInterviewed =>
             "This candidate already has an interview with this set. Open it to change its panel, or to cancel it.",
@@ -127,6 +132,7 @@ internal static class TeamRefusals
     {
         TeamOutcome.InvalidPerson => "Enter your name, and an email address like name@example.org.",
         TeamOutcome.InvalidMinutes => "The clock hasn't started. Check the terms and your time, and try again.",
+        TeamOutcome.SetArchived => $"{team} is no longer taking sign-ups for this assessment.",
         TeamOutcome.Full => $"This assessment is full. Ask {team} for a link of your own.",
         TeamOutcome.Withdrawn => $"You can't sign up here with this address. Ask {team} for a link of your own.",
         _ => null,

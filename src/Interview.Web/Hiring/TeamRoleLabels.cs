@@ -21,8 +21,8 @@ internal static class TeamRoleLabels
     public static string DescribeAllRights(TeamRole role) => role switch
     {
         TeamRole.Owner => "write questions, invite candidates, read reports, and manage the team",
-        TeamRole.Curator => "write questions, invite candidates, grade answers, and read reports",
-        TeamRole.Reviewer => "read reports, approve questions, and grade answers",
+        TeamRole.Curator => "write questions, invite and interview candidates, grade answers, and read reports",
+        TeamRole.Reviewer => "read reports, approve questions, grade answers, and interview candidates",
         _ => "read the reports that an owner shares with you",
     };
 
@@ -30,8 +30,8 @@ internal static class TeamRoleLabels
     public static string Explain(TeamRole role) => role switch
     {
         TeamRole.Owner => "also manages members and reads the audit log",
-        TeamRole.Curator => "also writes questions, publishes question sets, and invites candidates",
-        TeamRole.Reviewer => "reads everything, approves questions, and grades answers",
+        TeamRole.Curator => "also writes questions, builds question sets, and invites candidates",
+        TeamRole.Reviewer => "reads everything, approves questions, grades answers, and sets up interviews",
         _ => "reads the reports of the assessments that an owner gives them",
     };
 }

@@ -5,7 +5,11 @@ using Interview.Web.Hiring.Records;
 using Interview.Web.Hiring.Reports;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Hiring.Sets.Files;
+using Interview.Web.Hiring.Sets.Statistics;
+using Interview.Web.Hiring.Sets.Updating;
+using Interview.Web.Hiring.Sets.Workspace;
 using Interview.Web.Hiring.TeamQuestions;
+using Interview.Web.Hiring.TeamQuestions.Editing;
 using Interview.Web.Hiring.Webhooks;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Content;
@@ -19,7 +23,13 @@ internal static class TeamServices
         services
             .AddSingleton(ReadReservedPolicy(configuration))
             .AddPerBank<ItemValidator>()
+        .AddTransient<DraftChecker>()
+        .AddTransient<ItemEditSession>()
+        .AddTransient<QuestionWriter>()
+        .AddTransient<SetWorkspaceState>()
+            .AddSingleton<SetStatusLoader>()
             .AddSingleton<SetTrial>()
+        .AddTransient<SetResultsLoader>()
             .AddSingleton<SelectionSets>()
             .AddPerBank<SetFolders>()
             .AddHostedService<DeletionEmails>()

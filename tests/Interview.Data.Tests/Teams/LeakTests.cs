@@ -24,6 +24,8 @@ public abstract class LeakTests(Database database)
         Assessments.Create: Curator
         Assessments.CreatePublicLink: Curator
         Assessments.Find: Viewer
+        Assessments.FindCurrent: Viewer
+        Assessments.ListForSet: Viewer
         Assessments.ListForTeam: Viewer
         Assessments.ListPage: Viewer
         Assessments.PublishAndCreate: Curator
@@ -91,6 +93,8 @@ public abstract class LeakTests(Database database)
         InvitationCopies.InviteMember: Owner
         InvitationCopies.Renew: Curator
         InvitationCopies.SendSample: Curator
+        ItemAutosave.Save: Curator
+        ItemAutosave.SaveIncomplete: Curator
         ItemBatches.Publish: Curator
         ItemBatches.Retire: Curator
         ItemBatches.Save: Curator
@@ -146,9 +150,21 @@ public abstract class LeakTests(Database database)
         Scorecards.List: Viewer
         Scorecards.ListPage: Viewer
         Scorecards.Submit: Reviewer
+        SetDiscards.Discard: Curator
+        SetDiscards.SaveAsNewSet: Curator
+        SetDiscards.Undo: Curator
         SetImports.Save: Curator
+        SetLifecycle.Delete: Curator
+        SetLifecycle.Duplicate: Curator
+        SetLifecycle.SetArchived: Curator
+        SetOverviews.ListForTeam: Viewer
         SetReviews.ApplyStep: Reviewer
         SetReviews.Find: Viewer
+        SetUpdates.Apply: Curator
+        SetUpdates.FindPending: Viewer
+        SetUpdates.Preview: Reviewer
+        SetUpdates.RequestApproval: Curator
+        SetUpdates.Undo: Curator
         TeamItems.ApplyStep: Reviewer
         TeamItems.Find: Viewer
         TeamItems.FindSource: Viewer

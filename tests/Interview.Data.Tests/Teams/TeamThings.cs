@@ -13,6 +13,7 @@ using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
+using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
@@ -39,6 +40,10 @@ internal sealed class TeamThings
     }
 
     public Team Team { get; }
+
+    private string Basis { get; init; } = "";
+
+    private DiscardedEdits? Discarded { get; init; }
 
     public static async Task<TeamThings> Create(Team team)
     {
@@ -92,14 +97,13 @@ internal sealed class TeamThings
             ["running"] = running.Candidate,
         };
         await AddLiveInterview(team, ids);
-        var review = (await database.SetReviews.Find(team.Viewer, team.Id, set, Learner.Cancel))!;
-        return new TeamThings(team, ids, invited.Candidate, item, asked, review.ContentHash);
+        return await AddSetStates(team, ids, invited.Candidate, item, asked);
     }
 
     /// <summary>Determines whether a method takes the ID of an entity that the organization owns.</summary>
     public bool AreNamedBy(MethodInfo method) => method.GetParameters().Any(parameter =>
         _ids.ContainsKey(parameter.Name!) || parameter.Name is "id" or "question" or "questions" or "subject"
-            or "import");
+            or "import" or "applied" or "discarded");
 
     /// <summary>Calls a method. Returns a command's outcome, a query's result, or null for "not found".</summary>
     public async Task<object?> Call(object service, MethodInfo method, Guid user, Guid organization)
@@ -159,6 +163,24 @@ internal sealed class TeamThings
         return (await rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))![0].Id;
     }
 
+    private static async Task<TeamThings> AddSetStates(
+        Team team, Dictionary<string, Guid> ids, Guid invited, Question item, Question asked)
+    {
+        var services = team.Database.Services;
+        var set = ids["set"];
+        ids["unused"] = (await team.Database.Sets.Create(team.Curator, team.Id, "Unused", Learner.Cancel)).Value;
+        var review = await team.Database.SetReviews.Find(team.Viewer, team.Id, set, Learner.Cancel);
+        var pending = await services.GetRequiredService<SetUpdates>()
+            .FindPending(team.Curator, team.Id, set, Learner.Cancel);
+        var discarded = await services.GetRequiredService<SetDiscards>()
+            .Discard(team.Curator, team.Id, set, pending!.Basis, Learner.Cancel);
+        return new TeamThings(team, ids, invited, item, asked, review!.ContentHash)
+        {
+            Basis = pending.Basis,
+            Discarded = discarded.Value,
+        };
+    }
+
     private static async Task AddLiveInterview(Team team, Dictionary<string, Guid> ids)
     {
         var services = team.Database.Services;
@@ -177,6 +199,7 @@ internal sealed class TeamThings
             _invited,
         "candidate" when method.Name == nameof(Candidates.Extend) => _ids["running"],
         "session" when method.Name == nameof(CandidateMocks.Attach) => _ids["held"],
+        "set" when method.Name == nameof(SetLifecycle.Delete) => _ids["unused"],
         { } name when _ids.TryGetValue(name, out var id) => id,
         "id" => _item.Id,
         "question" => _item,
@@ -210,7 +233,7 @@ internal sealed class TeamThings
         "page" or "size" or "number" or "version" or "from" or "maxCandidates" or "days" or "count" => 1,
         "company" => CompanyOf(Team),
         "after" => Activator.CreateInstance(parameter.ParameterType),
-        "isWanted" or "isShown" => true,
+        "isWanted" or "isShown" or "isArchived" or "changesMeaning" => true,
         "to" => null,
         "role" => TeamRole.Reviewer,
         "step" => ItemStep.Commented,
@@ -224,6 +247,11 @@ internal sealed class TeamThings
         "place" => 0,
         "draft" => SetDefinition.Empty,
         "basis" when method.DeclaringType == typeof(TeamItems) => _item.ContentHash,
+        "basis" or "source" when method.DeclaringType == typeof(ItemAutosave) => _item.Source,
+        "basis" when method.DeclaringType == typeof(SetDiscards) => Basis,
+        "update" => new SetUpdateRequest(Basis, ChangesMeaning: false),
+        "applied" => new AppliedUpdate(Team.Id, Guid.Empty, []),
+        "discarded" => Discarded,
         "basis" or "changed" => new SetDraft("Some words", SetDefinition.Empty),
         "imported" => new ImportedSet(null, "Some words", SetDefinition.Empty, [_item]),
         "people" => new List<NewCandidate> { new("Some Name", "name@example.org") },

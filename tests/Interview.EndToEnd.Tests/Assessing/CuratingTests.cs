@@ -8,39 +8,65 @@ namespace Interview.EndToEnd.Tests.Assessing;
 
 public sealed class CuratingTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
+    private ILocator Titles => Page.Locator(".set-row b");
+
     [Fact]
     [Trait("Category", "CI")]
-    public async Task A_question_is_written_in_the_form_and_picked_for_a_set()
+    public async Task A_question_is_written_for_a_set_edited_in_place_and_moved()
     {
-        var (email, teamUrl, setUrl) = await App.CreateTeamWithSet();
-        await new AccountPages(Page, App) { Email = email }.SignIn(HiringTeam.Password);
-        await Expect(Page.Locator("h1")).ToHaveTextAsync("Account");
-        await Page.GotoAsync($"{teamUrl}/items/new");
-        await Page.Locator("[name=prompt]").FillAsync("Kafka: lag");
-        await Page.GetByLabel("Option 1", new() { Exact = true }).FillAsync("Grows");
-        await Page.GetByLabel("Option 2", new() { Exact = true }).FillAsync("Shrinks");
-        await Page.GetByLabel("Option 1 is correct").CheckAsync();
-        await Expect(Page.Locator(".preview [data-right]")).ToContainTextAsync("Grows");
-        var findings = await Axe.Findings(Page, "the question form");
-        Assert.True(findings.Count == 0, string.Join('\n', findings));
-        await FindButton("Save question").ClickAsync();
-        await Expect(Page.Locator("#state")).ToHaveTextAsync("Published");
-
-        await Page.GotoAsync(setUrl);
+        await OpenSet();
         await FindButton("Add questions").ClickAsync();
 
         // The dialog remembers the focused button just before it takes the focus.
         await Expect(Page.Locator("[role=dialog]:focus-within")).ToBeVisibleAsync();
-        await Page.GetByLabel("Search questions").FillAsync("kafka senior");
-        await FindButton("Preview: Kafka: lag").ClickAsync();
-        await Page.GetByLabel("Select: Kafka: lag").CheckAsync();
-        await Expect(FindButton("Add 1 question")).ToBeEnabledAsync();
-        Assert.Empty(await Axe.Findings(Page, "the question picker"));
+        await ExpectAccessible("the bank");
+        await Page.GetByRole(AriaRole.Tab, new() { Name = "Write" }).ClickAsync();
+        await FindField("Question").FillAsync("Kafka: lag");
+        await FindField("Option 1").FillAsync("Grows");
+        await FindField("Option 2").FillAsync("Shrinks");
+        await FindField("Option 1 is correct").ClickAsync();
         await FindButton("Add 1 question").ClickAsync();
-
-        await Expect(Page.Locator(".section [data-visibility]")).ToHaveTextAsync(["Public", "Your own"]);
         await Expect(FindButton("Add questions")).ToBeFocusedAsync();
+
+        await FindField("Question").FillAsync("Kafka: consumer lag");
+        await Expect(Titles.Last).ToHaveTextAsync("Kafka: consumer lag");
+        await Page.Locator(".set-row > [aria-current]").PressAsync("Alt+ArrowUp");
+        await Expect(Page.Locator(".set-row > button").First).ToBeFocusedAsync();
+        await Expect(Page.Locator(".save-status")).ToHaveTextAsync("Saved");
+
+        await Page.ReloadAsync();
+        await Expect(Titles.First).ToHaveTextAsync("Kafka: consumer lag");
+        await Expect(FindField("Question")).ToBeEnabledAsync();
+        await ExpectAccessible("the set");
     }
+
+    [Fact]
+    public async Task A_copy_shows_an_options_run()
+    {
+        await OpenSet();
+
+        await FindButton("Make it ours").ClickAsync();
+        await Expect(FindField("Question")).ToBeEnabledAsync();
+        await FindButton("Run option 1").ClickAsync();
+
+        await Expect(Page.Locator(".answer-run .widget-picture").First).ToBeVisibleAsync();
+    }
+
+    private async Task OpenSet()
+    {
+        var (email, _, setUrl) = await App.CreateTeamWithSet();
+        await new AccountPages(Page, App) { Email = email }.SignIn(HiringTeam.Password);
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("Account");
+        await Page.GotoAsync(setUrl);
+    }
+
+    private async Task ExpectAccessible(string name)
+    {
+        var findings = await Axe.Findings(Page, name);
+        Assert.True(findings.Count == 0, string.Join('\n', findings));
+    }
+
+    private ILocator FindField(string label) => Page.GetByLabel(label, new() { Exact = true });
 
     private ILocator FindButton(string name) => Page.GetByRole(AriaRole.Button, new() { Name = name });
 }

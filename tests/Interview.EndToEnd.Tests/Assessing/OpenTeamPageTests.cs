@@ -63,10 +63,9 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
     public async Task An_import_preview_closes_after_a_demotion()
     {
         await Page.GotoAsync($"{_team.Address}/import");
-        await Page.Locator("[name=text]").FillAsync("Question\tA\tB\tAnswer\nWhich expires?\tMutex\tLease\tB");
-        await FindButton("Preview").ClickAsync();
+        await Page.GetByLabel("Your text").FillAsync("Question\tA\tB\tAnswer\nWhich expires?\tMutex\tLease\tB");
 
-        await ExpectPageToClose(Page.Locator("[name=key]"), "change", TeamRole.Viewer);
+        await ExpectPageToClose(Page.Locator(".import-card [type=checkbox]"), "change", TeamRole.Viewer);
     }
 
     [Fact]
@@ -98,11 +97,11 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
             line.Restore();
         }
 
-        await Expect(Page.Locator("saved-draft")).ToContainTextAsync("Saved");
+        await Expect(Page.Locator(".set-name saved-draft")).ToContainTextAsync("Saved");
         await Expect(notice).ToHaveCountAsync(0);
         await Page.ReloadAsync();
         await Expect(Heading).ToHaveTextAsync("Staff");
-        await Expect(FindButton("Add questions")).ToHaveCountAsync(2);
+        await Expect(Page.GetByLabel("Section name")).ToHaveCountAsync(2);
     }
 
     [Fact]

@@ -2,7 +2,6 @@ using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
 using Interview.Web.Tests.Hiring.Assessing;
-using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Assessing;
 
@@ -17,8 +16,10 @@ public sealed class QuestionGridTests(Chromium chromium, AppProcess app) : Brows
     /// <summary>Lists the grid's parts that overlap, leave the page, or are too narrow to read.</summary>
     private const string FindLayoutFaults = """
         () => {
-          const parts = [...document.querySelectorAll(`.question-grid :is(.question-text, [data-status], select,
-            [type=text], [type=search], .mud-checkbox, .sortable-column-header, .selection button)`)]
+          const root = document.querySelector(".mud-dialog") ?? document;
+          const parts = [...root.querySelectorAll(`.question-grid :is(.question-text, [data-status], select,
+            [type=text], [type=search], .mud-checkbox, .sortable-column-header, .selection button),
+            .import-bar > *, .import-source textarea, .import-card`)]
             .map((part) => ({ name: part.ariaLabel ?? part.textContent, box: part.getBoundingClientRect(), part }));
           const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
             && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
@@ -39,6 +40,31 @@ public sealed class QuestionGridTests(Chromium chromium, AppProcess app) : Brows
 
         await ImportAndOpenList(teamUrl);
         await AssertUsableAtEachWidth("the list");
+    }
+
+    [Fact]
+    public async Task Pasted_text_survives_a_reload()
+    {
+        var teamUrl = await OpenPreview();
+
+        await Page.GotoAsync($"{teamUrl}/items?add=paste");
+
+        await Expect(Page.GetByLabel("Your text")).ToHaveValueAsync(Sheet);
+        await Expect(Page.Locator(".import-card")).ToHaveCountAsync(2);
+    }
+
+    [Fact]
+    public async Task Typing_in_a_long_text_keeps_the_connection()
+    {
+        await OpenPreview();
+        var reconnects = 0;
+        Page.WebSocket += (_, _) => Interlocked.Increment(ref reconnects);
+
+        await Page.GetByLabel("Your text").FillAsync($"{new string('x', 150_000)}\n\n## Why ");
+        await Page.Keyboard.TypeAsync("lock?");
+
+        await Expect(Page.Locator(".import-prompt")).ToHaveTextAsync(["Why lock?"]);
+        Assert.Equal(0, reconnects);
     }
 
     [Fact]
@@ -89,17 +115,16 @@ public sealed class QuestionGridTests(Chromium chromium, AppProcess app) : Brows
         await new AccountPages(Page, App) { Email = email }.SignIn(HiringTeam.Password);
         await Expect(Page.Locator("h1")).ToHaveTextAsync("Account");
         await Page.GotoAsync($"{teamUrl}/import");
-        await Page.Locator("[name=text]").FillAsync(Sheet);
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Preview" }).ClickAsync();
-        await Expect(Page.Locator("h1")).ToHaveTextAsync("2 questions found");
+        await Page.GetByLabel("Your text").FillAsync(Sheet);
+        await Expect(Page.Locator(".import-card")).ToHaveCountAsync(2);
         await Page.UntilReady();
         return teamUrl;
     }
 
     private async Task ImportAndOpenList(string teamUrl)
     {
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Import 2 questions" }).ClickAsync();
-        await Expect(Page.Locator("h1")).ToHaveTextAsync("2 questions imported");
+        await Page.Locator(".mud-dialog button.primary").ClickAsync();
+        await Expect(Page.Locator(".import-editor")).ToHaveCountAsync(0);
         await Page.GotoAsync($"{teamUrl}/items");
         await Page.UntilReady();
     }

@@ -28,7 +28,7 @@ public sealed class RemovalTests(Chromium chromium, AppProcess app) : BrowserTes
         await new AccountPages(owner, App).Register();
         await owner.GotoAsync(joining);
         await Press(owner, "Join the team");
-        await Expect(Heading(owner)).ToHaveTextAsync(HiringTeam.Name);
+        await Expect(owner.Locator(".team-tabs")).ToContainTextAsync(HiringTeam.Name);
         await Meet(team, room, candidate);
         Visitor.ExpectNotFound();
 

@@ -9,8 +9,8 @@ internal static class Readiness
     /// old sheet until the new one has loaded.
     /// </summary>
     public static Task UntilReady(this IPage page) => page.WaitForFunctionAsync("""
-        () => !document.querySelector(".live:disabled, [data-early], :not(:defined, scenario-page, estimate-field)")
-          && !document.querySelector(".mud-disabled:not(.mud-stepper *, .mud-data-grid *)")
+        () => !document.querySelector(".live:disabled, :not(:defined, scenario-page, estimate-field)")
+          && !document.querySelector(".mud-disabled:not(.mud-data-grid *)")
           && !document.querySelector("scenario-page:not(:defined) scenario-stage")
           && !document.querySelector("scenario-page .widget-picture svg:empty")
           && !document.querySelector("scenario-page .race-tiles button:not([tabindex])")

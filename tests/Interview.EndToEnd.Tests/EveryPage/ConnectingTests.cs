@@ -22,8 +22,8 @@ public sealed class ConnectingTests(Chromium chromium, FilledApp app) : TourTest
           }
 
           const controls = "button, input, select, textarea, summary, [role=button], [role=combobox], [tabindex='0']";
-          const works = (one) => one.matches("[data-copy], [readonly], [role=region], [role=group], .scroll-box")
-            || (one.form?.getAttribute("method") === "post" && one.matches("[type=submit], [data-early] [id]"));
+          const works = (one) => one.matches("a[href], [data-copy], [readonly], [role=region], [role=group], .scroll-box")
+            || (one.form?.getAttribute("method") === "post" && one.matches("[type=submit]"));
           const waits = (one) => one.matches(":disabled, .mud-disabled, .mud-disabled *")
             || getComputedStyle(one).pointerEvents === "none";
           return parts.length === 0 ? ["no live part"] : [...document.querySelectorAll(controls)]

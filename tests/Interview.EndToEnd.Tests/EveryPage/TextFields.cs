@@ -51,7 +51,8 @@ internal static class TextFields
     /// <summary>Locates the text areas, answer fields, and title fields of interactive editors.</summary>
     private static ILocator Fields(IPage page) =>
         page.Locator("textarea, input[name=answer][type=text], [data-draft] input[type=text]")
-            .And(page.Locator(":enabled:not([readonly], .question-fields [hidden] *)"));
+            .And(page.Locator(":enabled:not([readonly], [name=basis], :is(.autosave, .mud-dialog) [hidden] *)"))
+            .And(page.Locator(".mud-dialog *, body:not(:has(.mud-dialog)) *"));
 
     private static async Task Expand(IPage page) =>
         await page.EvaluateAsync("document.querySelectorAll('details:has(textarea)').forEach(one => one.open = true)");

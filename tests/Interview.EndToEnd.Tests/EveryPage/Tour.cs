@@ -229,9 +229,10 @@ internal sealed partial class Tour(IServiceProvider services)
             .Join(await GetService<VisitorAccounts>().Create(Cancel), room.InviteKey!, Cancel);
         await Note(room.Id, MockEventKind.Started, MockEventKind.Ended);
         var start = $"/teams/{_team}/assessments/{_assessment}";
-        _samples["/teams/{}/import/{}"] = [$"/teams/{_team}/import/{Missing}"];
-        _samples["/teams/{}/sets/{}"] = [$"/teams/{_team}/sets/{set}?from=1"];
+        _samples["/teams/{}/sets/{}"] = [$"/teams/{_team}/sets/{set}"];
         _samples["/teams/{}/assessments/{}"] = [start];
+        _samples["/teams/{}/assessments/{}/marking"] =
+            [$"{start}/marking", $"{start}/marking?view=estimates", $"{start}/marking?view=questions"];
         _samples["/teams/{}/assessments/{}/candidates/{}"] =
             [$"{start}/candidates/{marked}", $"{start}/candidates/{unmarked}"];
         _samples["/teams/{}/assessments/{}/candidates/{}/report/interviews/{}"] =

@@ -102,26 +102,6 @@ public sealed class TypingTests(Chromium chromium, FilledApp app) : TourTest(chr
     }
 
     [Fact]
-    public async Task The_focus_follows_a_question_that_is_moved_by_keyboard()
-    {
-        await SignIn(Visitor);
-        var changes = Addresses.Single(address => address.Contains("?from=1", StringComparison.Ordinal));
-        await TextFields.Open(Page, changes.Split('?')[0]);
-        var down = Page.Locator(".section li [aria-label^='Move down']");
-        var moved = (await down.First.GetAttributeAsync("aria-label"))!;
-
-        await down.First.PressAsync("Enter");
-        await Page.Keyboard.PressAsync("Enter");
-
-        await Expect(down.Last).ToBeFocusedAsync();
-        await Expect(down.Last).ToHaveAttributeAsync("aria-label", moved);
-        await Page.Keyboard.PressAsync("Shift+Tab");
-        await Expect(Page.Locator(".set-status")).ToHaveTextAsync("Changed since version 1.");
-        await Page.Keyboard.PressAsync("Enter");
-        await Expect(down.First).ToHaveAttributeAsync("aria-label", moved);
-    }
-
-    [Fact]
     public async Task A_number_that_is_typed_right_before_the_end_is_submitted()
     {
         var (quiz, candidate) = await StartAttempt(Page, App.Address, TimeSpan.FromHours(1));

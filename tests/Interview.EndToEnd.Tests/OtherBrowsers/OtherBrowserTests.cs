@@ -55,7 +55,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
             Object.assign(document.querySelector("[name=key]"), { value: "ZeroBased" })
               .dispatchEvent(new Event("change", { bubbles: true }))
             """);
-        await browser.Until("document.querySelector('.right-answer').textContent === 'Answer: Lease'");
+        await browser.Until("document.querySelector('[data-right]').textContent.trim() === 'Lease'");
 
         await browser.Click("button", "Add to my questions");
 
@@ -164,30 +164,22 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
     }
 
     [Fact]
-    public async Task A_question_is_written_in_the_form_and_picked_for_a_set()
+    public async Task A_question_is_written_for_a_set()
     {
         await Open("/account/sign-in");
-        var (email, teamUrl, setUrl) = await app.CreateTeamWithSet();
+        var (email, _, setUrl) = await app.CreateTeamWithSet();
         await TypeInto("main [type=email]", email);
         await TypeInto("main [type=password]", HiringTeam.Password);
         await browser.Click("main button.primary", "Sign in");
         await browser.Until("location.pathname !== '/account/sign-in'");
-        await Open($"{teamUrl}/items/new");
+        await Open($"{setUrl}?add=write");
         await TypeInto("[name=prompt]", "kafka lag");
         await TypeInto("[aria-label='Option 1']", "grows");
         await TypeInto("[aria-label='Option 2']", "shrinks");
-        await browser.Click("[name=correct]");
-        await browser.Click("[role=tab]", "Markdown");
-        await browser.Until("document.querySelector('#item-text').value.includes('- [x] grows')");
-        await browser.Click("button", "Save question");
-        await browser.Until("document.querySelector('#state').textContent === 'Published'");
-
-        await Open(setUrl);
-        await browser.Click("button", "Add questions");
-        await browser.Click("[aria-label='Select: kafka lag']");
+        await browser.Click(".option-box .mud-radio");
         await browser.Click("button", "Add 1 question");
 
-        await browser.Until("document.querySelector('.section [data-visibility=Own]')");
+        await browser.Until("document.querySelector('.row-pane [data-visibility=Own]')");
         await Open("/account");
         await browser.Click("button", "Sign out here");
         await browser.Until("location.pathname !== '/account'");

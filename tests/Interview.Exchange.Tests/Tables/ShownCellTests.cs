@@ -101,16 +101,14 @@ public sealed class ShownCellTests
     }
 
     [Fact]
-    public void A_struck_row_becomes_a_question_by_its_columns()
+    public void A_struck_row_is_listed_whole()
     {
         var import = Read(new(
             ["Topic", "Question", "Answer"], ["Locks", "Why?", "Races"], ["~~Old~~", "~~How?~~", "~~So~~"]));
 
         var source = Assert.Single(import.Unused).Source;
         Assert.Equal("Row 3", source.Location);
-        Assert.Matches(
-            @"(?s)team-topic: Old.*---\n\nHow\?\n\n## Model answer\n\nSo\n",
-            UnusedTextConverter.ListQuestions(source, "own/a", new()).First());
+        Assert.Matches(@"(?s)Old.*How\?.*So", source.Text);
     }
 
     [Theory]

@@ -29,7 +29,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     public async Task One_page_leads_from_an_empty_team_to_an_email_and_a_first_page_that_say_the_same()
     {
         var (owner, _, team) = await Team();
-        var start = (await owner.Browser.Page(team)).QuerySelector(".waiting a")!.GetAttribute("href")!;
+        var start = (await owner.Browser.Page(team)).QuerySelector(".head a")!.GetAttribute("href")!;
 
         using var previewed = await owner.Sends(start, "start", [.. Choices, ("people", Ines), ("step", "preview")]);
         Assert.Empty(await app.Emails());
@@ -127,7 +127,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
 
         Assert.Contains("1 candidate finished: Backend engineer", To(address).Text, StringComparison.Ordinal);
         Assert.Equal("Payments: Grade 1 answer", To(reviewerAddress).Subject);
-        var waiting = (await reviewer.Browser.Page(team)).QuerySelector("[aria-labelledby=errands] a")!;
+        var waiting = (await reviewer.Browser.Page(team)).QuerySelector("a.to-do")!;
         Assert.Contains($"{waiting.GetAttribute("href")}\n", To(reviewerAddress).Text, StringComparison.Ordinal);
         Assert.All(news, email => Assert.DoesNotMatch("Ines|ines@", $"{email.Subject} {email.Text}"));
         var decision = Assert.Single(await app.Emails());
@@ -151,7 +151,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var link = LinkIn(Assert.Single(await app.Emails()));
 
         await Finish(link);
-        Assert.NotNull((await owner.Browser.Page(team)).QuerySelector("[aria-labelledby=errands] a[href$='/mark']"));
+        Assert.NotNull((await owner.Browser.Page(team)).QuerySelector("a.to-do[href$='/mark']"));
         Assert.Empty(await app.Emails());
         using var asked = await app.CreateClient().Submit(link, "form[action$='/delete']");
 

@@ -1,11 +1,9 @@
-using System.Net;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Questions.Tests;
 using Interview.Web.Hiring.TeamQuestions;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hiring.Reports;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,25 +32,18 @@ public sealed class ItemPageTests(SmallApp app)
 
     private ItemValidator Lint => app.Services.GetRequiredService<ItemValidator>();
 
-    [Fact]
-    public async Task The_posted_form_becomes_a_published_question_without_a_circuit()
+    [Theory]
+    [InlineData("")]
+    [InlineData("/edit")]
+    public async Task A_questions_URLs_show_it_in_the_pane(string suffix)
     {
         var author = await Member.Register(app);
-        var url = $"{await author.CreatesTeam()}/items/new";
+        var team = await author.CreatesTeam();
+        var (question, _) = await author.Writes(team, Checked);
 
-        using var saved = await author.Sends(
-            url,
-            "save",
-            ("editor", "form"),
-            ("title", "Kafka: lag"),
-            ("kind", "numeric"),
-            ("topic", "replication/quorum"),
-            ("level", "3"),
-            ("prompt", "How long?"),
-            ("number", "12 s"));
+        var page = await author.Browser.Page($"{team}/items/{ItemIds.ToSlug(question!.Id)}{suffix}");
 
-        var page = await author.Browser.Page(saved.Target()!);
-        Assert.Equal(["Kafka: lag", "Published"], page.QuerySelectorAll("h1, #state").Select(tag => tag.TextContent));
+        Assert.Equal("Two of three", page.QuerySelector(".question-pane h2")!.TextContent);
     }
 
     [Fact]
@@ -61,101 +52,25 @@ public sealed class ItemPageTests(SmallApp app)
         var author = await Member.Register(app);
         var text = Checked.Replace("overlap: 1", "overlap: 2", StringComparison.Ordinal);
 
-        using var refused = await author.Sends($"{await author.CreatesTeam()}/items/new", "save", ("text", text));
+        var refused = await author.Writes(await author.CreatesTeam(), text);
 
-        Assert.Contains("didn't pass its checks", (await refused.Page()).Body!.TextContent, StringComparison.Ordinal);
+        Assert.Equal((null, "You expect “overlap” to be 2, but it's 1."), refused);
     }
 
     [Fact]
     public async Task The_list_of_questions_has_pages_and_a_search()
     {
         var author = await Member.Register(app);
-        var list = $"{await author.CreatesTeam()}/items";
+        var team = await author.CreatesTeam();
+        var list = $"{team}/items";
         for (var number = 100; number <= 120; number++)
         {
-            using var saved = await author.Sends($"{list}/new", "save", ("text", $"Q{number}\n- [x] A\n- [ ] B"));
+            await author.Writes(team, $"Q{number}\n- [x] A\n- [ ] B");
         }
 
         Assert.Single((await author.Browser.Page($"{list}?page=2")).QuerySelectorAll("tbody summary"));
         var found = (await author.Browser.Page($"{list}?q=q107")).QuerySelectorAll("tbody summary");
         Assert.Equal("Q107", Assert.Single(found).TextContent);
-    }
-
-    [Fact]
-    public async Task The_old_URL_of_a_sets_changes_leads_to_them_on_its_page()
-    {
-        var owner = await Member.Register(app);
-        var team = await owner.CreatesTeam();
-        await owner.Publishes(team);
-        var cancel = TestContext.Current.CancellationToken;
-        var sets = await app.Services.GetRequiredService<QuestionSets>()
-            .ListForTeam(owner.Id, Guid.Parse(team.Split('/')[^1]), cancel);
-
-        using var moved = await owner.Browser.GetAsync(
-            new Uri($"{team}/sets/{sets![0].Id}/changes?from=1&to=1", UriKind.Relative), cancel);
-
-        var page = await owner.Browser.Page(moved.Target()!);
-        Assert.Equal("Changes from version 1 to 1", page.QuerySelector("#changes h2")!.TextContent);
-        Assert.StartsWith("Nothing changed.", page.QuerySelector("#changes p")!.TextContent, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_question_is_published_by_a_second_person()
-    {
-        var author = await Member.Register(app);
-        var team = await author.CreatesTeam();
-        await app.Services.GetRequiredService<Organizations>().RequireApproval(
-            author.Id, Guid.Parse(team.Split('/')[^1]), isWanted: true, TestContext.Current.CancellationToken);
-        var reviewer = await author.Invites(team, TeamRole.Reviewer);
-        using var saved = await author.Sends($"{team}/items/new", "save", ("text", ItemText.Example));
-        var item = saved.Target()!;
-
-        using var sent = await author.Sends(item, "step", ("step", "SentToReview"));
-        Assert.Equal(item, sent.Target());
-        Assert.Null((await author.Browser.Page(item)).QuerySelector("button[value=Published]"));
-        using var refused = await author.Sends(item, "step", ("step", "Published"));
-        Assert.Equal(HttpStatusCode.OK, refused.StatusCode);
-        using var published = await reviewer.Sends(item, "step", ("step", "Published"), ("comment", "Clear."));
-
-        Assert.Equal(item, published.Target());
-        var page = await author.Browser.Page(item);
-        Assert.Equal("Published", page.QuerySelector("#state")!.TextContent);
-        Assert.Equal("Clear.", page.QuerySelector(".item-history blockquote")!.TextContent);
-    }
-
-    [Fact]
-    public async Task Who_saves_over_a_text_that_they_have_not_seen_is_shown_both_first()
-    {
-        var author = await Member.Register(app);
-        var team = await author.CreatesTeam();
-        var colleague = await author.Invites(team, TeamRole.Curator);
-        using var saved = await author.Sends($"{team}/items/new", "save", ("text", Checked));
-        var edit = $"{saved.Target()}/edit";
-        var basis = (await author.Browser.Page(edit)).QuerySelector("[name=basis]")!.GetAttribute("value")!;
-        using var theirs = await colleague.Sends(edit, "save", ("text", $"{Checked}Theirs.\n"));
-
-        using var refused = await author.Browser.Submit(
-            edit, "form:has([name=basis])", ("text", $"{Checked}Mine.\n"), ("basis", basis));
-
-        var page = await refused.Page();
-        Assert.Contains("Theirs.", page.QuerySelector("#their-text")!.TextContent, StringComparison.Ordinal);
-        Assert.Contains("Mine.", page.QuerySelector("[name=text]")!.TextContent, StringComparison.Ordinal);
-        Assert.NotEqual(basis, page.QuerySelector("[name=basis]")!.GetAttribute("value"));
-    }
-
-    [Fact]
-    public async Task A_text_that_is_no_question_is_sent_back_with_what_to_fix()
-    {
-        var author = await Member.Register(app);
-        var team = await author.CreatesTeam();
-        var text = ItemText.Example.Replace("- [x]", "- [ ]", StringComparison.Ordinal);
-
-        using var refused = await author.Sends($"{team}/items/new", "save", ("text", text));
-
-        var page = await refused.Page();
-        Assert.Contains(
-            "No option is marked correct", page.QuerySelector("[role=alert]")!.TextContent, StringComparison.Ordinal);
-        Assert.Equal(text.Trim(), page.QuerySelector("[name=text]")!.TextContent.ReplaceLineEndings("\n").Trim());
     }
 
     [Theory]

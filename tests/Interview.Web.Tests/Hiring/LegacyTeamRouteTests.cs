@@ -24,8 +24,9 @@ public sealed class LegacyTeamRouteTests(SmallApp app)
             ($"{assessment}/candidates?colleagues=on", $"{assessment}/invite?colleagues=on"),
             ($"{assessment}/share", $"{assessment}#share"),
             ($"{assessment}/records", $"{assessment}#records"),
-            ($"{assessment}/line", $"{assessment}/questions?view=estimates"),
-            ($"{assessment}/estimate?question=1", $"{assessment}/questions?view=estimates&question=1"),
+            ($"{assessment}/questions?view=estimates", $"{assessment}/marking?view=estimates"),
+            ($"{assessment}/line", $"{assessment}/marking?view=estimates"),
+            ($"{assessment}/estimate?question=1", $"{assessment}/marking?view=estimates&question=1"),
         ];
 
         foreach (var (from, to) in moves)

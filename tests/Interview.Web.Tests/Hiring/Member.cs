@@ -3,6 +3,8 @@ using Interview.Data.Accounts;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Questions;
+using Interview.Web.Hiring.TeamQuestions.Editing;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Identity;
@@ -60,6 +62,10 @@ internal sealed class Member
             .SetAssessments(Id, Guid.Parse(team.Split('/')[^1]), colleague.Id, assessments: null, Cancel);
         return colleague;
     }
+
+    /// <summary>Writes a question as the Add dialog does.</summary>
+    public Task<(Question? Question, string? Problem)> Writes(string team, string text) => _app.Services
+        .GetRequiredService<QuestionWriter>().Add(Id, Guid.Parse(team.Split('/')[^1]), new QuestionDraft(text));
 
     /// <summary>Publishes a set with one fixed question, and returns its URL.</summary>
     public async Task<string> Publishes(string team, string question = "replication/overlap")

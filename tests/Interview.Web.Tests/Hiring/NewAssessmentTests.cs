@@ -22,7 +22,9 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         var url = $"/teams/{team}/start?set={set}";
 
         using var first = await owner.Sends(url, "start", Ann, ("extra", "0"));
+        await CloseTests(owner, team);
         using var second = await owner.Sends(url, "start", Ann, ("extra", "0"));
+        await CloseTests(owner, team);
         await Get<QuestionSets>().Save(owner.Id, team, set, "Ours", Define(minutes: 40), Cancel);
         using var third = await owner.Sends(url, "start", ("later", "on"));
 
@@ -31,6 +33,20 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
             [(1, 30, 1), (1, 30, 1), (2, 40, 0)],
             assessments!.Select(row => (row.Version, row.Terms.Minutes, row.Candidates)).Order());
         Assert.All(assessments!, row => Assert.True(row.Terms.SkipsDemographicSurvey));
+    }
+
+    [Fact]
+    public async Task Choosing_a_set_that_has_an_open_test_joins_it_and_invites_no_one_twice()
+    {
+        var (owner, team, set) = await CreateDraft();
+        var url = $"/teams/{team}/start";
+
+        using var first = await owner.Sends(url, "start", ("set", $"{set}"), Ann);
+        using var again = await owner.Sends(url, "start", ("set", $"{set}"), Ann);
+        using var other = await owner.Sends(url, "start", ("set", $"{set}"), ("people", "Bob <bob@example.org>"));
+
+        Assert.NotNull((await again.Page()).QuerySelector("[name=known]"));
+        Assert.Equal(2, Assert.Single((await Get<Assessments>().ListForTeam(owner.Id, team, Cancel))!).Candidates);
     }
 
     [Fact]
@@ -104,5 +120,15 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         var set = (await Get<QuestionSets>().Create(owner.Id, team, "Ours", Cancel)).Value;
         await Get<QuestionSets>().Save(owner.Id, team, set, "Ours", Define(minutes: 30), Cancel);
         return (owner, team, set);
+    }
+
+    private async Task CloseTests(Member owner, Guid team)
+    {
+        var now = Get<TimeProvider>().GetUtcNow();
+        foreach (var test in (await Get<Assessments>().ListForTeam(owner.Id, team, Cancel))!)
+        {
+            var closed = test.Terms with { OpensAt = now.AddDays(-2), ClosesAt = now.AddDays(-1) };
+            await Get<Assessments>().UpdateTerms(owner.Id, team, test.Id, closed, Cancel);
+        }
     }
 }

@@ -1,5 +1,5 @@
 using Interview.Questions;
-using Interview.Web.Hiring.Sets.Picking;
+using Interview.Web.Hiring.Sets.Adding;
 using Interview.Web.Library.Search;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;

@@ -4,7 +4,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Web.Hiring;
 using Interview.Web.Hiring.Inviting;
-using Interview.Web.Hiring.Sets.Picking;
+using Interview.Web.Hiring.Sets.Adding;
 using Interview.Web.Library.Search;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Tests.Hosting;
@@ -46,7 +46,8 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
         var sets = Get<QuestionSets>();
         var set = (await sets.Create(owner.Id, team.Id, "Senior", Cancel)).Value;
         var reserved = Get<QuestionBank>().ReservedQuestions.ToList();
-        SetPart[] parts = [new FixedPart(reserved[0].Id), DrawnPart.FromReserved(1, "senior-judgment")];
+        var anyTopic = new DrawnPart(1, Topic: "", From: 1, To: 5) { UsesTeamPool = true };
+        SetPart[] parts = [new FixedPart(reserved[0].Id), DrawnPart.FromReserved(1, "senior-judgment"), anyTopic];
         var section = new SetSection("Core", 1, 30, IsShuffled: false, [.. parts]);
         await sets.Save(owner.Id, team.Id, set, "Senior", new SetDefinition([section], []), Cancel);
 

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
@@ -7,7 +6,6 @@ using Interview.Data.Teams.Sets;
 using Interview.Exchange;
 using Interview.Web.Hiring.Sets.Files;
 using Interview.Web.Hiring.TeamQuestions;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -93,12 +91,12 @@ public sealed class SetFolderTests(SmallApp app)
             new("questions/own/new.md", "How long is it?\n"),
         ]);
 
-        using var answer = await Upload(member.Browser, $"{address}/sets/import", zip);
-        var problems =
-            (await answer.Page()).QuerySelectorAll("main [role=alert] li").Select(element => element.TextContent);
+        await using var tab = new ImportTab(app.Services, member.Id, Guid.Parse(address.Split('/')[^1]));
+        await tab.Upload(zip, "set.zip");
 
         Assert.Collection(
-            problems,
+            tab.Problems,
+            outcome => Assert.Equal("Nothing was imported.", outcome),
             set => Assert.StartsWith("set.md, line 5: ", set, StringComparison.Ordinal),
             question => Assert.StartsWith("questions/own/new.md: ", question, StringComparison.Ordinal));
         Assert.Empty((await Sets.ListForTeam(member.Id, Guid.Parse(address.Split('/')[^1]), Cancel))!);
@@ -127,9 +125,10 @@ public sealed class SetFolderTests(SmallApp app)
         var zip = await member.Browser.GetByteArrayAsync(
             new Uri($"/teams/{team}/sets/{set}/folder.zip", UriKind.Relative), Cancel);
 
-        using var answer = await Upload(member.Browser, $"/teams/{team}/sets/import", zip);
+        await using var tab = new ImportTab(app.Services, member.Id, team);
+        await tab.Upload(zip, "set.zip");
 
-        Assert.Equal($"/teams/{team}/sets/{set}", answer.Target());
+        Assert.Equal($"/teams/{team}/sets/{set}", tab.Path);
     }
 
     private static byte[] Zip(IEnumerable<KeyValuePair<string, string>> files)
@@ -137,21 +136,6 @@ public sealed class SetFolderTests(SmallApp app)
         using var zip = new MemoryStream();
         MarkdownFolder.Write(files, zip);
         return zip.ToArray();
-    }
-
-    private static async Task<HttpResponseMessage> Upload(HttpClient browser, string address, byte[] zip)
-    {
-        var page = await browser.Page(address.Replace("/sets/import", "/import", StringComparison.Ordinal));
-        var form = page.QuerySelector("main form[enctype]")!;
-        using var content = new MultipartFormDataContent();
-        foreach (var field in form.QuerySelectorAll("input[type=hidden]"))
-        {
-            content.Add(
-                new StringContent(field.GetAttribute("value")!, Encoding.UTF8), field.GetAttribute("name")!);
-        }
-
-        content.Add(new ByteArrayContent(zip), "file", "set.zip");
-        return await browser.PostAsync(new Uri(address, UriKind.Relative), content, Cancel);
     }
 
     /// <summary>A team with a question of its own, and a set that has one of everything.</summary>

@@ -6,7 +6,6 @@ using Interview.Data.Teams.Assessing;
 using Interview.Questions.Tests;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Hiring.TeamQuestions;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hiring.Assessing;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -23,15 +22,16 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
     public async Task A_team_saves_an_exercise_once_the_judge_has_proved_it()
     {
         var author = await Member.Register(app);
-        var page = $"{await author.CreatesTeam()}/items/new";
+        var team = await author.CreatesTeam();
         var wrong = Text.Replace(CodeSamples.Start, CodeSamples.Holds, StringComparison.Ordinal);
 
-        using var refused = await author.Sends(page, "save", ("text", wrong));
-        using var saved = await author.Sends(page, "save", ("text", Text));
+        var (_, problem) = await author.Writes(team, wrong);
+        var (saved, _) = await author.Writes(team, Text);
 
         var line = wrong.Split('\n').IndexOf("```python") + 1;
-        Has(await refused.Page(), "Not saved", $"Line {line}: The starter code already passes.");
-        Has(await author.Browser.Page(saved.Target()!), "Write the code", "secret_counter", "No lock at all");
+        Assert.StartsWith($"Line {line}: The starter code already passes.", problem, StringComparison.Ordinal);
+        var page = await author.Browser.Page($"{team}/items/{ItemIds.ToSlug(saved!.Id)}");
+        Has(page, "Write the code", "secret_counter", "No lock at all");
     }
 
     [Fact]

@@ -1,86 +1,335 @@
 using System.Net;
-using System.Text;
+using Bunit;
+using Interview.Data.Questions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
 using Interview.Questions.Kinds.Open;
 using Interview.Questions.Tests;
+using Interview.Web.Hiring.Sets.Importing;
+using Interview.Web.Library.Questions.Imports;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.Library.Questions;
 using Interview.Web.Tests.Shared.Scheduling;
+using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring;
 
 [Collection(nameof(SharedSmallApps))]
-public sealed class TeamImportTests(SmallApp app)
+public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
 {
-    private static readonly byte[] Sheet =
-        "Question,A,B,Answer\nWhich expires?,Mutex,Lease,B\nWhat is a quorum?,,,A majority"u8.ToArray();
+    private const string Header = "Question,A,B,Answer\n";
+    private const string Lease = "Which of these locks expires?,A mutex,A lease,";
+    private const string Sibling = "Which of these locks renews?,A mutex,A lease,B";
+    private const string Sheet = $"{Header}{Lease}B\nHow many nodes?,,,3";
+    private const string Leaky = "- Why log?\n- Why lock? (Expected: races)";
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private Member _member = null!;
+    private ImportTab _tab = null!;
+    private Guid _team;
+
+    private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        _member = await Member.Register(app);
+        _team = Guid.Parse((await _member.CreatesTeam()).Split('/')[^1]);
+        _tab = new ImportTab(app.Services, _member.Id, _team);
+        await _tab.Import(Sheet);
+    }
+
+    public ValueTask DisposeAsync() => _tab.DisposeAsync();
 
     [Fact]
-    public async Task A_spreadsheet_imported_twice_makes_one_set_that_is_ready_to_send()
+    public async Task Text_that_was_not_read_yet_is_saved_once()
     {
-        var member = await Member.Register(app);
-        var url = await member.CreatesTeam();
-        var team = Guid.Parse(url.Split('/')[^1]);
-        var sets = app.Services.GetRequiredService<QuestionSets>();
+        _tab.Type("- Why log?");
 
-        foreach (var heading in new[] { "2 questions imported", "Already imported" })
-        {
-            using var upload = await member.Browser.Upload("backend.csv", Sheet, $"{url}/import");
-            using var saved = await member.Browser.Submit(upload.Target()!, "#save-import");
-            Assert.Equal(heading, (await member.Browser.Page(saved.Target()!)).QuerySelector("h1")!.TextContent);
-            using var invite = await member.Browser.Submit(saved.Target()!, "[value=invite]", ("next", "invite"));
+        Assert.Equal("Why log?", Assert.Single((await _tab.Save())!.Questions).Prompt.Plain);
+        Assert.Empty((await _tab.Save())!.Questions);
+        Assert.Equal("", _tab.Text);
+    }
 
-            var set = Assert.Single((await sets.ListForTeam(member.Id, team, Cancel))!);
-            Assert.Equal($"{url}/start?set={set.Id}", invite.Target());
-            Assert.DoesNotContain("backend", set.Title, StringComparison.OrdinalIgnoreCase);
-            Assert.Empty((await sets.Check(member.Id, team, set.Id, Cancel))!.Faults);
-        }
+    [Fact]
+    public async Task A_held_back_question_waits_until_its_answer_is_moved()
+    {
+        await _tab.Paste(Leaky);
+        var first = (await _tab.Save())!;
 
-        var items = (await app.Services.GetRequiredService<TeamItems>().ListForTeam(member.Id, team, Cancel))!;
-        Assert.Equal(["Lease", "A majority"], items.Select(item => item.Question.RightAnswer.Plain));
+        Assert.Equal("Why log?", Assert.Single(first.Questions).Prompt.Plain);
+        Assert.Equal(("1 question is held back under Paste or upload.", Leaky), (first.Note, _tab.Text));
+
+        await _tab.Click("Make it the answer");
+
+        var second = Assert.Single((await _tab.Save())!.Questions);
+        Assert.Equal(
+            ("Why lock?", "Why lock?", "races"), (second.Title, second.Prompt.Plain, second.RightAnswer.Plain));
+    }
+
+    [Fact]
+    public async Task An_overruled_warning_stays_overruled_after_another_edit()
+    {
+        await _tab.Paste(Leaky);
+        await _tab.Click("Keep as written");
+        await _tab.Paste($"- Why shard?\n{Leaky}");
+
+        Assert.Equal("Why lock? (Expected: races)", (await _tab.Save())!.Questions[2].Prompt.Plain);
+    }
+
+    [Fact]
+    public async Task Text_without_a_question_is_shown_as_unused()
+    {
+        await _tab.Upload("Our notes.", "notes.md");
+
+        Assert.Equal("Our notes.", _tab.Panel.Find(".unused pre").TextContent);
+    }
+
+    [Fact]
+    public async Task A_file_over_the_limit_is_refused()
+    {
+        await _tab.Upload(new byte[(OwnQuestionImporter.MaxFileMegabytes << 20) + 1], "quiz.gift");
+
+        Assert.Equal(["This file is over 10 MB. Split it into smaller files."], _tab.Problems);
+    }
+
+    [Fact]
+    public async Task A_spreadsheet_imported_twice_gives_the_same_questions_ready_to_send()
+    {
+        var again = await _tab.Import(Sheet);
+        var set = await CreateSet(again);
+
+        var items = await ListItems();
+        Assert.Equal("Your team already had 2 of these questions.", again.Note);
+        Assert.Equal(items.Select(item => item.Question.Id), again.Questions.Select(question => question.Id));
         Assert.Single(Assert.IsType<OpenQuestion>(items[1].Question).Rubric);
+        var check = await app.Services.GetRequiredService<QuestionSets>().Check(_member.Id, _team, set, Cancel);
+        Assert.Empty(check!.Faults);
     }
 
     [Fact]
     public async Task A_busy_judge_is_reported_as_busy_and_the_import_can_be_retried()
     {
-        var member = await Member.Register(app);
-        using var upload = await member.Browser.Upload(
-            "counter.md", Encoding.UTF8.GetBytes(CodeSamples.Exercise), $"{await member.CreatesTeam()}/import");
+        await _tab.Upload(CodeSamples.Exercise, "counter.md");
 
-        using var busy = await FullQueue.During(app.Services, Save);
-        using var saved = await Save();
+        Assert.Null(await FullQueue.During(app.Services, _tab.Save));
+        Assert.Contains("The judge is busy. Try again in a moment.", _tab.Problems[1], StringComparison.Ordinal);
+        Assert.Single((await _tab.Save())!.Questions);
+    }
 
-        Assert.Contains("The judge is busy. Try again in a moment.", await busy.Text(), StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.Redirect, saved.StatusCode);
+    [Theory]
+    [InlineData("import")]
+    [InlineData("import/0d01c13e-0000-0000-0000-000000000000")]
+    [InlineData("sets/import")]
+    public async Task An_old_URL_opens_the_dialog_only_for_curators(string path)
+    {
+        var url = $"/teams/{_team}/{path}";
+        var viewer = await _member.Invites($"/teams/{_team}", TeamRole.Viewer);
 
-        Task<HttpResponseMessage> Save() => member.Browser.Submit(upload.Target()!, "#save-import");
+        using var response = await _member.Browser.GetAsync(new Uri(url, UriKind.Relative), Cancel);
+
+        Assert.Equal($"/teams/{_team}/items?add=paste", response.Target());
+        await viewer.Browser.Page(url, HttpStatusCode.NotFound);
+    }
+
+    [Theory]
+    [InlineData($"{Lease}B\nWhy?,,,Because", "Unchanged New")]
+    [InlineData($"{Lease}A", "Changed")]
+    [InlineData($"{Lease}A\n{Lease}B", "New Unchanged")]
+    [InlineData("Which of those locks expires?,A mutex,A lease,B", "Similar")]
+    [InlineData("Which of these locks blocks?,A mutex,A lease,A", "New")]
+    [InlineData("Which of these locks expires?,Redlock,flock,A", "New")]
+    [InlineData("How many zones?,,,3", "New")]
+    [InlineData("How many more nodes?,,,5", "New")]
+    [InlineData("How many more nodes?,,,3", "Similar")]
+    public async Task A_row_updates_only_the_same_question(string rows, string statuses)
+    {
+        await _tab.Upload(Header + rows);
+
+        Assert.Equal(statuses, _tab.Statuses);
     }
 
     [Fact]
-    public async Task A_teams_preview_opens_only_for_that_team()
+    public async Task A_similar_question_is_added_by_default()
     {
-        var member = await Member.Register(app);
-        using var upload = await member.Browser.Upload("backend.csv", Sheet, $"{await member.CreatesTeam()}/import");
-        var id = upload.Target()!.Split('/')[^1];
+        await _tab.Import($"{Header}{Sibling}");
 
-        await member.Browser.Page($"/questions/import/{id}", HttpStatusCode.NotFound);
-        await member.Browser.Page($"{await member.CreatesTeam()}/import/{id}", HttpStatusCode.NotFound);
+        Assert.Equal(
+            ["Which of these locks expires?", "How many nodes?", "Which of these locks renews?"],
+            await ListPrompts());
     }
 
     [Fact]
-    public async Task The_old_URL_redirects()
+    public async Task A_similar_question_is_replaced_on_request()
     {
-        var member = await Member.Register(app);
-        var url = await member.CreatesTeam();
+        await _tab.Upload($"{Header}{Sibling}");
 
-        using var response = await member.Browser.GetAsync(new Uri($"{url}/sets/import", UriKind.Relative), Cancel);
+        await _tab.Panel.Find("[type=radio][value=Replace]").ChangeAsync(new ChangeEventArgs { Value = "Replace" });
+        await _tab.Save();
 
-        Assert.Equal($"{url}/import", response.Target());
+        Assert.Equal(["Which of these locks renews?", "How many nodes?"], await ListPrompts());
     }
+
+    [Fact]
+    public async Task A_file_with_the_id_of_a_question_updates_it_whatever_its_prompt()
+    {
+        var source = (await ListItems())[0].Question.Source
+            .Replace("Which of these locks expires?", "What ends by itself?", StringComparison.Ordinal);
+
+        await _tab.Import(source, "edited.md");
+
+        Assert.Equal(["What ends by itself?", "How many nodes?"], await ListPrompts());
+    }
+
+    [Fact]
+    public async Task Importing_again_updates_in_place_and_keeps_the_teams_edits()
+    {
+        await _tab.Import("Type,Question,Answer\nNumber,How many nodes?,3");
+        await AddKeys(index: 0, "points: 2.5\nteam-topic: \"CI/CD: locks\"");
+        var before = await ListItems();
+
+        await _tab.Upload($"{Header}{Lease}A\nHow many nodes?,,,3");
+        var lead = _tab.Panel.Find(".import-preview .aside").TextContent;
+        await _tab.Save();
+
+        Assert.Contains("1 changed, 1 unchanged.", lead, StringComparison.Ordinal);
+        var after = (await ListItems()).Select(item => item.Question).ToList();
+        Assert.Equal(before.Select(item => item.Question.Id), after.Select(question => question.Id));
+        Assert.Equal(
+            ("A mutex", 2.5, "CI/CD: locks", "numeric"),
+            (after[0].RightAnswer.Plain, after[0].Points, after[0].TeamTopic, after[1].Kind));
+    }
+
+    [Fact]
+    public async Task A_file_without_a_rubric_keeps_the_existing_one()
+    {
+        await _tab.Import("Question,Answer,Rubric\nWhy retry?,Old,\"Timeouts\nCrashes\"");
+
+        await _tab.Import("Question,Answer\nWhy retry?,New");
+
+        var question = Assert.IsType<OpenQuestion>(
+            Assert.Single(await ListItems(), item => item.Question.Title == "Why retry?").Question);
+        Assert.Equal(("New", 2), (question.ModelAnswer.Plain, question.Rubric.Length));
+    }
+
+    [Fact]
+    public async Task An_empty_cell_clears_its_part_of_the_question()
+    {
+        const string Columns = "Question,Answer,Topic,Points,Rubric,Follow-up,Red flags,Why\n";
+        await _tab.Import($"{Columns}Why retry?,Timeouts,Ops,3,Backoff,How often?,Never does,It heals");
+
+        await _tab.Import($"{Columns}Why retry?,,,,,,,");
+
+        var question = (await ListItems())[^1].Question;
+        Assert.Equal((null, null), (question.TeamTopic, question.Points));
+        Assert.DoesNotMatch("Timeouts|Ops|Backoff|How often|Never does|It heals", question.Source);
+    }
+
+    [Fact]
+    public async Task A_retired_question_stays_retired()
+    {
+        var first = (await ListItems())[0].Question;
+        await app.Services.GetRequiredService<ItemBatches>().Retire(_member.Id, _team, [first], Cancel);
+
+        await _tab.Upload($"{Header}{Lease}A\nHow many nodes?,,,3");
+        var statuses = _tab.Statuses;
+        await _tab.Save();
+
+        Assert.Equal("Retired Unchanged", statuses);
+        Assert.Equal([ItemState.Retired, ItemState.Published], (await ListItems()).Select(item => item.State));
+    }
+
+    [Theory]
+    [InlineData("backend (1).csv", "Why?,,,Because", "Which of these locks expires?|How many nodes?")]
+    [InlineData("renamed.csv", $"{Lease}B", "How many nodes?")]
+    [InlineData("frontend.csv", "Why?,,,Because", "")]
+    [InlineData("backend.csv", $"{Lease}\nHow many nodes?,,,3", "")]
+    public async Task Rows_that_left_the_file_are_named(string fileName, string rows, string missing)
+    {
+        await _tab.Upload(Header + rows, fileName);
+
+        var list = _tab.Panel.FindAll(".fold")
+            .Where(fold => fold.TextContent.Contains("No longer in the file", StringComparison.Ordinal));
+        var titles = list.SelectMany(fold => fold.QuerySelectorAll("li")).Select(item => item.TextContent);
+        Assert.Equal(missing, string.Join('|', titles));
+    }
+
+    [Fact]
+    public async Task An_undo_restores_updated_questions_with_their_approval_and_removes_new_ones()
+    {
+        await app.Services.GetRequiredService<Organizations>().RequireApproval(_member.Id, _team, true, Cancel);
+        var before = (await ListItems()).Select(item => (item.Question.Source, item.State)).ToList();
+        await _tab.Upload($"{Header}{Lease}A\nWhy?,,,Because\nHeading,,,Text");
+        await _tab.Panel.Find("[aria-label='Add: Heading']").ChangeAsync(new ChangeEventArgs { Value = false });
+        var added = await _tab.Save();
+        var imported = (await ListItems()).Select(item => item.State).ToList();
+
+        var message = await added!.Undo();
+
+        Assert.Equal([ItemState.Draft, ItemState.Published, ItemState.Draft], imported);
+        Assert.Equal(before, (await ListItems()).Select(item => (item.Question.Source, item.State)));
+        Assert.Equal("Import undone.", message);
+    }
+
+    [Fact]
+    public async Task An_undo_retires_a_new_question_that_a_set_has()
+    {
+        var added = await _tab.Import($"{Header}Why?,,,Because");
+        await CreateSet(added);
+
+        await added.Undo();
+
+        Assert.Equal(ItemState.Retired, Assert.Single((await ListItems()).Skip(2)).State);
+    }
+
+    [Fact]
+    public async Task An_undo_is_refused_once_a_question_was_edited()
+    {
+        var added = await _tab.Import($"{Header}{Lease}A\nWhy?,,,Because");
+        await AddKeys(index: 2, "points: 4");
+
+        Assert.Contains("wasn't undone", await added.Undo(), StringComparison.Ordinal);
+        Assert.Equal(["A mutex", "3", "Because"], (await ListItems()).Select(item => item.Question.RightAnswer.Plain));
+    }
+
+    [Fact]
+    public async Task An_outdated_preview_overwrites_nothing()
+    {
+        await _tab.Upload($"{Header}{Lease}A");
+        await AddKeys(index: 0, "points: 4");
+
+        Assert.Null(await _tab.Save());
+        Assert.Equal("A lease", (await ListItems())[0].Question.RightAnswer.Plain);
+
+        await _tab.Save();
+
+        var question = (await ListItems())[0].Question;
+        Assert.Equal(("A mutex", 4), (question.RightAnswer.Plain, question.Points));
+    }
+
+    private async Task AddKeys(int index, string keys)
+    {
+        var before = (await ListItems())[index].Question;
+        var source = before.Source.Insert("---\n".Length, $"{keys}\n");
+        var after = app.Services.GetRequiredService<OwnQuestions>().Parse(before.Id, source).Question!;
+        var items = app.Services.GetRequiredService<TeamItems>();
+        Assert.Equal(TeamOutcome.Succeeded, await items.Replace(_member.Id, _team, before.ContentHash, after, Cancel));
+    }
+
+    private async Task<Guid> CreateSet(AddedImport import)
+    {
+        var sets = app.Services.GetRequiredService<QuestionSets>();
+        var set = (await sets.Create(_member.Id, _team, "Screen", Cancel)).Value;
+        var parts = import.Questions.Select(question => new FixedPart(question.Id));
+        var draft = new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []);
+        Assert.Equal(TeamOutcome.Succeeded, await sets.Save(_member.Id, _team, set, "Screen", draft, Cancel));
+        return set;
+    }
+
+    private async Task<IEnumerable<string>> ListPrompts() =>
+        (await ListItems()).Select(item => item.Question.Prompt.Plain);
+
+    private async Task<IReadOnlyList<TeamItem>> ListItems() =>
+        (await app.Services.GetRequiredService<TeamItems>().ListForTeam(_member.Id, _team, Cancel))!;
 }

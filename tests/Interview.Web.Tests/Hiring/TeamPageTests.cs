@@ -20,11 +20,11 @@ public sealed class TeamPageTests(SmallApp app)
     {
         var owner = await Member.Register(app);
         var team = await owner.CreatesTeam();
-        Assert.Equal("Invite your first candidates", await Next(owner, team));
+        Assert.NotNull((await owner.Browser.Page(team)).QuerySelector("button.primary[form=new-set]"));
 
         var set = await owner.Publishes(team);
         var candidates = await owner.Assesses(team, set);
-        Assert.Equal(candidates, (await owner.Browser.Page(team)).QuerySelector("a.primary")!.GetAttribute("href"));
+        Assert.Equal("No one invited yet", await Next(owner, team));
 
         using var invited = await owner.Sends(
             candidates, "invite", ("people", "Name;Email\r\nSome Name;name@example.org"), ("extra", "15"));
@@ -84,30 +84,9 @@ public sealed class TeamPageTests(SmallApp app)
 
         Assert.All(await Task.WhenAll(changed.Page(), created.Page()), page => Assert.Contains(
             "Staff. It takes 75 minutes.", page.QuerySelector("#mail")!.TextContent, StringComparison.Ordinal));
-        var listed = (await owner.Browser.Page(team)).QuerySelectorAll("[aria-labelledby=assessments] b");
-        Assert.StartsWith("Senior engineer", Assert.Single(listed).TextContent, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_colleague_approves_a_question_set_where_the_owner_wants_it()
-    {
-        var owner = await Member.Register(app);
-        var team = await owner.CreatesTeam();
-        var colleague = await owner.Invites(team, TeamRole.Reviewer);
-        using var chosen = await owner.Sends($"{team}/settings", "approval", ("approval", "on"));
-        using var created = await owner.Sends(team, "new-set", ("title", "Senior"));
-        var address = created.Target()!;
-        var (id, set) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(address.Split('/')[^1]));
-        var sets = app.Services.GetRequiredService<QuestionSets>();
-        var section = new SetSection("Core", 1, 30, IsShuffled: false, [new FixedPart("replication/overlap")]);
-        var cancel = TestContext.Current.CancellationToken;
-        await sets.Save(owner.Id, id, set, "Senior", new SetDefinition([section], []), cancel);
-        Assert.Null((await sets.Publish(owner.Id, id, set, cancel))!.Version);
-
-        using var approved = await colleague.Sends(address, "review", ("step", "Published"), ("comment", "Clear"));
-
-        Assert.Equal(address, approved.Target());
-        Assert.Equal(1, Assert.Single((await sets.Find(owner.Id, id, set, cancel))!.Versions).Number);
+        var listed = Assert.Single((await owner.Browser.Page(team)).QuerySelectorAll(".set-test"));
+        var stored = await owner.Browser.Page(listed.GetAttribute("href")!);
+        Assert.Equal("Senior engineer", stored.QuerySelector("h1")!.TextContent);
     }
 
     [Fact]
@@ -208,7 +187,8 @@ public sealed class TeamPageTests(SmallApp app)
         var viewer = await owner.Invites(team, TeamRole.Viewer);
 
         Assert.Null((await viewer.Browser.Page(team)).QuerySelector("main form"));
-        Assert.Null((await viewer.Browser.Page(set)).QuerySelector("main form, main button, main input"));
+        var setPage = await viewer.Browser.Page(set);
+        Assert.Null(setPage.QuerySelector("main :is(form, .primary, .add-row, input:enabled)"));
         Assert.Null((await viewer.Browser.Page($"{team}/items")).QuerySelector("main .primary"));
         var leaving = Assert.Single((await viewer.Browser.Page($"{team}/members")).QuerySelectorAll("main form"));
         Assert.EndsWith($"{viewer.Id}/remove", leaving.GetAttribute("action"), StringComparison.Ordinal);
@@ -360,7 +340,7 @@ public sealed class TeamPageTests(SmallApp app)
         ("__RequestVerificationToken", page.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!);
 
     private static async Task<string> Next(Member member, string team) =>
-        (await member.Browser.Page(team)).QuerySelector(".waiting h2")!.TextContent;
+        (await member.Browser.Page(team)).QuerySelector(".set-test")!.TextContent;
 
     private static string Link(IHtmlDocument page) =>
         new Uri(page.QuerySelector("#invitation-link")!.GetAttribute("value")!).AbsolutePath;

@@ -15,7 +15,7 @@ public sealed class TeamWordTests
 
     [Fact]
     public void Minutes_shuffling_and_a_new_title_are_changes() => Assert.Equal(
-        ["Basics: renamed from Core, 45 minutes instead of 30, now shuffled."],
+        ["Basics: renamed from Core, now shuffled.", "The time limit is 15 minutes longer."],
         Changes(Core with { Title = "Basics", Minutes = 45, IsShuffled = true }));
 
     [Fact]
@@ -54,10 +54,7 @@ public sealed class TeamWordTests
     {
         using var content = new ContentFolder();
         var words = new SetPartLabels(content.Load(), []);
-        return
-        [
-            .. SetChange.Between(new FrozenSet(new([Core], []), []), new FrozenSet(new([after], [.. apart]), []))
-                .Select(change => SetChangeText.Describe(change, words)),
-        ];
+        return SetChangeText.DescribeAll(
+            SetChange.Between(new FrozenSet(new([Core], []), []), new FrozenSet(new([after], [.. apart]), [])), words);
     }
 }

@@ -4,6 +4,7 @@ using Interview.Architecture.Tests;
 using Interview.Playback.Runs;
 using Interview.Questions;
 using Interview.Simulation.Scenarios;
+using Interview.Web.Hiring.Grading;
 using Interview.Web.Hiring.Integrations;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.Reports;
@@ -46,8 +47,10 @@ public sealed class PromisedQueryTests(App app)
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(CandidateTable)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(InvitePage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(OverviewPage)),
-        ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/estimate", typeof(QuestionStatisticsPage)),
-        ("/teams/{Id:guid}/sets/{Set:guid}/changes", typeof(SetVersions)),
+        ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/estimate", typeof(GradingPage)),
+        ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/questions", typeof(GradingPage)),
+        ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/questions/rescore", typeof(LegacySetLinks)),
+        ("/teams/{Id:guid}/sets/{Set:guid}/changes", typeof(LegacySetLinks)),
         ("/teams/{Id:guid}/webhooks", typeof(WebhookSection)),
     ];
 
@@ -63,6 +66,10 @@ public sealed class PromisedQueryTests(App app)
             ["/questions", var query] => HasEffect(query, part => Find(bank, SearchCategory.Questions, part)),
             [var page, var query] when page.StartsWith("/scenarios/", StringComparison.Ordinal) =>
                 HasEffect(query, part => Show(page.Split('/')[^1], part)),
+
+            // These paged through a preview that expired within an hour. TeamImportTests follows their redirects.
+            ["/teams/{Id:guid}/import" or "/teams/{Id:guid}/sets/import", "page="] => true,
+            ["/teams/{Id:guid}/import/{PreviewId:guid}", "page="] => true,
             _ => supplied.Contains(address)
                 || Moved.Any(moved => ListParameters(moved.Route, moved.Reader).Contains(address, supplied.Comparer)),
         });

@@ -1,6 +1,7 @@
 using System.Net;
 using AngleSharp.Dom;
 using Interview.Data.Teams;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hiring;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Library.Questions;
@@ -32,7 +33,7 @@ public sealed class MissingFormTests(SmallApp app)
     }
 
     [Fact]
-    public async Task A_teams_import_of_an_unknown_preview_says_that_it_has_expired()
+    public async Task A_form_of_the_earlier_import_page_opens_the_Add_dialog()
     {
         var owner = await Member.Register(app);
         var team = await owner.CreatesTeam();
@@ -41,7 +42,7 @@ public sealed class MissingFormTests(SmallApp app)
         using var response =
             await owner.Browser.Post($"{team}/import/{Guid.NewGuid()}", [.. token, ("_handler", "save")]);
 
-        Assert.Equal("This preview has expired", (await response.Page()).QuerySelector("h1")?.TextContent);
+        Assert.Equal($"{team}/items?add=paste", response.Target());
     }
 
     [Fact]

@@ -6,6 +6,7 @@ using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Sets;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
 
@@ -38,6 +39,7 @@ internal static class DeletedRows
             DeletionKind.ReportLink => Delete(db.ReportLinks.Where(row => row.Id == id)),
             DeletionKind.ApiKey => RevokeApiKey(db, id),
             DeletionKind.Webhook => Delete(db.Webhooks.Where(row => row.Id == id)),
+            DeletionKind.QuestionSet => SetLifecycle.TryDeleteUnused(db, id),
             DeletionKind.Announcement => Delete(db.Announcements.Where(row => row.Id == id)),
             _ => throw new ArgumentOutOfRangeException(nameof(deletion), deletion.Kind, "Unknown kind of deletion."),
         };

@@ -236,13 +236,25 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("double precision")
                         .HasColumnName("passing_score");
 
+                    b.Property<Guid?>("ReplacedBy")
+                        .HasColumnType("uuid")
+                        .HasColumnName("replaced_by");
+
                     b.Property<Guid>("SetId")
                         .HasColumnType("uuid")
                         .HasColumnName("set_id");
 
+                    b.Property<int?>("UpdatedVersion")
+                        .HasColumnType("integer")
+                        .HasColumnName("updated_version");
+
                     b.Property<int>("Version")
                         .HasColumnType("integer")
                         .HasColumnName("version");
+
+                    b.Property<string>("VersionMap")
+                        .HasColumnType("text")
+                        .HasColumnName("version_map");
 
                     b.ComplexProperty(typeof(Dictionary<string, object>), "Terms", "Interview.Data.Model.AssessmentRow.Terms#AssessmentTerms", b1 =>
                         {
@@ -1925,6 +1937,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("text")
                         .HasColumnName("content_hash");
 
+                    b.Property<string>("IncompleteSource")
+                        .HasColumnType("text")
+                        .HasColumnName("incomplete_source");
+
                     b.Property<Guid>("OwnerId")
                         .HasColumnType("uuid")
                         .HasColumnName("owner_id");
@@ -2154,6 +2170,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("text")
                         .HasColumnName("draft");
 
+                    b.Property<bool>("IsArchived")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_archived");
+
                     b.Property<bool>("IsInReview")
                         .HasColumnType("boolean")
                         .HasColumnName("is_in_review");
@@ -2161,6 +2181,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<Guid>("OrganizationId")
                         .HasColumnType("uuid")
                         .HasColumnName("organization_id");
+
+                    b.Property<string>("RequestedUpdate")
+                        .HasColumnType("text")
+                        .HasColumnName("requested_update");
 
                     b.Property<string>("Title")
                         .IsRequired()
@@ -2344,6 +2368,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<long>("Seed")
                         .HasColumnType("bigint")
                         .HasColumnName("seed");
+
+                    b.Property<int?>("SetRow")
+                        .HasColumnType("integer")
+                        .HasColumnName("set_row");
 
                     b.HasKey("SessionId", "Place")
                         .HasName("pk_session_items");

@@ -231,13 +231,25 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("REAL")
                         .HasColumnName("passing_score");
 
+                    b.Property<Guid?>("ReplacedBy")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("replaced_by");
+
                     b.Property<Guid>("SetId")
                         .HasColumnType("TEXT")
                         .HasColumnName("set_id");
 
+                    b.Property<int?>("UpdatedVersion")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("updated_version");
+
                     b.Property<int>("Version")
                         .HasColumnType("INTEGER")
                         .HasColumnName("version");
+
+                    b.Property<string>("VersionMap")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("version_map");
 
                     b.ComplexProperty(typeof(Dictionary<string, object>), "Terms", "Interview.Data.Model.AssessmentRow.Terms#AssessmentTerms", b1 =>
                         {
@@ -1920,6 +1932,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("content_hash");
 
+                    b.Property<string>("IncompleteSource")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("incomplete_source");
+
                     b.Property<Guid>("OwnerId")
                         .HasColumnType("TEXT")
                         .HasColumnName("owner_id");
@@ -2149,6 +2165,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("draft");
 
+                    b.Property<bool>("IsArchived")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_archived");
+
                     b.Property<bool>("IsInReview")
                         .HasColumnType("INTEGER")
                         .HasColumnName("is_in_review");
@@ -2156,6 +2176,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<Guid>("OrganizationId")
                         .HasColumnType("TEXT")
                         .HasColumnName("organization_id");
+
+                    b.Property<string>("RequestedUpdate")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("requested_update");
 
                     b.Property<string>("Title")
                         .IsRequired()
@@ -2339,6 +2363,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<long>("Seed")
                         .HasColumnType("INTEGER")
                         .HasColumnName("seed");
+
+                    b.Property<int?>("SetRow")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("set_row");
 
                     b.HasKey("SessionId", "Place")
                         .HasName("pk_session_items");

@@ -141,12 +141,17 @@ public sealed class AssessmentLinks
         InterviewDb db, AssessmentRow assessment, int number, NewCandidate person, Guid browser, DateTimeOffset now)
     {
         var key = LinkKey.Generate();
-        var invited = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
+        var invited = db.QuerySeriesCandidates(assessment.Id);
         if (await FindEarlierInvitation(invited, browser, person.Email) is { } id)
         {
             var result = await InvitationStore.Apply(
                 db, invited.Where(row => row.Id == id), now, invitation => invitation.EnrollAgain(key, browser));
             return result.Map(_ => key);
+        }
+
+        if (await db.IsSetArchived(assessment.SetId))
+        {
+            return TeamOutcome.SetArchived;
         }
 
         if (await invited.CountAsync(row => row.IsFromOpenLink) >= assessment.OpenMost)

@@ -79,11 +79,11 @@ public sealed class AssessmentResults
             .Where(row => row.Terms.ClosesAt > now || db.Candidates.Any(
                 candidateRow => candidateRow.AssessmentId == row.Id
                     && running.Any(session => session.Id == candidateRow.SessionId)))
-            .Join(
-                db.SetVersions,
-                row => new { row.SetId, Number = row.Version },
-                version => new { version.SetId, version.Number },
-                (_, version) => version.Frozen)
+            .SelectMany(row => db.SetVersions, (row, version) => new { Test = row, Version = version })
+            .Where(pair => pair.Version.SetId == pair.Test.SetId
+                && pair.Version.Number >= pair.Test.Version
+                && pair.Version.Number <= (pair.Test.UpdatedVersion ?? pair.Test.Version))
+            .Select(pair => pair.Version.Frozen)
             .ToListAsync(cancel);
         return sets.SelectMany(set => FrozenSet.Deserialize(set).Items, (_, item) => item.Question)
             .ToHashSet(StringComparer.Ordinal);

@@ -53,9 +53,9 @@ public sealed class AssessmentSeats
 
         // Draw before the transaction, because a write blocks other writers.
         var plannedQuestions = await _questions.Draw(reader, assessment, cancel);
-        return await _transactions.Run(async db =>
+        var started = await _transactions.Run(async db =>
         {
-            var result = await ApplyInBrowser(db, key, invitation => invitation.Start(browser, extraMinutes));
+            var result = await ApplyInBrowser(db, key, StartUnlessUpdated);
             if (result.Value?.Session is { } session && !await db.Sessions.AnyAsync(row => row.Id == session.Id))
             {
                 db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = session.StartedAt });
@@ -64,6 +64,14 @@ public sealed class AssessmentSeats
 
             return result.Map(invitation => invitation.Row.Id);
         }, cancel);
+
+        // If the test was updated after the draw, draw again.
+        return started.Outcome == TeamOutcome.EditConflict ? await Start(key, browser, extraMinutes, cancel) : started;
+
+        TeamResult<Invitation> StartUnlessUpdated(Invitation invitation) =>
+            invitation.SetVersion == assessment.GetCurrentVersion()
+                ? invitation.Start(browser, extraMinutes)
+                : TeamOutcome.EditConflict;
     }
 
     /// <summary>Continues a running or reopened attempt in this browser, and locks out the previous browser.</summary>
@@ -168,8 +176,8 @@ public sealed class AssessmentSeats
     internal static Task ReleaseOthers(InterviewDb db, CandidateRow current, DateTimeOffset now) =>
         InvitationStore.Apply(
             db,
-            db.Candidates.Where(row => row.BrowserId == current.BrowserId)
-                .Where(row => row.AssessmentId == current.AssessmentId && row.Id != current.Id),
+            db.QuerySeriesCandidates(current.AssessmentId)
+                .Where(row => row.BrowserId == current.BrowserId && row.Id != current.Id),
             now,
             invitation => invitation.Row.HasEmail(current.Email) ? invitation : invitation.ReleaseBrowser());
 

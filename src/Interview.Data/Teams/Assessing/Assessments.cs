@@ -67,6 +67,30 @@ public sealed class Assessments
             work => SelectAssessments(work.Db, work.QueryAssessment(assessment)).SingleOrDefaultAsync(cancel),
             cancel);
 
+    /// <summary>Returns the assessment that takes this one's invitations: itself, unless it was replaced.</summary>
+    public Task<Assessment?> FindCurrent(
+        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read(
+            user,
+            organization,
+            TeamRight.Read,
+            work => SelectAssessments(work.Db, work.QueryCurrentAssessment(assessment)).SingleOrDefaultAsync(cancel),
+            cancel);
+
+    /// <summary>Lists a set's assessments, newest first.</summary>
+    public Task<IReadOnlyList<Assessment>?> ListForSet(
+        Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<Assessment>?>(user, organization, TeamRight.Read, async work =>
+        {
+            if (!await QuestionSets.QuerySet(work, set).AnyAsync(cancel))
+            {
+                return null;
+            }
+
+            var rows = work.QueryAssessments().Where(row => row.SetId == set).OrderByDescending(row => row.Id);
+            return await SelectAssessments(work.Db, rows).ToListAsync(cancel);
+        }, cancel);
+
     /// <summary>
     /// Updates an assessment's terms. Once a candidate has started, the time limit, allowed help, and recording
     /// settings can't change.
@@ -120,6 +144,12 @@ public sealed class Assessments
                 return TeamOutcome.InvalidCandidateLimit;
             }
 
+            var target = await work.FindInvitationTarget(assessment);
+            if (!target.Succeeded)
+            {
+                return target.Outcome;
+            }
+
             var key = LinkKey.Generate();
             var outcome = await SetLink(work, assessment, LinkKey.Hash(key), maxCandidates);
             return outcome == TeamOutcome.Succeeded ? key : outcome;
@@ -139,6 +169,11 @@ public sealed class Assessments
     internal static async Task<TeamResult<Guid>> Add(TeamContext work, QuestionSets sets, FirstAssessment first)
     {
         await work.Lock();
+        if (first.OpenTest is { } open)
+        {
+            return await work.FindInvitationTarget(open);
+        }
+
         if (!first.Terms.AreValid)
         {
             return TeamOutcome.InvalidTerms;
@@ -147,12 +182,7 @@ public sealed class Assessments
         if (first.SetId is not { } set)
         {
             var created = await sets.PublishNew(work, first.Set);
-            if (!created.Succeeded)
-            {
-                return created.Outcome;
-            }
-
-            return await Add(work, created.Value, version: 1, first.Terms);
+            return created.Succeeded ? await Add(work, created.Value, version: 1, first.Terms) : created.Outcome;
         }
 
         if (first.Version is { } version)
@@ -182,6 +212,11 @@ public sealed class Assessments
             return TeamOutcome.NotFound;
         }
 
+        if (await work.Db.IsSetArchived(set))
+        {
+            return TeamOutcome.SetArchived;
+        }
+
         var id = Guid.CreateVersion7(work.Now);
         work.Db.Assessments.Add(new AssessmentRow
         {
@@ -201,7 +236,8 @@ public sealed class Assessments
 
     private static async Task<TeamOutcome> SetLink(TeamContext work, Guid assessment, string? hash, int maxCandidates)
     {
-        var updated = await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
+        await work.Lock();
+        var updated = await work.QueryCurrentAssessment(assessment).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.OpenKeyHash, hash)
             .SetProperty(row => row.OpenMost, maxCandidates));
         if (updated == 0)
@@ -209,7 +245,12 @@ public sealed class Assessments
             return TeamOutcome.NotFound;
         }
 
-        await work.WriteAuditEntry(TeamAction.ChangedPublicLink, assessment, $"{maxCandidates}");
+        // A restore replays these entries, and its backup may have the link on an earlier assessment.
+        foreach (var id in await work.Db.QuerySeries(assessment).ToListAsync())
+        {
+            await work.WriteAuditEntry(TeamAction.ChangedPublicLink, id, $"{maxCandidates}");
+        }
+
         return TeamOutcome.Succeeded;
     }
 
@@ -217,11 +258,15 @@ public sealed class Assessments
         rows.Select(row => new Assessment(
             row.Id,
             row.SetId,
-            row.Version,
+            row.UpdatedVersion ?? row.Version,
             row.Terms,
             row.OpenKeyHash == null ? (int?)null : row.OpenMost,
             db.Candidates.Count(invited =>
                 invited.AssessmentId == row.Id && invited.KeyHash != null && !invited.IsColleague),
             db.Candidates.Count(started =>
-                started.AssessmentId == row.Id && started.SessionId != null && !started.IsColleague)));
+                started.AssessmentId == row.Id && started.SessionId != null && !started.IsColleague))
+        {
+            ReplacedBy = row.ReplacedBy,
+            IsArchived = db.QuestionSets.Any(set => set.Id == row.SetId && set.IsArchived),
+        });
 }

@@ -14,7 +14,7 @@ namespace Interview.Data.Teams.Assessing;
 /// <param name="Section">The title of its section.</param>
 /// <param name="Question">The version of the question used for grading.</param>
 /// <param name="ContentHash">
-/// The hash of the text that the candidate saw, which differs from a corrected question's.
+/// The hash of the question's first text in this assessment, which corrections and updates don't change.
 /// </param>
 /// <param name="Points">The maximum points for the question.</param>
 /// <param name="Response">The canonical response, or null if it's missing or was deleted.</param>
@@ -34,6 +34,15 @@ public sealed record AttemptItem(
 
     /// <summary>The inputs to the automatic score.</summary>
     internal AnswerScoring Scoring { get; init; } = null!;
+
+    /// <summary>The answer as it was saved, with the text that the candidate saw.</summary>
+    internal ScoredAnswer Asked { get; init; } = null!;
+
+    /// <summary>The question's first ID in this assessment. The team's copy of a public question has another.</summary>
+    internal string OriginalId { get; init; } = Question.Id;
+
+    /// <summary>The latest wording of the text that's used for grading, if an update changed it.</summary>
+    internal Question? LatestWording { get; init; }
 
     /// <summary>Typed text that doesn't count as the answer, if any.</summary>
     public UncountedText? Uncounted { get; init; }

@@ -185,6 +185,7 @@ public sealed class CandidateData
             QuestionId = item.QuestionId,
             ContentHash = item.ContentHash,
             Seed = item.Seed,
+            SetRow = item.SetRow,
         }));
         await db.SaveChangesAsync();
         foreach (var (item, itemRow) in attempt.Items.Zip(items.OrderBy(item => item.Place)))
@@ -198,7 +199,7 @@ public sealed class CandidateData
     /// still apply to it.
     /// </summary>
     private static string? GetSavedChoice(AttemptItem item) =>
-        item.Question is ChoiceQuestion or TrueFalseQuestion ? item.Scoring.Saved.Response : null;
+        item.Question is ChoiceQuestion or TrueFalseQuestion ? item.Asked.Response : null;
 
     private static AttemptRow CreateAttemptRow(SessionRow session, SessionItemRow itemRow, AttemptItem item)
     {
@@ -215,7 +216,7 @@ public sealed class CandidateData
             Seed = itemRow.Seed,
             Try = 1,
             Response = savedChoice ?? AttemptRow.GaveUp,
-            Score = savedChoice is null ? (item.Score ?? 0) : item.Scoring.Saved.Score,
+            Score = savedChoice is null ? (item.Score ?? 0) : item.Asked.Score,
             Certainty = null,
             At = session.StartedAt,
             Hints = 0,

@@ -1,6 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.Updates;
 using Interview.Practice.Hiring;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
@@ -17,6 +18,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
         InterviewDb db, AssessmentRow assessment, CancellationToken cancel)
     {
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
+        var map = VersionMap.Of(assessment);
         var seed = SetSampler.GenerateSeed();
         var expectedScores = await LoadExpectedScores(db, assessment, set, cancel);
         var drawn = SetSampler.PickBalanced(set, seed, expectedScores);
@@ -32,6 +34,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
                 ToKeep: null)
             {
                 Seed = seeds.TryGetValue(item.Question, out var variant) ? variant : null,
+                SetRow = map.GetOriginalRow(item.Row),
             })),
         ];
     }

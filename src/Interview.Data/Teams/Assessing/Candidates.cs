@@ -48,7 +48,11 @@ public sealed class Candidates
                 return null;
             }
 
-            var rows = QueryInvited(work, assessment).Where(row => row.Number > after).Take(size);
+            // API clients still find those who moved to a later assessment.
+            var rows = work.Db.QuerySeriesCandidates(assessment)
+                .Where(row => row.AssessmentId >= assessment && row.Number > after)
+                .OrderBy(row => row.Number)
+                .Take(size);
             return await LoadCandidates(work, rows, cancel);
         }, cancel);
 
@@ -90,7 +94,8 @@ public sealed class Candidates
         Guid user, Guid organization, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
         _authorizer.Read(user, organization, TeamRight.Curate, async work =>
         {
-            var rows = work.QueryCandidate(candidate).Where(row => row.AssessmentId == assessment);
+            var series = work.Db.QuerySeries(assessment);
+            var rows = work.QueryCandidate(candidate).Where(row => series.Contains(row.AssessmentId));
             var found = await LoadCandidates(work, rows, cancel);
             return found.SingleOrDefault();
         }, cancel);
@@ -112,13 +117,14 @@ public sealed class Candidates
                 return TeamOutcome.InvalidPerson;
             }
 
-            if (!await work.QueryAssessment(assessment).AnyAsync())
+            var target = await work.FindInvitationTarget(assessment);
+            if (!target.Succeeded)
             {
-                return TeamOutcome.NotFound;
+                return target.Outcome;
             }
 
             var keys = people.Select(_ => LinkKey.Generate()).ToList();
-            var links = await Add(work, assessment, new InvitationRequest(people), keys);
+            var links = await Add(work, target.Value, new InvitationRequest(people), keys);
             return new(TeamOutcome.Succeeded, links);
         }, cancel);
 

@@ -10,4 +10,7 @@ public sealed record FirstAssessment(SetDraft Set, AssessmentTerms Terms)
 
     /// <summary>The existing set's published version to use, or null for its draft.</summary>
     public int? Version { get; init; }
+
+    /// <summary>The set's open test, to use instead of creating another.</summary>
+    public Guid? OpenTest { get; init; }
 }

@@ -3,6 +3,7 @@ using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.Updates;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
@@ -58,8 +59,8 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         Func<FrozenItem, bool>? only,
         CancellationToken cancel)
     {
-        var set = await TeamQueries.LoadSet(db, assessment, cancel);
-        var hashes = only is null ? null : set.Items.Where(only).Select(item => item.ContentHash).ToList();
+        var set = await TeamQueries.LoadVersion(db, assessment.SetId, assessment.Version, cancel);
+        var hashes = only is null ? null : VersionMap.Of(assessment).ListHashes(set.Items.Where(only));
         var metadata = new List<AttemptMetadata>();
         var answers = new List<SavedAnswer>();
         if (hashes is null || hashes.Count > 0)
@@ -95,7 +96,8 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         var quizzes = ids.ConvertAll(GetQuizSlug);
         var finished =
             QueryFinishedSessions(db, work.Now).Where(row => quizzes.Contains(row.Quiz)).Select(row => row.Id);
-        var hashes = rows.SelectMany(row => row.Set.Items.Where(only), (_, item) => item.ContentHash).ToList();
+        var hashes = rows.SelectMany(row => VersionMap.Of(row.Assessment).ListHashes(row.Set.Items.Where(only)))
+            .ToList();
         var metadata = (await LoadMetadata(db, finished, cancel)).ToLookup(attempt => attempt.Candidate?.AssessmentId);
         var answers = (await LoadAnswers(db, finished, hashes, cancel)).ToLookup(answer => answer.Session);
         var corrections = (await db.Corrections.Where(row => ids.Contains(row.AssessmentId)).ToListAsync(cancel))
@@ -134,6 +136,8 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
                 item.SessionId,
                 item.Place,
                 item.Section,
+                item.SectionTitle,
+                item.SetRow,
                 item.ContentHash,
                 item.Seed,
                 item.Draft,
@@ -188,7 +192,9 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
             attempts.Add((entry, orderedAnswers));
         }
 
-        var askedHashes = attempts.SelectMany(attempt => attempt.Answers, (_, answer) => answer.ContentHash)
+        var map = VersionMap.Of(assessment);
+        var askedHashes = attempts.SelectMany(attempt => attempt.Answers)
+            .Select(answer => map.GetOriginalHash(answer.ContentHash))
             .ToHashSet(StringComparer.Ordinal);
         var texts = new Dictionary<string, Question>(StringComparer.Ordinal);
         foreach (var item in set.Items.Where(item => askedHashes.Contains(item.ContentHash)))
@@ -196,7 +202,13 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
             texts[item.ContentHash] = await LoadQuestion(db, item, cancel);
         }
 
-        return new StoredAttempts(assessment, set, attempts, texts, await LoadCorrections(db, corrections, cancel));
+        foreach (var text in map.Texts.Where(text => askedHashes.Contains(text.OriginalHash)))
+        {
+            texts[text.Hash] = await questions.Load(db, text.Question, text.Hash, cancel);
+        }
+
+        var loaded = await LoadCorrections(db, corrections, cancel);
+        return new StoredAttempts(assessment, map.ApplyPoints(set), attempts, texts, loaded) { Map = map };
     }
 
     private async Task<ImmutableDictionary<string, ImmutableArray<Correction>>> LoadCorrections(

@@ -16,6 +16,9 @@ internal sealed partial record Invitation(
     /// <summary>The event to add to the candidate's report, if any.</summary>
     public Evidence? Evidence { get; private init; }
 
+    /// <summary>The version of the set that the candidate gets if they start now.</summary>
+    public int SetVersion { get; init; }
+
     /// <summary>The status. <see cref="InvitationRecord.Query"/> computes the same in SQL, for lists.</summary>
     public InvitationStatus Status
     {

@@ -57,4 +57,14 @@ internal static partial class InvitationStore
     public static Task<int> ClearTracker(IQueryable<CandidateRow> rows) => rows.ExecuteUpdateAsync(set => set
         .SetProperty(row => row.Tracker, (Tracker?)null)
         .SetProperty(row => row.TrackerAddress, (string?)null));
+
+    /// <summary>Keeps an assessment's candidates from starting until the transaction ends.</summary>
+    public static Task<int> LockUnstarted(InterviewDb db, Guid assessment) => db.Candidates
+        .Where(row => row.AssessmentId == assessment && row.SessionId == null)
+        .ExecuteUpdateAsync(set => set.SetProperty(row => row.ExtraMinutes, row => row.ExtraMinutes));
+
+    /// <summary>Moves unstarted invitations within a series. Their links and numbers stay.</summary>
+    public static Task<int> MoveUnstarted(InterviewDb db, Guid from, Guid to) => db.Candidates
+        .Where(row => row.AssessmentId == from && row.SessionId == null)
+        .ExecuteUpdateAsync(set => set.SetProperty(row => row.AssessmentId, to));
 }

@@ -85,8 +85,12 @@ internal static partial class InvitationStore
             join assessment in db.Assessments on row.AssessmentId equals assessment.Id
             from session in db.Sessions.Where(session => session.Id == row.SessionId).DefaultIfEmpty()
             select new { Row = row, Session = session, Assessment = assessment }).AsNoTracking().ToListAsync();
-        return found.ConvertAll(item =>
-            (item.Assessment.OrganizationId, new Invitation(item.Row, item.Session, item.Assessment.Terms, now)));
+        return found.ConvertAll(item => (
+            item.Assessment.OrganizationId,
+            new Invitation(item.Row, item.Session, item.Assessment.Terms, now)
+            {
+                SetVersion = item.Assessment.GetCurrentVersion(),
+            }));
     }
 
     /// <summary>

@@ -5,6 +5,8 @@ internal sealed record SavedAnswer(
     Guid Session,
     int Place,
     string Section,
+    string SectionTitle,
+    int? SetRow,
     string ContentHash,
     long Seed,
     string? Draft,

@@ -6,6 +6,7 @@ using Interview.Data.Sessions;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.Updates;
 using Interview.Judge;
 using Interview.Questions;
 
@@ -22,6 +23,9 @@ internal sealed record StoredAttempts(
     Dictionary<string, Question> Texts,
     ImmutableDictionary<string, ImmutableArray<Correction>> Corrections)
 {
+    /// <summary>Maps the texts that updates introduced to those of <see cref="Set"/>.</summary>
+    public VersionMap Map { get; init; } = VersionMap.Empty;
+
     /// <summary>The scored slots: all except those of excluded fixed questions.</summary>
     public ImmutableArray<SetSlot> Slots
     {
@@ -29,9 +33,9 @@ internal sealed record StoredAttempts(
         {
             var excluded = Set.Items
                 .Where(item => GetCorrections(item.ContentHash) is [.., { IsLeftOut: true }])
-                .Select(item => (SetPart)new FixedPart(item.Question))
-                .ToHashSet();
-            return SetSlot.ListForSet(Set).RemoveAll(slot => excluded.Contains(slot.Part));
+                .Select(item => item.Question)
+                .ToList();
+            return SetSlot.ListForSet(Set).RemoveAll(slot => excluded.Exists(slot.Part.IsQuestion));
         }
     }
 
@@ -57,8 +61,10 @@ internal sealed record StoredAttempts(
                 if (isLastTry)
                 {
                     var sectionIndex = int.Parse(answer.Section, CultureInfo.InvariantCulture) - 1;
-                    var slot = SetSlot.Take(freeSlots, sectionIndex, itemsByHash[answer.ContentHash]);
-                    var item = BuildItem(answer, Set.Definition.Sections[sectionIndex], slot, tookMs, drawsVariants);
+                    var original = itemsByHash[Map.GetOriginalHash(answer.ContentHash)];
+                    var slot = SetSlot.Take(freeSlots, sectionIndex, original, answer.SetRow);
+                    var section = Set.Definition.Sections[slot?.Section ?? sectionIndex];
+                    var item = BuildItem(answer, section, slot, tookMs, drawsVariants);
                     items.Add(ReviewScoring.ApplyGrades(item, attempt.Sitting, Assessment.HasOneReviewer));
                     tookMs = 0;
                 }
@@ -91,29 +97,49 @@ internal sealed record StoredAttempts(
         }
     }
 
-    private AttemptItem BuildItem(SavedAnswer answer, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
+    private Question? FindLatestWording(string hash, ImmutableArray<Correction> corrections)
+    {
+        var latest = Map.FindLatest(hash);
+        var gradingHash = corrections.IsEmpty ? hash : corrections[^1].Text.ContentHash;
+        return latest?.GradingHash == gradingHash ? Texts.GetValueOrDefault(latest.Hash) : null;
+    }
+
+    private ScoredAnswer ReadAnswer(SavedAnswer answer, bool needsVariant)
     {
         var asked = Texts[answer.ContentHash];
-        var corrections = GetCorrections(answer.ContentHash);
-        var needsVariant = drawsVariant || !corrections.IsEmpty;
-        var saved = new ScoredAnswer(
+        return new ScoredAnswer(
             needsVariant ? asked.Draw(unchecked((ulong)answer.Seed)) : asked,
             answer.Response == AttemptRow.GaveUp ? null : answer.Response,
             answer.Score ?? 0);
-        var scoring = new AnswerScoring(saved, answer.Reread, corrections);
-        var (question, response, score) = scoring.Result;
+    }
+
+    private AttemptItem BuildItem(SavedAnswer answer, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
+    {
+        var hash = Map.GetOriginalHash(answer.ContentHash);
+        var isUpdated = hash != answer.ContentHash;
+        var corrections = GetCorrections(hash);
+        var saved = ReadAnswer(answer, drawsVariant || isUpdated || !corrections.IsEmpty);
+        var original = isUpdated ? Map.Find(answer.ContentHash)!.MapToOriginal(saved, Texts[hash]) : saved;
+        var scoring = new AnswerScoring(original, answer.Reread, corrections);
+        var result = scoring.Result;
+
+        // Show the wording that the candidate saw, unless another text explains their score.
+        var (question, response, score) = isUpdated && result.Score.Equals(saved.Score) ? saved : result;
         var isUndecided = answer.Verdict is StoredVerdicts.Pending or StoredVerdicts.Unknown;
         return new AttemptItem(
             answer.Place,
-            section.Title,
+            Assessment.UpdatedVersion is null ? section.Title : answer.SectionTitle,
             question,
-            answer.ContentHash,
+            hash,
             slot?.Points ?? section.Points,
             response,
             isUndecided ? null : score,
             TimeSpan.FromMilliseconds(tookMs))
         {
             Scoring = scoring,
+            Asked = saved,
+            OriginalId = Texts[hash].Id,
+            LatestWording = FindLatestWording(hash, corrections),
             Slot = slot,
             Uncounted = UncountedText.Of(answer.Draft, answer.DraftLateSeconds, saved.Response is not null),
             FailedCode = answer.FailedCode,

@@ -236,6 +236,11 @@ public sealed class LiveInterviews
     private async Task<TeamResult<Guid>> Add(
         TeamContext work, QuestionSetRow set, NewLiveInterview request, List<Guid> records)
     {
+        if (set.IsArchived)
+        {
+            return TeamOutcome.SetArchived;
+        }
+
         var version = await _kits.EnsureVersion(work, set.Id);
         if (!version.Succeeded)
         {

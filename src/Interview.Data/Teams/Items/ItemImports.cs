@@ -107,6 +107,11 @@ public sealed class ItemImports
             return TeamOutcome.EditConflict;
         }
 
+        if (import.Changes.Any(change => rows[change.Key].IncompleteSource is not null))
+        {
+            return TeamOutcome.QuestionIncomplete;
+        }
+
         foreach (var previous in import.Changes.Select(change => change.Previous).OfType<OwnQuestionRow>())
         {
             Restore(work, previous, isRetired: rows[previous.Id].State == ItemState.Retired);

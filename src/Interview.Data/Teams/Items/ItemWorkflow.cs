@@ -9,7 +9,8 @@ internal static class ItemWorkflow
     public static ItemState? GetNextState(ItemState state, ItemStep step, TeamRole role) => (state, step) switch
     {
         (_, ItemStep.Commented) when role.Allows(TeamRight.Review) => state,
-        (ItemState.Draft, ItemStep.SentToReview) when role.Allows(TeamRight.Curate) => ItemState.InReview,
+        (ItemState.Draft or ItemState.Retired, ItemStep.SentToReview) when role.Allows(TeamRight.Curate) =>
+            ItemState.InReview,
         (ItemState.InReview, ItemStep.SentBack) when role.Allows(TeamRight.Review) => ItemState.Draft,
         (ItemState.InReview, ItemStep.Published) when role.Allows(TeamRight.Review) => ItemState.Published,
         (ItemState.Published, ItemStep.Retired) when role.Allows(TeamRight.Curate) => ItemState.Retired,

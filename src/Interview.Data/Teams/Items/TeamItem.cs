@@ -11,6 +11,15 @@ public sealed record TeamItem(Question Question, ItemState State, DateTimeOffset
 {
     /// <summary>The question's history, oldest first. Empty when the item comes from a list.</summary>
     public ImmutableArray<ItemEvent> Events { get; init; } = [];
+
+    /// <summary>The latest edit, while it isn't a valid question.</summary>
+    public string? IncompleteSource { get; init; }
+
+    /// <summary>The text that an editor starts from.</summary>
+    public string LatestSource => IncompleteSource ?? Question.Source;
+
+    /// <summary>Whether a set can ask it.</summary>
+    public bool IsUsable => State == ItemState.Published && IncompleteSource is null;
 }
 
 /// <summary>An event in the history of an organization's question.</summary>

@@ -200,15 +200,9 @@ public sealed class TeamItems
             .Select(row => new { row.Id, row.ContentHash, row.State })
             .ToDictionaryAsync(row => row.Id);
         var added = keys.Where(key => !known.ContainsKey(key)).ToList();
-        // An ID that belongs to another owner must look like any other missing question.
-        if (added.Count > 0 && await work.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id)))
+        if (await FindRefusal(work, keys, added) is { } refusal)
         {
-            return TeamOutcome.NotFound;
-        }
-
-        if (added.Count > 0 && await QueryRows(work).CountAsync() + added.Count > OwnQuestions.MaxQuestions)
-        {
-            return TeamOutcome.TooManyQuestions;
+            return refusal;
         }
 
         var state = await RequiresApproval(work) ? ItemState.Draft : ItemState.Published;
@@ -232,7 +226,9 @@ public sealed class TeamItems
     internal async Task<List<Question>> ListPublished(TeamContext work, CancellationToken cancel)
     {
         var rows = await QueryRows(work)
-            .Where(row => row.State == ItemState.Published).OrderBy(row => row.Id).ToListAsync(cancel);
+            .Where(row => row.State == ItemState.Published && row.IncompleteSource == null)
+            .OrderBy(row => row.Id)
+            .ToListAsync(cancel);
         return [.. rows.Select(_own.ToQuestion).OfType<Question>()];
     }
 
@@ -253,7 +249,7 @@ public sealed class TeamItems
     internal static Task<bool> RequiresApproval(TeamContext work) =>
         work.Db.Organizations.AnyAsync(row => row.Id == work.Organization && !row.SkipsQuestionApproval);
 
-    private static async Task<TeamOutcome> SaveAndAudit(TeamContext work, Question question)
+    internal static async Task<TeamOutcome> SaveAndAudit(TeamContext work, Question question)
     {
         if (OwnQuestions.ParseKey(question.Id) is not { } key)
         {
@@ -270,6 +266,23 @@ public sealed class TeamItems
         }
 
         return outcome;
+    }
+
+    private static async Task<TeamOutcome?> FindRefusal(TeamContext work, List<Guid> keys, List<Guid> added)
+    {
+        // An ID that belongs to another owner must look like any other missing question.
+        if (added.Count > 0 && await work.Db.OwnQuestions.AnyAsync(row => added.Contains(row.Id)))
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (added.Count > 0 && await QueryRows(work).CountAsync() + added.Count > OwnQuestions.MaxQuestions)
+        {
+            return TeamOutcome.TooManyQuestions;
+        }
+
+        var isIncomplete = await QueryRows(work).AnyAsync(row => keys.Contains(row.Id) && row.IncompleteSource != null);
+        return isIncomplete ? TeamOutcome.QuestionIncomplete : null;
     }
 
     private static async Task<TeamResult<ItemState>> GetNextState(
@@ -343,6 +356,6 @@ public sealed class TeamItems
             return null;
         }
 
-        return new TeamItem(question, row.State.Value, row.ChangedAt);
+        return new TeamItem(question, row.State.Value, row.ChangedAt) { IncompleteSource = row.IncompleteSource };
     }
 }

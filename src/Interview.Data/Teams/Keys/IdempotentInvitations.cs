@@ -50,7 +50,13 @@ public sealed class IdempotentInvitations
                 return replay;
             }
 
-            return await Add(work, assessment, batch);
+            var target = await work.FindInvitationTarget(assessment);
+            if (!target.Succeeded)
+            {
+                return target.Outcome;
+            }
+
+            return await Add(work, target.Value, batch);
         }, cancel);
     }
 
@@ -65,7 +71,8 @@ public sealed class IdempotentInvitations
         InvitationRequest inviting,
         CancellationToken cancel = default)
     {
-        var batch = Prepare(inviting with { InvitesAgain = true }, first.Set.Title);
+        var invitesAgain = inviting.InvitesAgain || first.OpenTest is null;
+        var batch = Prepare(inviting with { InvitesAgain = invitesAgain }, first.Set.Title);
         await _sets.PreloadQuestions(user, organization, cancel);
         return await _authorizer.Write<TeamResult<InvitationAnswer>>(user, organization, TeamRight.Curate, async work =>
         {
@@ -138,8 +145,8 @@ public sealed class IdempotentInvitations
     private static async Task<List<string>> ListAlreadyInvited(
         TeamContext work, Guid assessment, IReadOnlyList<NewCandidate> people)
     {
-        var invited = await work.Db.Candidates
-            .Where(row => row.AssessmentId == assessment && row.KeyHash != null && row.Email != null)
+        var invited = await work.Db.QuerySeriesCandidates(assessment)
+            .Where(row => row.KeyHash != null && row.Email != null)
             .Select(row => row.Email!)
             .ToListAsync();
         var seen = invited.ToHashSet(StringComparer.OrdinalIgnoreCase);

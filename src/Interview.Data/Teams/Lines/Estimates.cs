@@ -168,7 +168,7 @@ public sealed class Estimates
             return [.. SetSampler.GetPool(set, draw).OrderBy(item => item.Level)];
         }
 
-        return [.. set.Items.Where(item => part == new FixedPart(item.Question))];
+        return [.. set.Items.Where(item => part.IsQuestion(item.Question))];
     }
 
     /// <summary>Loads the set and its corrections without any attempts.</summary>

@@ -78,9 +78,13 @@ public sealed class AuditLog
         }, cancel);
 
     /// <summary>Deletes what members wrote about a candidate, since it may name them. The entries remain.</summary>
-    internal static Task RedactCandidate(InterviewDb db, CandidateRow candidate) => db.AuditEntries
-        .Where(row => row.AssessmentId == candidate.AssessmentId && row.CandidateNumber == candidate.Number)
-        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Reason, (string?)null));
+    internal static Task RedactCandidate(InterviewDb db, CandidateRow candidate)
+    {
+        var series = db.QuerySeries(candidate.AssessmentId);
+        return db.AuditEntries
+            .Where(row => series.Contains(row.AssessmentId!.Value) && row.CandidateNumber == candidate.Number)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Reason, (string?)null));
+    }
 
     private static IQueryable<AuditEntryRow> Paginate(IQueryable<AuditEntryRow> rows, int page, int size)
     {

@@ -38,10 +38,9 @@ public sealed class PointTables
         var countedItems = attempts.SelectMany(attempt => attempt.Items).Where(item => !item.IsLeftOut);
         var questions = countedItems
             .OrderBy(item => item.Slot?.Number)
-            .ThenBy(item => item.Question.Id, StringComparer.Ordinal)
-            .Select(item => item.Question)
-            .DistinctBy(question => question.Id, StringComparer.Ordinal);
-        return [.. questions.Select(question => new PointColumn(question.Id, question.Title))];
+            .ThenBy(item => item.OriginalId, StringComparer.Ordinal)
+            .DistinctBy(item => item.OriginalId, StringComparer.Ordinal);
+        return [.. questions.Select(item => new PointColumn(item.OriginalId, item.Question.Title))];
     }
 
     /// <summary>
@@ -52,7 +51,7 @@ public sealed class PointTables
         board.IsBlind(attempt) ? null : attempt.Candidate!.ExternalId,
         board.RedactIfBlind(attempt).Items
             .Where(item => item.Score is not null)
-            .GroupBy(item => item.Question.Id, StringComparer.Ordinal)
+            .GroupBy(item => item.OriginalId, StringComparer.Ordinal)
             .ToDictionary(
                 items => items.Key,
                 items => items.Sum(item => item.Score!.Value * item.Points),

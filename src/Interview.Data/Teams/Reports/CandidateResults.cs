@@ -55,13 +55,28 @@ public sealed class CandidateResults
     private async Task<IReadOnlyList<CandidateResult>?> LoadResults(
         TeamContext work, Guid assessment, IQueryable<CandidateRow> wanted, int size, CancellationToken cancel)
     {
-        if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
+        // API clients still find those who moved to a later assessment.
+        var series = work.Db.QuerySeries(assessment).Where(id => id >= assessment);
+        var rows = await work.QueryAssessments().Where(row => series.Contains(row.Id)).ToListAsync(cancel);
+        if (!rows.Exists(row => row.Id == assessment))
         {
             return null;
         }
 
+        var results = new List<CandidateResult>();
+        foreach (var row in rows)
+        {
+            results.AddRange(await LoadResults(work, row, wanted, size, cancel));
+        }
+
+        return [.. results.OrderBy(result => result.Candidate.Number).Take(size)];
+    }
+
+    private async Task<List<CandidateResult>> LoadResults(
+        TeamContext work, AssessmentRow row, IQueryable<CandidateRow> wanted, int size, CancellationToken cancel)
+    {
         var sessions = await wanted
-            .Where(candidateRow => candidateRow.AssessmentId == assessment && !candidateRow.IsColleague)
+            .Where(candidateRow => candidateRow.AssessmentId == row.Id && !candidateRow.IsColleague)
             .Join(
                 work.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= work.Now),
                 candidateRow => candidateRow.SessionId,

@@ -15,7 +15,7 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="RemovedAccounts">Covers account merges, which move grades and estimates.</param>
 /// <param name="PassingScore">The typed passing score, from a row that was read before the counts.</param>
 internal sealed record CohortVersion(
-    (bool HasOneReviewer, string Corrections, int UnrepairedQuestions) Rules,
+    (int SetVersion, bool HasOneReviewer, string Corrections, int UnrepairedQuestions) Rules,
     int AuditEntries,
     int Candidates,
     int NamedCandidates,
@@ -33,8 +33,9 @@ internal sealed record CohortVersion(
         var unrepaired = await db.Set<ContentRow>().CountAsync(row => row.ReaderVersion == 0, cancel);
         var accounts = await db.Accounts.Select(row => row.Id).Where(id => contributors.Contains(id))
             .ToListAsync(cancel);
+        var corrections = await LoadCorrections(db, assessment.Id, cancel);
         return new CohortVersion(
-            (assessment.HasOneReviewer, await LoadCorrections(db, assessment.Id, cancel), unrepaired),
+            (assessment.GetCurrentVersion(), assessment.HasOneReviewer, corrections, unrepaired),
             await db.AuditEntries.CountAsync(row => row.AssessmentId == assessment.Id, cancel),
             await candidates.CountAsync(cancel),
             await candidates.CountAsync(row => row.Name != null, cancel),

@@ -27,6 +27,9 @@ public sealed record Correction
     /// <summary>Whether the question is excluded from scoring.</summary>
     public bool IsLeftOut => Entry.IsLeftOut;
 
+    /// <summary>False for a question that was removed from the test, because not everyone has answered it.</summary>
+    public bool CanUndo => !Entry.IsRemoved;
+
     /// <summary>Whether answers are regraded against a different version of the question.</summary>
     public bool ChangesText => Entry is { IsLeftOut: false, Key: null };
 

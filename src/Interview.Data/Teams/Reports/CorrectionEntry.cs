@@ -21,6 +21,10 @@ internal sealed record CorrectionEntry(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLeftOut { get; init; }
 
+    /// <summary>Whether an update removed the question, so that later candidates weren't asked it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRemoved { get; init; }
+
     /// <summary>The indexes of the correct options, overriding the question's answer key, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<int>? Key { get; init; }

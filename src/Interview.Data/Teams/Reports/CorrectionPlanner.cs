@@ -57,7 +57,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     [
         .. comparisons
             .Where(comparison => comparison.Old?.Saved.Response is not null && !comparison.Change.ChangesScore)
-            .Where(comparison => comparison.New!.Question.ContentHash != textChange.Text.ContentHash)
+            .Where(comparison => comparison.New!.Scoring.Result.Question.ContentHash != textChange.Text.ContentHash)
             .Select(comparison => comparison.Change),
     ];
 
@@ -161,18 +161,12 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         var answerBefore = FindAnswer(before);
         var answerAfter = FindAnswer(after);
         var saved = FindAutoGradedAnswer(answerBefore);
-        return new ScoreChange(
-            candidate.Id,
-            candidate.Name ?? $"Candidate {candidate.Number}",
-            candidate.Decision,
-            Answer: saved?.Question.Describe(saved.Response!).Plain ?? "",
-            Meant: DescribeReread(saved, answerBefore?.Scoring.Reread),
-            Before: (answerBefore?.Score ?? 0) * (answerBefore?.Points ?? 0),
-            After: (answerAfter?.Score ?? 0) * (answerAfter?.Points ?? 0))
+        return ScoreChange.Between(before, after) with
         {
-            Totals = (before.Points, after.Points),
-            ShareChange = (after.Tally.Share ?? 0) - (before.Tally.Share ?? 0),
-            SentDecision = candidate.SentDecision,
+            Answer = saved?.Question.Describe(saved.Response!).Plain ?? "",
+            Meant = DescribeReread(saved, answerBefore?.Scoring.Reread),
+            Before = (answerBefore?.Score ?? 0) * (answerBefore?.Points ?? 0),
+            After = (answerAfter?.Score ?? 0) * (answerAfter?.Points ?? 0),
             KeepsDecision = candidate.Name is null || DecidedEarlier.Contains(candidate.Id),
         };
     }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Lines;
 
 namespace Interview.Data.Teams.Reports;
@@ -62,6 +63,20 @@ public sealed record ScoreChange(
 
     /// <summary>The change in their share of the points. Going from 20 of 20 to 19 of 19 is no loss.</summary>
     internal double ShareChange { get; init; }
+
+    /// <summary>Compares an attempt's totals, without naming an answer.</summary>
+    internal static ScoreChange Between(GradedAttempt before, GradedAttempt after)
+    {
+        var candidate = before.Candidate!;
+        var name = candidate.Name ?? $"Candidate {candidate.Number}";
+        return new(candidate.Id, name, candidate.Decision, Answer: "", Meant: null, before.Points, after.Points)
+        {
+            Totals = (before.Points, after.Points),
+            ShareChange = (after.Tally.Share ?? 0) - (before.Tally.Share ?? 0),
+            SentDecision = candidate.SentDecision,
+            KeepsDecision = candidate.Name is null,
+        };
+    }
 
     /// <summary>Positive if the candidate is better off, and negative if they're worse off.</summary>
     private int GetDirection()

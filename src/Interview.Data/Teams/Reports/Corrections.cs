@@ -134,7 +134,7 @@ public sealed class Corrections
         }, cancel);
 
     /// <summary>Hides the decisions about candidates for whom the member still owes a scorecard.</summary>
-    private static async Task<CorrectionPreview> HideDecisions(
+    internal static async Task<CorrectionPreview> HideDecisions(
         TeamContext work, CorrectionPreview preview, CancellationToken cancel)
     {
         var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
@@ -159,7 +159,8 @@ public sealed class Corrections
         var assessment = planner.Stored.Assessment.Id;
         var entry = next.Entry with { Reason = reason, DecisionId = Guid.CreateVersion7(work.Now) };
         await QuestionSnapshots.Save(work.Db, next.Text);
-        await ReplaceCorrections(work, assessment, planner.Asked, planner.Corrections.Add(next with { Entry = entry }));
+        var all = planner.Corrections.Add(next with { Entry = entry });
+        await ReplaceCorrections(work, assessment, planner.Asked.Id, planner.Asked.ContentHash, all);
         var explanation = $"“{planner.Asked.Title}” was {(next.IsLeftOut ? "left out" : "re-scored")}: {reason}";
         await ReopenedDecisions.Reopen(work, changes, entry.DecisionId, explanation);
         await FinalResultPublisher.FlagAssessment(work, assessment);
@@ -177,7 +178,8 @@ public sealed class Corrections
         var reason = $"{(last.IsLeftOut ? "Leaving out" : "Re-scoring")} “{planner.Asked.Title}” was undone.";
         await ReopenedDecisions.Restore(work, assessment, last.Entry.DecisionId, reason);
         await ReopenedDecisions.Reopen(work, changes, Guid.CreateVersion7(work.Now), reason);
-        await ReplaceCorrections(work, assessment, planner.Asked, planner.Corrections[..^1]);
+        await ReplaceCorrections(
+            work, assessment, planner.Asked.Id, planner.Asked.ContentHash, planner.Corrections[..^1]);
         await FinalResultPublisher.FlagAssessment(work, assessment);
         await work.WriteAuditEntry(
             TeamAction.UndidCorrection,
@@ -185,19 +187,19 @@ public sealed class Corrections
             new AuditDetails { Detail = planner.Asked.Title, Affected = changes.Length });
     }
 
-    private static async Task ReplaceCorrections(
-        TeamContext work, Guid assessment, Question asked, ImmutableArray<Correction> all)
+    internal static async Task ReplaceCorrections(
+        TeamContext work, Guid assessment, string id, string hash, ImmutableArray<Correction> all)
     {
         await work.Db.Corrections
-            .Where(row => row.AssessmentId == assessment && row.ContentHash == asked.ContentHash)
+            .Where(row => row.AssessmentId == assessment && row.ContentHash == hash)
             .ExecuteDeleteAsync();
         if (all is [.., var last])
         {
             work.Db.Corrections.Add(new CorrectionRow
             {
                 AssessmentId = assessment,
-                ContentHash = asked.ContentHash,
-                QuestionId = asked.Id,
+                ContentHash = hash,
+                QuestionId = id,
                 CorrectedHash = last.Text.ContentHash,
                 Entries = CorrectionEntry.Serialize(all.Select(correction => correction.Entry)),
             });
@@ -262,7 +264,7 @@ public sealed class Corrections
         TeamContext work, Guid assessment, string hash, int number, CancellationToken cancel)
     {
         var planner = await LoadPlanner(work, assessment, hash, cancel);
-        if (planner?.Corrections is not [.., var last] || last.Number != number)
+        if (planner?.Corrections is not [.., var last] || last.Number != number || !last.CanUndo)
         {
             return null;
         }
@@ -280,7 +282,7 @@ public sealed class Corrections
             return null;
         }
 
-        var set = await TeamQueries.LoadSet(work.Db, row, cancel);
+        var set = await TeamQueries.LoadVersion(work.Db, row.SetId, row.Version, cancel);
         var asked = set.Items.FirstOrDefault(item => item.ContentHash == hash);
         if (asked is null)
         {

@@ -48,9 +48,10 @@ public sealed record ItemReport(
     internal static ItemReport Compute(List<(GradedAttempt Paper, AttemptItem Item)> asked)
     {
         var item = asked[0].Item;
+        var original = item.Scoring.Saved.Question;
         var corrected = item.Correction?.Text;
         var question = asked.Select(answer => answer.Item.Question)
-            .FirstOrDefault(variant => variant.ContentHash == corrected?.ContentHash, corrected ?? item.Question);
+            .FirstOrDefault(variant => variant.ContentHash == corrected?.ContentHash, corrected ?? original);
         var answers = asked.Select(answer => (answer.Item, Others: ComputeRestScore(answer.Paper, answer.Item)))
             .OrderByDescending(answer => answer.Others).ToList();
         var key = Correction.FindAnswerKey(question, item.Scoring.Corrections);
@@ -58,12 +59,12 @@ public sealed record ItemReport(
         if (question is ChoiceQuestion { Family: null } choice)
         {
             var picks = answers.ConvertAll(answer => GetChosenOptions(answer.Item).ToList());
-            options = ComputeOptionShares(choice, key, picks);
+            options = Reword(ComputeOptionShares(choice, key, picks), item.LatestWording);
         }
 
         var canDiscriminate = answers.Count >= ItemStatistics.LeastForDiscrimination && !item.IsLeftOut;
         return new ItemReport(
-            question,
+            item.LatestWording ?? question,
             item.ContentHash,
             ComputeStatistics(answers),
             options,
@@ -75,6 +76,11 @@ public sealed record ItemReport(
             HasKey = key is not null,
         };
     }
+
+    private static ImmutableArray<OptionShare> Reword(ImmutableArray<OptionShare> shares, Question? wording) =>
+        wording is ChoiceQuestion choice
+            ? [.. shares.Zip(choice.Options, (share, option) => share with { Option = option })]
+            : shares;
 
     private static ChoiceOption? FindCommonMistake(ImmutableArray<OptionShare> options) =>
         options.FirstOrDefault(option => option is { IsRight: false, StrongShare: > 0.5 })?.Option;
@@ -129,7 +135,7 @@ public sealed record ItemReport(
     /// </summary>
     private static IEnumerable<RichText> GetChosenOptions(AttemptItem item)
     {
-        if (item is not { Question: ChoiceQuestion choice, Response: { } response })
+        if (item.Scoring.Result is not { Question: ChoiceQuestion choice, Response: { } response })
         {
             return [];
         }

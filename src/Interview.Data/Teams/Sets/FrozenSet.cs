@@ -22,11 +22,19 @@ public sealed record FrozenSet(SetDefinition Definition, ImmutableArray<FrozenIt
     {
         if (part is not FixedPart fixedPart)
         {
-            return section.Points;
+            return part.Points ?? section.Points;
         }
 
         return Items.FirstOrDefault(item => item.Question == fixedPart.Question)?.Points ?? section.Points;
     }
+
+    /// <summary>Lists the fixed questions and draws of all sections, in order.</summary>
+    internal List<FrozenRow> ListRows() =>
+    [
+        .. Definition.Sections
+            .SelectMany(section => section.Parts, (section, part) => (Part: part, Points: GetPoints(section, part)))
+            .Select((row, index) => new FrozenRow(index, row.Part, row.Points)),
+    ];
 
     internal static FrozenSet Deserialize(string json) => JsonSerializer.Deserialize<FrozenSet>(json)!;
 
@@ -46,11 +54,27 @@ public sealed record FrozenItem(
     string Question, string ContentHash, string Topic, int Level, bool IsPublic, string? Kind = null)
 {
     /// <summary>
-    /// A fixed question's own points, if any. A drawn question has none, so that every candidate has the same total.
+    /// A fixed question's points, if its row or its text has any. A drawn question gets those of its draw.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? Points { get; init; }
 
+    /// <summary>The team's own topic, if it has one and a draw may depend on it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TeamTopic { get; init; }
+
+    /// <summary>The index of the row that it was picked for. It isn't stored.</summary>
+    internal int Row { get; init; }
+
     /// <summary>Determines whether anyone can look up a question's answer on this site, for every variant.</summary>
     public static bool IsAnswerPublic(Question question) => question.GetVisibility() == QuestionVisibility.Public;
+
+    internal static FrozenItem Create(Question question) =>
+        new(question.Id, question.ContentHash, question.Topic, question.Level, IsAnswerPublic(question), question.Kind)
+        {
+            TeamTopic = question.TeamTopic,
+        };
 }
+
+/// <summary>A fixed question or a draw, with its index in the whole set and its points per question.</summary>
+internal sealed record FrozenRow(int Index, SetPart Part, double Points);

@@ -7,7 +7,11 @@ namespace Interview.Data.Teams.Sets;
 /// <param name="ChangedAt">When the draft last changed.</param>
 /// <param name="Versions">The published versions, oldest first.</param>
 public sealed record QuestionSet(
-    Guid Id, string Title, SetDefinition Draft, DateTimeOffset ChangedAt, ImmutableArray<SetVersion> Versions);
+    Guid Id, string Title, SetDefinition Draft, DateTimeOffset ChangedAt, ImmutableArray<SetVersion> Versions)
+{
+    /// <summary>Whether the set takes no new candidates.</summary>
+    public bool IsArchived { get; init; }
+}
 
 /// <summary>A published version of a question set.</summary>
 /// <param name="Number">Its number, from 1.</param>
@@ -16,4 +20,4 @@ public sealed record SetVersion(int Number, DateTimeOffset PublishedAt);
 /// <summary>A question set in a list.</summary>
 /// <param name="ChangedAt">When its draft last changed.</param>
 /// <param name="Version">The number of its newest version; null where none is published.</param>
-public sealed record SetSummary(Guid Id, string Title, DateTimeOffset ChangedAt, int? Version);
+public sealed record SetSummary(Guid Id, string Title, DateTimeOffset ChangedAt, int? Version, bool IsArchived);

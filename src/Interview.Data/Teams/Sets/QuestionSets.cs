@@ -59,7 +59,10 @@ public sealed class QuestionSets
                 .OrderBy(version => version.Number)
                 .Select(version => new SetVersion(version.Number, version.PublishedAt))
                 .ToListAsync(cancel);
-            return new QuestionSet(row.Id, row.Title, ParseDraft(row), row.ChangedAt, [.. versions]);
+            return new QuestionSet(row.Id, row.Title, ParseDraft(row), row.ChangedAt, [.. versions])
+            {
+                IsArchived = row.IsArchived,
+            };
         }, cancel);
 
     /// <summary>Creates an empty question set.</summary>
@@ -241,6 +244,14 @@ public sealed class QuestionSets
         }
 
         await QuestionSnapshots.SaveAll(work.Db, [.. frozen.Questions]);
+        var number = await AddVersion(work, set, frozen.Set);
+        await work.WriteAuditEntry(TeamAction.PublishedSet, set, $"{number}");
+        return frozen.Check(number);
+    }
+
+    /// <summary>Saves the next version, whose questions already have snapshots, and returns its number.</summary>
+    internal static async Task<int> AddVersion(TeamContext work, Guid set, FrozenSet frozen)
+    {
 
         var last = await work.Db.SetVersions
             .Where(version => version.SetId == set).MaxAsync(version => (int?)version.Number);
@@ -249,12 +260,12 @@ public sealed class QuestionSets
         {
             SetId = set,
             Number = number,
-            Frozen = frozen.Set.Serialize(),
+            Frozen = frozen.Serialize(),
             PublishedAt = work.Now,
         });
         await QuerySet(work, set).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, false));
-        await work.WriteAuditEntry(TeamAction.PublishedSet, set, $"{number}");
-        return frozen.Check(number);
+        await work.Db.SaveChangesAsync();
+        return number;
     }
 
     /// <summary>Creates and publishes a set of bank questions. A refusal adds nothing.</summary>
@@ -322,9 +333,10 @@ public sealed class QuestionSets
             row.Id,
             row.Title,
             row.ChangedAt,
-            db.SetVersions.Where(version => version.SetId == row.Id).Max(version => (int?)version.Number)));
+            db.SetVersions.Where(version => version.SetId == row.Id).Max(version => (int?)version.Number),
+            row.IsArchived));
 
-    private static SetDefinition ParseDraft(QuestionSetRow row) =>
+    internal static SetDefinition ParseDraft(QuestionSetRow row) =>
         JsonSerializer.Deserialize<SetDefinition>(row.Draft)!;
 
     internal async Task<SetFreezer?> Freeze(TeamContext work, Guid set, CancellationToken cancel)

@@ -112,7 +112,7 @@ public abstract record SetChange
             .. set.Definition.Sections.SelectMany(section => section.Parts, (section, part) => new SetEntry(
                 section.Title,
                 set.GetPoints(section, part),
-                part,
+                part with { Points = null, Minutes = null },
                 part is FixedPart question ? hashes.GetValueOrDefault(question.Question) : null)),
         ];
     }

@@ -23,16 +23,7 @@ internal sealed class SetFreezer
     {
         _definition = definition;
         Questions = [.. questions.Where(definition.MayAsk)];
-        Set = new FrozenSet(definition, [.. Questions.Select(question => new FrozenItem(
-            question.Id,
-            question.ContentHash,
-            question.Topic,
-            question.Level,
-            FrozenItem.IsAnswerPublic(question),
-            question.Kind)
-        {
-            Points = definition.HasFixedQuestion(question) ? question.Points : null,
-        })]);
+        Set = new FrozenSet(definition, [.. Questions.Select(CreateItem)]);
     }
 
     /// <summary>The questions that it may ask.</summary>
@@ -90,6 +81,19 @@ internal sealed class SetFreezer
                     [.. items.Select(item => VariantSelector.Draw(questions[item.Question], seed, taken: []))]))
                 .Where(section => !section.Questions.IsEmpty),
         ];
+    }
+
+    private FrozenItem CreateItem(Question question)
+    {
+        var parts = _definition.Sections.SelectMany(section => section.Parts).ToList();
+        var row = parts.Find(part => part.IsQuestion(question.Id));
+        return FrozenItem.Create(question) with
+        {
+            Points = row is null ? null : row.Points ?? question.Points,
+
+            // An older set has to freeze exactly as it did, or it would look edited.
+            TeamTopic = parts.Exists(part => part is DrawnPart { UsesTeamPool: true }) ? question.TeamTopic : null,
+        };
     }
 
     private bool MatchesPublicAndNonPublic(DrawnPart draw) =>
@@ -151,14 +155,15 @@ internal sealed class SetFreezer
 
     private void CheckSection(int place, SetSection section)
     {
-        if (section.Points is not (> 0 and <= MaxPoints))
+        if (section.Parts.Any(part => (part.Points ?? section.Points) is not (> 0 and <= MaxPoints)))
         {
             _faults.Add(new SetFault(place, null, "Points per question must be above 0 and at most 1,000."));
         }
 
-        if (section.Minutes is < 1 or > MaxMinutes)
+        var hasNoTime = place == 0 && _definition.Sections.All(other => other.Minutes == 0);
+        if (hasNoTime || section.Minutes is < 0 or > MaxMinutes)
         {
-            _faults.Add(new SetFault(place, null, "Give this section 1 to 1,440 minutes."));
+            _faults.Add(new SetFault(place, null, "Set a time limit of 1 to 1,440 minutes."));
         }
     }
 
@@ -184,7 +189,7 @@ internal sealed class SetFreezer
         {
             return QuestionIds.IsReserved(part.Question)
                 ? "This reserved question isn't available to your team. Remove it."
-                : "This question isn't published, or no longer exists. Publish it, or remove it here.";
+                : "A question is incomplete, unapproved, retired, or deleted. Fix it, or remove it from the set.";
         }
 
         var isNewGroup = _fixedGroups.Add(_definition.GetExclusionGroup(part.Question));

@@ -123,7 +123,23 @@ public sealed class SetMerge
         MergeValue(basis.Points, mine.Points, theirs.Points),
         MergeValue(basis.Minutes, mine.Minutes, theirs.Minutes),
         MergeValue(basis.IsShuffled, mine.IsShuffled, theirs.IsShuffled),
-        MergeList(basis.Parts, mine.Parts, theirs.Parts));
+        MergeParts(basis.Parts, mine.Parts, theirs.Parts));
+
+    /// <summary>An edited row keeps its position, instead of counting as removed and added.</summary>
+    private ImmutableArray<SetPart> MergeParts(
+        ImmutableArray<SetPart> basis, ImmutableArray<SetPart> mine, ImmutableArray<SetPart> theirs)
+    {
+        var edits = basis.Zip(mine).Where(pair => pair.First != pair.Second).ToList();
+        var isEditedInPlace = basis.Length == mine.Length
+            && edits.DistinctBy(edit => edit.First).Count() == edits.Count
+            && edits.TrueForAll(edit => !mine.Contains(edit.First) && theirs.Contains(edit.First));
+        if (!isEditedInPlace)
+        {
+            return MergeList(basis, mine, theirs);
+        }
+
+        return [.. theirs.Select(part => edits.Find(edit => edit.First == part).Second ?? part)];
+    }
 }
 
 /// <summary>The editable title and definition of a question set.</summary>

@@ -1,5 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Updates;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Sets;
@@ -10,11 +11,13 @@ public sealed class SetReviews
 {
     private readonly TeamAuthorizer _authorizer;
     private readonly QuestionSets _sets;
+    private readonly SetUpdatePlanner _planner;
 
-    internal SetReviews(TeamAuthorizer authorizer, QuestionSets sets)
+    internal SetReviews(TeamAuthorizer authorizer, QuestionSets sets, SetUpdatePlanner planner)
     {
         _authorizer = authorizer;
         _sets = sets;
+        _planner = planner;
     }
 
     /// <summary>Returns the approval status of a set's draft, or null if the set isn't found.</summary>
@@ -29,7 +32,7 @@ public sealed class SetReviews
 
             var canApprove = row.IsInReview && row.ChangedBy != user && work.Role.Allows(TeamRight.Review);
             var events = await ItemEvents.List(work, set, cancel);
-            return new SetReview(row.IsInReview, canApprove, LinkKey.Hash(row.Draft), [.. events]);
+            return new SetReview(row.IsInReview, canApprove, HashForReview(row), [.. events]);
         }, cancel);
 
     /// <summary>
@@ -52,16 +55,17 @@ public sealed class SetReviews
         string comment,
         CancellationToken cancel = default)
     {
+        SetUpdatePlan? plan = null;
         if (step == ItemStep.Published)
         {
             await _sets.PreloadQuestions(user, organization, cancel);
+            plan = await _authorizer.Read(
+                user, organization, TeamRight.Review, work => _planner.PlanRequested(work, set, cancel), cancel);
         }
 
         return await _authorizer.Write(user, organization, TeamRight.Review, async work =>
         {
-            // Lock the set, so that no other draft is saved before this one is published.
-            await QuestionSets.QuerySet(work, set)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Title, row => row.Title));
+            await Lock(work, set);
             if (ItemWorkflow.FindCommentRefusal(step, comment) is { } refusal)
             {
                 return refusal;
@@ -72,12 +76,8 @@ public sealed class SetReviews
                 return TeamOutcome.NotFound;
             }
 
-            if (LinkKey.Hash(stored.Draft) != contentHash)
-            {
-                return TeamOutcome.EditConflict;
-            }
-
-            return await SaveStep(work, stored, step, comment);
+            var isUnchanged = HashForReview(stored) == contentHash;
+            return isUnchanged ? await SaveStep(work, stored, step, comment, plan) : TeamOutcome.EditConflict;
         }, cancel);
     }
 
@@ -86,12 +86,15 @@ public sealed class SetReviews
         work.Db.Organizations.AnyAsync(row => row.Id == work.Organization && row.ReviewsSets);
 
     /// <summary>Requests approval of a draft, at most once.</summary>
-    internal static async Task RequestApproval(TeamContext work, Guid set)
+    internal static async Task RequestApproval(TeamContext work, Guid set, SetUpdateRequest? update = null)
     {
         var user = work.User;
-        var updated = await QuestionSets.QuerySet(work, set).Where(row => !row.IsInReview)
+        var json = update?.Serialize();
+        var updated = await QuestionSets.QuerySet(work, set)
+            .Where(row => !row.IsInReview || row.RequestedUpdate != json)
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.IsInReview, true)
+                .SetProperty(row => row.RequestedUpdate, json)
                 .SetProperty(row => row.ChangedBy, row => (Guid?)(row.ChangedBy ?? user)));
         if (updated == 1)
         {
@@ -100,7 +103,35 @@ public sealed class SetReviews
         }
     }
 
-    private async Task<TeamOutcome> SaveStep(TeamContext work, QuestionSetRow set, ItemStep step, string comment)
+    /// <summary>Covers a requested update, whose questions can change while the draft stays the same.</summary>
+    private static string HashForReview(QuestionSetRow row) => LinkKey.Hash(row.Draft + row.RequestedUpdate);
+
+    /// <summary>Keeps another draft from being saved before this one is published.</summary>
+    private static async Task Lock(TeamContext work, Guid set)
+    {
+        await work.Lock();
+        await QuestionSets.QuerySet(work, set)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Title, row => row.Title));
+    }
+
+    private async Task<TeamOutcome> Publish(TeamContext work, QuestionSetRow set, SetUpdatePlan? plan)
+    {
+        if (set.RequestedUpdate is null || !await work.QueryOpenTests(set.Id).AnyAsync())
+        {
+            var check = await _sets.Publish(work, set.Id);
+            return check?.Version is null ? TeamOutcome.SetHasErrors : TeamOutcome.Succeeded;
+        }
+
+        if (plan is null || plan.Request != SetUpdateRequest.Find(set))
+        {
+            return TeamOutcome.EditConflict;
+        }
+
+        return (await _planner.Commit(work, plan)).Outcome;
+    }
+
+    private async Task<TeamOutcome> SaveStep(
+        TeamContext work, QuestionSetRow set, ItemStep step, string comment, SetUpdatePlan? plan)
     {
         if (step == ItemStep.Published && set.ChangedBy == work.User)
         {
@@ -116,10 +147,10 @@ public sealed class SetReviews
 
         if (step == ItemStep.Published)
         {
-            var check = await _sets.Publish(work, set.Id);
-            if (check?.Version is null)
+            var outcome = await Publish(work, set, plan);
+            if (outcome != TeamOutcome.Succeeded)
             {
-                return TeamOutcome.SetHasErrors;
+                return outcome;
             }
         }
 

@@ -35,10 +35,10 @@ internal static class SetSampler
         {
             if (part is DrawnPart draw)
             {
-                return section.Points * draw.Count * GetPool(set, draw).Average(share);
+                return set.GetPoints(section, draw) * draw.Count * GetPool(set, draw).Average(share);
             }
 
-            var fixedItems = set.Items.Where(item => part == new FixedPart(item.Question));
+            var fixedItems = set.Items.Where(item => part.IsQuestion(item.Question));
             return set.GetPoints(section, part) * fixedItems.Sum(share);
         }
 
@@ -63,6 +63,7 @@ internal static class SetSampler
         var items = set.Items.ToDictionary(item => item.Question, StringComparer.Ordinal);
         var taken = GetFixedGroups(definition);
         var sections = new List<ImmutableArray<FrozenItem>>();
+        var row = 0;
         foreach (var section in definition.Sections)
         {
             var picked = new List<FrozenItem>();
@@ -72,12 +73,14 @@ internal static class SetSampler
                 seed++;
                 if (part is FixedPart fixedPart)
                 {
-                    picked.Add(items[fixedPart.Question]);
+                    picked.Add(items[fixedPart.Question] with { Row = row });
                 }
                 else if (part is DrawnPart draw)
                 {
-                    picked.AddRange(Draw(set, draw, taken, seed));
+                    picked.AddRange(Draw(set, draw, taken, seed).Select(item => item with { Row = row }));
                 }
+
+                row++;
             }
 
             if (section.IsShuffled)
@@ -107,7 +110,7 @@ internal static class SetSampler
         {
             if (drawn.Count < draw.Count && taken.Add(set.Definition.GetExclusionGroup(item.Question)))
             {
-                drawn.Add(item);
+                drawn.Add(item with { Points = draw.Points });
             }
         }
 

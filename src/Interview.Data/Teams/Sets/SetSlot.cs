@@ -9,9 +9,13 @@ namespace Interview.Data.Teams.Sets;
 /// <param name="Part">The fixed question or draw that fills the slot.</param>
 public sealed record SetSlot(int Number, int Section, double Points, SetPart Part)
 {
+    /// <summary>The index of its part among those of all sections.</summary>
+    internal int Row { get; init; }
+
     internal static ImmutableArray<SetSlot> ListForSet(FrozenSet set)
     {
         var slots = new List<SetSlot>();
+        var row = 0;
         foreach (var (sectionIndex, section) in set.Definition.Sections.Index())
         {
             foreach (var part in section.Parts)
@@ -19,8 +23,10 @@ public sealed record SetSlot(int Number, int Section, double Points, SetPart Par
                 var questionCount = part is DrawnPart draw ? draw.Count : 1;
                 foreach (var number in Enumerable.Range(slots.Count, questionCount))
                 {
-                    slots.Add(new SetSlot(number, sectionIndex, set.GetPoints(section, part), part));
+                    slots.Add(new SetSlot(number, sectionIndex, set.GetPoints(section, part), part) { Row = row });
                 }
+
+                row++;
             }
         }
 
@@ -28,9 +34,10 @@ public sealed record SetSlot(int Number, int Section, double Points, SetPart Par
     }
 
     /// <summary>Removes and returns the free slot that a question fills, or null if there's none.</summary>
-    internal static SetSlot? Take(List<SetSlot> free, int section, FrozenItem item)
+    /// <param name="row">The row that it was picked for, or null if the attempt didn't record that.</param>
+    internal static SetSlot? Take(List<SetSlot> free, int section, FrozenItem item, int? row = null)
     {
-        var index = free.FindIndex(slot => slot.Part is FixedPart { Question: var id } && id == item.Question);
+        var index = free.FindIndex(slot => slot.Row == row || slot.Part.IsQuestion(item.Question));
         if (index < 0)
         {
             index = free.FindIndex(

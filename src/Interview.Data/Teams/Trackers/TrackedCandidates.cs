@@ -27,8 +27,8 @@ public sealed class TrackedCandidates
             }
 
             await work.Lock();
-            var invited = await work.Db.Candidates
-                .Where(row => row.AssessmentId == assessment && row.KeyHash != null && !row.IsColleague)
+            var invited = await work.Db.QuerySeriesCandidates(assessment)
+                .Where(row => row.KeyHash != null && !row.IsColleague)
                 .OrderByDescending(row => row.Number)
                 .ToListAsync();
             var invitation = invited.Find(row => row.ExternalId == application.Id) ?? invited.Find(HasSameEmail);

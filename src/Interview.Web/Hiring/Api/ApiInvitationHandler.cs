@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
@@ -18,7 +19,8 @@ internal sealed class ApiInvitationHandler(
     public async Task<Results<Created<InvitedCandidates>, ProblemHttpResult>> Invite(
         CallerIdentity caller, Guid assessment, CandidatesToInvite body, string? requestKey, HttpContext context)
     {
-        var foundAssessment = await assessments.Find(caller.Key, caller.Team, assessment, context.RequestAborted);
+        var cancel = context.RequestAborted;
+        var foundAssessment = await FindAssessment(caller, assessment, cancel);
         if (Validate(body.Candidates ?? [], foundAssessment?.Terms) is { } problem)
         {
             return problem;
@@ -26,7 +28,6 @@ internal sealed class ApiInvitationHandler(
 
         var people = body.Candidates!.Select(CandidateValidator.ToNewCandidate).ToList();
         var request = context.Request;
-        var cancel = context.RequestAborted;
         var invitationRequest = new InvitationRequest(people)
         {
             WantsEmails = body.SendEmails,
@@ -43,7 +44,7 @@ internal sealed class ApiInvitationHandler(
         var result = await invitations.Invite(caller.Key, team, foundAssessment, invitationRequest, request);
         if (result.Value is not { } answer)
         {
-            return ApiProblems.NotFound("assessment");
+            return ToProblem(result.Outcome);
         }
 
         if (answer.Links is not { } links)
@@ -57,6 +58,10 @@ internal sealed class ApiInvitationHandler(
             $"{ApiEndpoints.BasePath}/assessments/{assessment}/candidates",
             new InvitedCandidates([.. invited], EmailStatusLabels.DescribeProblem(answer.Emails)));
     }
+
+    private static ProblemHttpResult ToProblem(TeamOutcome refusal) => refusal == TeamOutcome.SetArchived
+        ? ApiProblems.Create(TeamRefusals.GetStatusCode(refusal), TeamRefusals.DescribeForTeam(refusal))
+        : ApiProblems.NotFound("assessment");
 
     private static ProblemHttpResult ToProblem(InvitationAnswer answer)
     {
@@ -97,6 +102,13 @@ internal sealed class ApiInvitationHandler(
             $"No one was invited. In candidates[{first.Index}].{first.Field}: {first.Detail}",
             statusCode: StatusCodes.Status400BadRequest,
             extensions: [KeyValuePair.Create<string, object?>("errors", errors)]);
+    }
+
+    /// <summary>Finds the current terms. It keeps the ID, so that a retry after an update is recognized.</summary>
+    private async Task<Assessment?> FindAssessment(CallerIdentity caller, Guid id, CancellationToken cancel)
+    {
+        var current = await assessments.FindCurrent(caller.Key, caller.Team, id, cancel);
+        return current is null ? null : current with { Id = id };
     }
 }
 

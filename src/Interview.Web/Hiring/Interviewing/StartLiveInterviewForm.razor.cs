@@ -70,7 +70,7 @@ public sealed partial class StartLiveInterviewForm(
         if (Set is null)
         {
             var teamSets = await sets.ListForTeam(User, Team.Id) ?? [];
-            _sets = [.. teamSets.ExceptBy(UsedSets, set => set.Id)];
+            _sets = [.. teamSets.Where(set => !set.IsArchived).ExceptBy(UsedSets, set => set.Id)];
         }
     }
 

@@ -30,8 +30,12 @@ public sealed partial class InvitePage
 
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
-    private FirstAssessment NewAssessment =>
-        new(_selection!.Draft, _terms) { SetId = _selection.SetId, Version = _selection.Version };
+    private FirstAssessment NewAssessment => new(_selection!.Draft, _terms)
+    {
+        SetId = _selection.SetId,
+        Version = _selection.Version,
+        OpenTest = _openTest?.Id,
+    };
 
     private async Task Submit()
     {
@@ -98,6 +102,11 @@ public sealed partial class InvitePage
     private string? ApplyTerms()
     {
         _termsForm = SentTerms ?? new();
+        if (_openTest is not null)
+        {
+            return null;
+        }
+
         _terms = IsNew ? _termsForm.ToNewTerms(_terms) : _termsForm.ToTerms(_terms);
         if (IsNew && _terms.ClosesAt <= Time.GetUtcNow())
         {
@@ -179,7 +188,7 @@ public sealed partial class InvitePage
             return await Invite(others);
         }
 
-        _candidates = await Candidates.ListForAssessment(User, Id, _assessment!.Id) ?? [];
+        _candidates = await Candidates.ListForAssessment(User, Id, (_assessment ?? _openTest)!.Id) ?? [];
         _alreadyInvited = known;
         return null;
     }

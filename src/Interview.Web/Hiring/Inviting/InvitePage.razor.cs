@@ -10,6 +10,7 @@ namespace Interview.Web.Hiring.Inviting;
 public sealed partial class InvitePage
 {
     private Assessment? _assessment;
+    private Assessment? _openTest;
     private QuestionSelection? _selection;
     private IReadOnlyList<SetSummary> _sets = [];
     private IReadOnlyList<string> _kinds = [];
@@ -66,7 +67,7 @@ public sealed partial class InvitePage
 
     private bool SendsEmails => Invitations.CanSend && _form.WantsEmails;
 
-    private string AssessmentUrl => $"{TeamUrl}/assessments/{AssessmentId ?? _sent?.Assessment}";
+    private string AssessmentUrl => $"{TeamUrl}/assessments/{_assessment?.Id ?? _sent?.Assessment}";
 
     private AssessmentOffer Offer => Invitations.CreateOffer(Team!, _terms, _kinds);
 
@@ -80,7 +81,7 @@ public sealed partial class InvitePage
         {
             await LoadNewAssessment();
         }
-        else if (await Assessments.Find(User, Id, id) is { } assessment)
+        else if (await FindAssessment(id) is { } assessment)
         {
             _kinds = await Invitations.ListKinds(User, Id, assessment);
             _terms = assessment.Terms;
@@ -89,9 +90,32 @@ public sealed partial class InvitePage
         }
     }
 
+    private Task<Assessment?> FindAssessment(Guid id) =>
+        IsSettings ? Assessments.Find(User, Id, id) : Assessments.FindCurrent(User, Id, id);
+
+    /// <summary>A set has one open test, so people who are invited to the set join it.</summary>
+    private async Task JoinOpenTest(Guid set)
+    {
+        var tests = await Assessments.ListForSet(User, Id, set) ?? [];
+        _openTest = tests.FirstOrDefault(test => test.IsCurrent(Time.GetUtcNow()));
+        if (_openTest is null)
+        {
+            return;
+        }
+
+        _selection = await Selections.LoadSet(User, Team!, set, _openTest.Version);
+        _kinds = _selection?.Kinds ?? [];
+        _terms = _openTest.Terms;
+        if (SetQuery is not null && HttpMethods.IsGet(Context.Request.Method))
+        {
+            var query = Colleagues is null ? "" : $"?colleagues={Uri.EscapeDataString(Colleagues)}";
+            Navigation.NavigateTo($"{TeamUrl}/assessments/{_openTest.Id}/invite{query}");
+        }
+    }
+
     private async Task LoadNewAssessment()
     {
-        _sets = await Sets.ListForTeam(User, Id) ?? [];
+        _sets = [.. (await Sets.ListForTeam(User, Id) ?? []).Where(set => !set.IsArchived)];
         var slugOrSetId = SentSet ?? SetQuery ?? GetDefaultSelection();
         if (Templates.Find(Team!, slugOrSetId) is { } template)
         {
@@ -112,6 +136,11 @@ public sealed partial class InvitePage
             {
                 ContactEmail = Team!.Members.FirstOrDefault(member => member.Id == User)?.Email ?? "",
             };
+        }
+
+        if (_selection?.SetId is { } selected && Version is null)
+        {
+            await JoinOpenTest(selected);
         }
     }
 

@@ -1,3 +1,4 @@
+using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
@@ -25,6 +26,11 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
         }
 
         var draft = new QuestionSelection($"{id}", new(set.Title, set.Draft), check.PossibleQuestions) { SetId = id };
+        if (set.IsArchived)
+        {
+            return draft with { Error = TeamRefusals.DescribeForTeam(TeamOutcome.SetArchived) };
+        }
+
         if (team.ReviewsSets)
         {
             version ??= set.Versions.LastOrDefault()?.Number;
@@ -39,6 +45,13 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
             };
         }
 
+        return await LoadVersion(user, team, draft, number);
+    }
+
+    private async Task<QuestionSelection?> LoadVersion(
+        Guid user, Organization team, QuestionSelection draft, int number)
+    {
+        var id = draft.SetId!.Value;
         if (await sets.GetVersion(user, team.Id, id, number) is not { } published)
         {
             return null;
@@ -48,7 +61,7 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
         var isOutdated = draftChanges is not { Count: 0 };
         return draft with
         {
-            Draft = new SetDraft(set.Title, published.Definition),
+            Draft = new SetDraft(draft.Draft.Title, published.Definition),
             Questions = isOutdated ? [.. published.Items.Select(FindQuestion).OfType<Question>()] : draft.Questions,
             Kinds = published.ListKinds(),
             Version = number,

@@ -2,6 +2,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Updates;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
 
@@ -10,6 +11,18 @@ namespace Interview.Web.Hiring.Members;
 /// <summary>Display text for audit log entries.</summary>
 internal static class AuditEntryText
 {
+    /// <summary>Describes the action for a team without approval, which never sees publishing or versions.</summary>
+    public static string DescribeWithoutVersions(AuditEntry entry) => entry.Act switch
+    {
+        TeamAction.PublishedItem when entry.Detail.Length > 0 => $"Saved the question “{entry.Detail}”",
+        TeamAction.PublishedItem => "Saved a question",
+        TeamAction.PublishedSet => "Put a question set into use",
+        TeamAction.PublishedWaitingItems => $"Accepted all questions that were waiting ({entry.Detail})",
+        TeamAction.ChangedSetReviews when entry.Detail != "on" => "Turned off approval of question sets",
+        TeamAction.CreatedAssessment => Describe(entry with { Detail = entry.Detail.Split(" of ", 2)[^1] }),
+        _ => Describe(entry),
+    };
+
     /// <summary>Describes the action, and the affected member if there is one.</summary>
     public static string Describe(AuditEntry entry) => entry.Act switch
     {
@@ -31,6 +44,9 @@ internal static class AuditEntryText
         TeamAction.RemovedWebhook => "Removed a webhook",
         TeamAction.ChangedApproval => $"Turned {entry.Detail} approval of questions and question sets",
         TeamAction.PublishedWaitingItems => $"Published all questions that were waiting ({entry.Detail})",
+        TeamAction.ArchivedSet => $"Archived the question set “{entry.Detail}”",
+        TeamAction.RestoredSet => $"Restored the question set “{entry.Detail}”",
+        TeamAction.DeletedSet => $"Deleted the question set “{entry.Detail}”",
         TeamAction.UndidImport => $"Undid an import of questions ({entry.Detail})",
         TeamAction.ChangedSetReviews when entry.Detail == "on" => "Required a second person to approve question sets",
         TeamAction.ChangedSetReviews => "Let question sets be published without a second person's approval",
@@ -155,6 +171,10 @@ internal static class AuditEntryText
         (TeamAction.CreatedAssessment, not "") => $"Created an assessment from {entry.Detail}",
         (TeamAction.ChangedAssessment, not "") => "Changed the settings of an assessment, and its contact or texts",
         (TeamAction.PublishedItem, not "") => $"Published the question “{entry.Detail}”",
+        (TeamAction.UpdatedTest, nameof(EditEffect.Separate)) => "Updated a test, and started a separate ranking",
+        (TeamAction.UpdatedTest, nameof(EditEffect.Rescored)) => "Updated a test, and re-scored everyone",
+        (TeamAction.UpdatedTest, _) => "Updated a test for those who hadn't started",
+        (TeamAction.UndidTestUpdate, _) => "Undid the update of a test",
         (TeamAction.RetiredItem, not "") => $"Retired the question “{entry.Detail}”",
         _ => null,
     };

@@ -1,19 +1,21 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Updates;
 using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Messages;
 
 /// <summary>
-/// Action items from the latest results for a decision maker: suspect answer keys first, then decisions.
+/// A curator's action items: suspect answer keys, decisions, and edits that invited people don't have.
 /// </summary>
-internal sealed class ResultActionItems(AssessmentReports reports)
+internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates updates)
 {
     /// <summary>Scores are computed rather than stored, so only the latest assessments are loaded.</summary>
     private const int MaxAssessments = 3;
 
-    public async Task<IReadOnlyList<ActionItem>> ListForUser(Guid user, Guid team, IEnumerable<Assessment> newestFirst)
+    public async Task<IReadOnlyList<ActionItem>> ListForUser(
+        Guid user, Guid team, IReadOnlyList<Assessment> newestFirst)
     {
         var items = new List<ActionItem>();
         foreach (var assessment in newestFirst.Where(item => item.Started > 0).Take(MaxAssessments))
@@ -21,6 +23,18 @@ internal sealed class ResultActionItems(AssessmentReports reports)
             if (await reports.GetOverview(user, team, assessment.Id) is { } overview)
             {
                 items.AddRange(ListForAssessment(assessment, overview, $"/teams/{team}/assessments/{assessment.Id}"));
+            }
+        }
+
+        foreach (var test in newestFirst.Where(test => test.Candidates > test.Started).DistinctBy(test => test.Set))
+        {
+            if (await updates.FindPending(user, team, test.Set) is { Edits.IsEmpty: false, Requested: null })
+            {
+                var url = $"/teams/{team}/sets/{test.Set}";
+                items.Add(new(NoticeKinds.None, test.Set, "Update the test", test.Terms.Title, url)
+                {
+                    Button = "Open the set",
+                });
             }
         }
 

@@ -8,7 +8,7 @@ namespace Interview.Web.Hiring.PassingScores;
 internal static class EstimateEndpoints
 {
     /// <summary>Where members estimate, relative to the assessment's URL.</summary>
-    public const string ViewPath = "/questions?view=estimates";
+    public const string ViewPath = "/marking?view=estimates";
 
     public static void MapEstimates(this IEndpointRouteBuilder assessment)
     {

@@ -125,8 +125,7 @@ public sealed partial class CandidatePage
     protected override async Task LoadData()
     {
         _profile = await Profiles.Find(User, Id, CandidateId);
-        _record = _profile?.Records
-            .FirstOrDefault(other => other.Id == CandidateId && other.Assessment == AssessmentId);
+        _record = await FindRecord();
         if (_profile is null || _record is null)
         {
             return;
@@ -225,5 +224,25 @@ public sealed partial class CandidatePage
         // An interview's date could tell a grader whose answers these are.
         var interviews = await Scorecards.List(User, Id, new(Candidates: records)) ?? [];
         _liveInterviews = [.. interviews.Where(interview => interview.IsOnPanel || _report?.CanMark != true)];
+    }
+
+    /// <summary>An update can move an invitation to the assessment that replaced the one in the URL.</summary>
+    private async Task<CandidateRecord?> FindRecord()
+    {
+        var record = _profile?.Records.FirstOrDefault(other => other.Id == CandidateId);
+        if (record is null || record.Assessment == AssessmentId)
+        {
+            return record;
+        }
+
+        var named = await Assessments.FindCurrent(User, Id, AssessmentId);
+        var actual = await Assessments.FindCurrent(User, Id, record.Assessment);
+        if (named is null || named.Id != actual?.Id)
+        {
+            return null;
+        }
+
+        AssessmentId = record.Assessment;
+        return record;
     }
 }

@@ -6,6 +6,13 @@ namespace Interview.Web.Hiring.Reports;
 /// <summary>Describes what a correction would do.</summary>
 internal static class CorrectionText
 {
+    public static string Describe(Correction correction) => correction switch
+    {
+        { IsLeftOut: true } => $"Excluded: {correction.Reason}",
+        { Reason.Length: > 0 } => $"Re-scored: {correction.Reason}",
+        _ => "Re-scored with a corrected text.",
+    };
+
     /// <summary>Describes a correction's effect, such as <c>11 scores rise by 1 point.</c></summary>
     public static string DescribeScoreChanges(CorrectionPreview preview)
     {

@@ -6,6 +6,6 @@ namespace Interview.Web.Hiring.Reports;
 internal static class MisscoredText
 {
     public static string Describe(ItemReport item) =>
-        $"An earlier version of this app may have given {item.Misscored} "
+        $"An earlier release of this app may have given {item.Misscored} "
         + $"{(item.Misscored == 1 ? "answer" : "answers")} to “{item.Question.Title}” the wrong score.";
 }

@@ -12,35 +12,20 @@ internal static class DrawOptions
     public static ImmutableArray<SelectOption> Levels { get; } =
         [.. Enumerable.Range(1, 5).Select(level => new SelectOption($"{level}", LevelLabels.GetLabel(level)))];
 
-    public static ImmutableArray<SelectOption> Visibilities { get; } =
-        [new("", "Avoid public answers"), new("any", "Public answers, too")];
+    /// <summary>Lists the topics of a team's questions that the bank doesn't have.</summary>
+    public static IEnumerable<string> ListTeamTopics(QuestionBank bank, IEnumerable<Question> own) => own
+        .Select(TeamQuestionCatalog.GetTopicForTeam)
+        .Where(topic => bank.FindTopic(topic) is null)
+        .Distinct(StringComparer.OrdinalIgnoreCase)
+        .Order(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Describes which of a draw's matching questions candidates actually get.</summary>
-    public static string DescribePool(DrawnPart draw, List<Question> matching)
-    {
-        var pool = draw.GetPool(matching, FrozenItem.IsAnswerPublic);
-        var source = $"from {PluralText.Format(pool.Count, "question")}";
-        var publicCount = pool.Count(FrozenItem.IsAnswerPublic);
-        if (pool.Count < matching.Count)
-        {
-            return $"{source}, excluding {FormatPublicCount(matching.Count - pool.Count)}";
-        }
-
-        if (publicCount == 0)
-        {
-            return source;
-        }
-
-        if (publicCount == pool.Count || draw.TakesPublic)
-        {
-            return $"{source}, {FormatPublicCount(publicCount)}";
-        }
-
-        return $"{source}: everyone gets the {pool.Count - publicCount} without a public answer";
-
-        static string FormatPublicCount(int count) =>
-            PluralText.Format(count, "with a public answer", "with public answers");
-    }
+    /// <summary>Lists the team's own topics, and then the bank's.</summary>
+    public static ImmutableArray<SelectOption> ListTopics(QuestionBank bank, IEnumerable<Question> own) =>
+    [
+        new("", "Any topic"),
+        .. ListTeamTopics(bank, own).Select(topic => new SelectOption(topic, topic, "Ours")),
+        .. ListTopics(bank),
+    ];
 
     /// <summary>Lists each module, followed by its topics.</summary>
     public static IEnumerable<SelectOption> ListTopics(QuestionBank bank) =>

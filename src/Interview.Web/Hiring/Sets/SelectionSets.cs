@@ -17,10 +17,10 @@ internal sealed class SelectionSets(QuestionSets sets, SetImports imports)
 
     public static SetDefinition CreateDraft(IReadOnlyList<Question> questions)
     {
-        var estimate = questions.Take(MaxQuestions).Sum(SetCoverage.EstimateMinutes);
+        var estimate = questions.Take(MaxQuestions).Sum(RowDefaults.EstimateMinutes);
         var roundedUp = MinutesStep * (int)Math.Ceiling((double)estimate / MinutesStep);
         var minutes = Math.Min(roundedUp, MaxMinutes);
-        var parts = questions.Take(MaxQuestions).Select(question => new FixedPart(question.Id)).Distinct();
+        var parts = questions.Take(MaxQuestions).Select(RowDefaults.CreatePart).Distinct();
         return new SetDefinition([new SetSection("Questions", Points: 1, minutes, IsShuffled: false, [.. parts])], []);
     }
 

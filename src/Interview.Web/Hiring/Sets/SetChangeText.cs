@@ -6,7 +6,22 @@ namespace Interview.Web.Hiring.Sets;
 /// <summary>A difference between two versions of a question set, as a sentence.</summary>
 internal static class SetChangeText
 {
-    public static string Describe(SetChange change, SetPartLabels labels) => change switch
+    /// <summary>Describes the changes. The sections' minutes add up to one change of the time limit.</summary>
+    public static List<string> DescribeAll(IReadOnlyList<SetChange> changes, SetPartLabels labels)
+    {
+        var lines = changes.Select(change => Describe(change, labels)).Where(line => line.Length > 0).ToList();
+        var minutes = changes.OfType<SectionChange>()
+            .Sum(change => (change.After?.Minutes ?? 0) - (change.Before?.Minutes ?? 0));
+        if (minutes != 0)
+        {
+            var direction = minutes > 0 ? "longer" : "shorter";
+            lines.Add($"The time limit is {PluralText.Format(Math.Abs(minutes), "minute")} {direction}.");
+        }
+
+        return lines;
+    }
+
+    private static string Describe(SetChange change, SetPartLabels labels) => change switch
     {
         PartChange part => Describe(part, labels),
         SectionChange section => Describe(section),
@@ -26,27 +41,19 @@ internal static class SetChangeText
     private static string Describe(SectionChange change) => change switch
     {
         { Before: null, After: { IsShuffled: true } added } =>
-            $"New section: {added.Title}, {FormatMinutes(added)}, shuffled.",
-        { Before: null, After: { } added } => $"New section: {added.Title}, {FormatMinutes(added)}.",
-        { Before: { } removed, After: null } => $"Removed section: {removed.Title}, {FormatMinutes(removed)}.",
-        { Before: { } before, After: { } after } =>
+            $"New section: {added.Title}, shuffled.",
+        { Before: null, After: { } added } => $"New section: {added.Title}.",
+        { Before: { } removed, After: null } => $"Removed section: {removed.Title}.",
+        { Before: { } before, After: { } after } when ListDifferences(before, after).Any() =>
             $"{after.Title}: {string.Join(", ", ListDifferences(before, after))}.",
         _ => "",
     };
-
-    private static string FormatMinutes(SetSection section) =>
-        section.Minutes == 1 ? "1 minute" : $"{section.Minutes} minutes";
 
     private static IEnumerable<string> ListDifferences(SetSection before, SetSection after)
     {
         if (before.Title != after.Title)
         {
             yield return $"renamed from {before.Title}";
-        }
-
-        if (before.Minutes != after.Minutes)
-        {
-            yield return $"{FormatMinutes(after)} instead of {before.Minutes}";
         }
 
         if (before.IsShuffled != after.IsShuffled)

@@ -22,9 +22,6 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
     /// <summary>Why the draft isn't saved, or null.</summary>
     public string? Problem { get; private set; }
 
-    /// <summary>The number of changes that have been processed.</summary>
-    public int Saves { get; private set; }
-
     /// <summary>A task that completes when all changes so far have been processed.</summary>
     public Task Saving { get; private set; } = Task.CompletedTask;
 
@@ -34,17 +31,6 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
         Draft = changed;
         Saving = SaveAfter(Saving);
         return Saving;
-    }
-
-    /// <summary>Saves the change that was rejected.</summary>
-    public Task ForceSave()
-    {
-        if (Refused is null)
-        {
-            return Saving;
-        }
-
-        return Change(Refused);
     }
 
     private async Task SaveAfter(Task previousSave)
@@ -62,8 +48,6 @@ internal sealed class SetEditSession(SetDraft shown, Func<SetDraft, SetDraft, Ta
         {
             ApplySaveResult(sent, saved.Stored, saved.Refused);
         }
-
-        Saves++;
     }
 
     private void ApplySaveResult(SetDraft sent, SetDraft stored, SetDraft? refused)

@@ -36,7 +36,7 @@ public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamItem> items
     public string GetTopicTitle(string slug) =>
         bank.FindTopic(slug)?.Title
         ?? bank.Topics.FirstOrDefault(topic => topic.Module.Slug == slug)?.Module.Title
-        ?? slug;
+        ?? (slug.Length == 0 ? "any topic" : slug);
 
     private static string DescribeMissing(string id) =>
         QuestionIds.IsReserved(id) ? "A reserved question" : "A deleted question";

@@ -1,8 +1,8 @@
 using Interview.Data.Teams.Sets;
 using Interview.Mocks.Rounds;
-using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Questions.Kinds;
+using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Sets;
 
@@ -17,27 +17,12 @@ internal static class SetQuestionLabels
     public static string GetKindAndLevel(Question question) =>
         $"{GetKind(question)} · {LevelLabels.GetLabel(question.Level)}";
 
-    /// <summary>Formats a question's own points and minutes, to follow other text.</summary>
-    public static string GetPointsAndMinutes(Question question)
-    {
-        var text = "";
-        if (question.Points is { } points)
-        {
-            var unit = points is 1 ? "point" : "points";
-            text += $" · {Numbers.Format(points)} {unit}";
-        }
-
-        if (question.SuggestedMinutes is { } minutes)
-        {
-            text += $" · {minutes} min";
-        }
-
-        return text;
-    }
+    public static string Describe(Question question, QuestionBank bank) =>
+        $"{GetKindAndLevel(question)} · {bank.GetTopicName(question.GetTopicForTeam())}";
 
     public static string GetVisibility(QuestionVisibility visibility) => visibility switch
     {
-        QuestionVisibility.Own => "Your own",
+        QuestionVisibility.Own => "Ours",
         QuestionVisibility.Reserved => "Reserved",
         _ => "Public",
     };

@@ -1,12 +1,20 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Members;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 
 /// <summary>Determines which workflow actions a member can take on a question.</summary>
 internal static class ItemButtons
 {
+    /// <summary>The steps that a member can take under their team's rules.</summary>
+    public static ImmutableArray<ItemStep> ListSteps(TeamItem item, Organization team, Guid user)
+    {
+        var email = team.Members.FirstOrDefault(member => member.Id == user)?.Email;
+        return team.ReviewsQuestions ? ListSteps(item, team.Role, email) : ListStepsWithoutApproval(item, team.Role);
+    }
+
     /// <summary>The available steps, most likely first. Authors can't approve their own text.</summary>
     /// <param name="item">The question and its history.</param>
     /// <param name="role">The member's role.</param>
@@ -20,7 +28,8 @@ internal static class ItemButtons
 
         return item.State switch
         {
-            ItemState.Draft when role.Allows(TeamRight.Curate) => [ItemStep.SentToReview, ItemStep.Commented],
+            ItemState.Draft or ItemState.Retired when role.Allows(TeamRight.Curate) =>
+                [ItemStep.SentToReview, ItemStep.Commented],
             ItemState.InReview when IsWrittenBy(item, email) => [ItemStep.Commented, ItemStep.SentBack],
             ItemState.InReview => [ItemStep.Published, ItemStep.SentBack, ItemStep.Commented],
             ItemState.Published when role.Allows(TeamRight.Curate) => [ItemStep.Commented, ItemStep.Retired],

@@ -6,22 +6,13 @@ namespace Interview.Web.Hiring.TeamQuestions;
 /// <summary>Display labels for the states and history of a team's questions.</summary>
 internal static class ItemLabels
 {
-    public static string GetLabel(ItemState state) => state switch
-    {
-        ItemState.Draft => "Draft",
-        ItemState.InReview => "In review",
-        ItemState.Published => "Published",
-        _ => "Retired",
-    };
-
     /// <summary>What a state means for the team.</summary>
     public static string Explain(TeamItem item, Organization team) => item.State switch
     {
-        ItemState.Draft or ItemState.InReview when !team.ReviewsQuestions => "Publish it to use it in a question set.",
+        ItemState.Draft or ItemState.InReview when !team.ReviewsQuestions => "Your sets can't ask this question yet.",
         ItemState.Draft => "Your question sets can use it once a second person approves it.",
         ItemState.InReview => "A second person has to approve it.",
-        ItemState.Published => "Your question sets can use it. Publishing shares it with your team only.",
-        _ => "New versions of your sets can't use it.",
+        _ => "This question is retired. People who are already invited may still get it.",
     };
 
     /// <summary>The label for a completed step.</summary>
@@ -31,16 +22,20 @@ internal static class ItemLabels
         ItemStep.Commented => "commented",
         ItemStep.SentToReview => "asked for a review",
         ItemStep.SentBack => "asked for changes",
-        ItemStep.Published => "published it",
+        ItemStep.Published => "made it available",
         _ => "retired it",
     };
+
+    /// <summary>The label of a question's button. Without approval, there's nothing to approve.</summary>
+    public static string GetButtonLabel(ItemStep step, Organization team) =>
+        step == ItemStep.Published && !team.ReviewsQuestions ? "Make it available" : GetButtonLabel(step);
 
     /// <summary>The label of the button that performs the step.</summary>
     public static string GetButtonLabel(ItemStep step) => step switch
     {
-        ItemStep.SentToReview => "Ask for a review",
-        ItemStep.SentBack => "Ask for changes",
-        ItemStep.Published => "Approve and publish",
+        ItemStep.SentToReview => "Ask for approval",
+        ItemStep.SentBack => "Send back",
+        ItemStep.Published => "Approve",
         ItemStep.Retired => "Retire",
         _ => "Comment",
     };

@@ -3,9 +3,12 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Sets;
+using Interview.Web.Hiring.Sets.Adding;
 using Interview.Web.Library.Questions.Grid;
+using Interview.Web.Shared;
 using Interview.Web.Study.Quizzes;
 using Microsoft.AspNetCore.Components;
+using MudBlazor;
 
 namespace Interview.Web.Hiring.TeamQuestions;
 
@@ -17,6 +20,7 @@ public sealed partial class ItemList(
     private const int MaxApprovalNotes = 100;
 
     private readonly Dictionary<GridRow, string?> _approvalNotes = [];
+    private readonly AddDraft _adding = new();
     private List<GridRow> _rows = [];
     private Organization? _team;
     private QuestionGrid _grid = null!;
@@ -27,12 +31,19 @@ public sealed partial class ItemList(
     /// <summary>The member's ID.</summary>
     [Parameter, EditorRequired] public Guid User { get; set; }
 
+    /// <summary>The tab of the Add dialog that the URL opens, if any.</summary>
+    [Parameter] public string? AddTab { get; set; }
+
+    [Inject] private IDialogService Dialogs { get; set; } = null!;
+
+    [Inject] private ISnackbar Snackbar { get; set; } = null!;
+
     [Inject] private SelectionSets Sets { get; set; } = null!;
 
     private bool CanEdit => _team?.Role.Allows(TeamRight.Curate) == true;
 
     /// <summary>The page reloads after a demotion, because a viewer may no longer see the questions.</summary>
-    private TeamRight RequiredRight => _team?.Role.Allows(TeamRight.Review) == true ? TeamRight.Review : TeamRight.Read;
+    private TeamRight RequiredRight => _team?.Role.GetHighestRight() ?? TeamRight.Read;
 
     private bool RequiresApproval => _team?.ReviewsQuestions == true;
 
@@ -40,7 +51,43 @@ public sealed partial class ItemList(
         new(time) { Slowed = () => _grid.ShowMessage("Not saved yet. We'll keep trying.") };
 
     /// <inheritdoc/>
-    protected override async Task OnInitializedAsync()
+    protected override Task OnInitializedAsync() => Load();
+
+    /// <inheritdoc/>
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (firstRender && CanEdit && FormText.ParseEnum<AddDialogTab>(AddTab, ignoreCase: true) is { } tab)
+        {
+            await Add(tab);
+        }
+    }
+
+    private Task Add(AddDialogTab tab)
+    {
+        var request = new AddRequest("Add questions", _team!, User, [.. _rows.Select(row => row.Question)], ShowAdded);
+        return AddDialog.Show(Dialogs, request, _adding, tab);
+    }
+
+    private async Task ShowAdded(AddedQuestions added)
+    {
+        await Load();
+        StateHasChanged();
+        var message = $"Saved {PluralText.Format(added.Questions.Length, "question")}. {added.Import?.Note}";
+        if (added.Import is not { } import)
+        {
+            Snackbar.Add(message);
+            return;
+        }
+
+        Snackbar.OfferUndo(message, async () =>
+        {
+            Snackbar.Add(await import.Undo());
+            await Load();
+            StateHasChanged();
+        });
+    }
+
+    private async Task Load()
     {
         _team = await teams.Find(User, TeamId);
         var teamItems = await items.ListForTeam(User, TeamId) ?? [];
@@ -89,7 +136,7 @@ public sealed partial class ItemList(
             return new GridResult(error);
         }
 
-        var result = new GridResult($"Retired {count}. Existing assessments don't change.");
+        var result = new GridResult($"Retired {count}. Open tests don't change until you update their sets.");
         return canUndo ? result with { Undo = () => Restore(rows), Redo = () => Retire(rows) } : result;
     }
 

@@ -46,14 +46,9 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
 
     private string? FindProblem(Question question)
     {
-        if (question.Topic != ItemText.DefaultTopic && bank.FindTopic(question.Topic) is null)
+        if (bank.QuestionsWithRetired.Any(known => known.Prompt.Plain == question.Prompt.Plain))
         {
-            return $"There is no topic “{question.Topic}”, so no random draw finds this question.";
-        }
-
-        if (bank.QuestionsWithRetired.Any(known => GetBody(known).SequenceEqual(GetBody(question))))
-        {
-            return "This text is public on this site, so candidates can look up the answer. Write yours over it.";
+            return "Candidates can look up this text on this site. Change the story or the numbers.";
         }
 
         if (question is ChoiceQuestion { KeepsOrder: false } choice
@@ -63,14 +58,6 @@ internal sealed class ItemValidator(OwnQuestions own, QuestionBank bank)
         }
 
         return null;
-    }
-
-    /// <summary>The text below the front matter. Editing only the front matter doesn't change what is asked.</summary>
-    private static ReadOnlySpan<char> GetBody(Question question)
-    {
-        const string End = "\n---\n";
-        var source = question.Source.AsSpan();
-        return source[(source.IndexOf(End) + End.Length)..].Trim();
     }
 
     private static ImmutableArray<ItemClaim> VerifyClaims(Question question, ImmutableArray<ItemClaim> claims)

@@ -2,6 +2,7 @@ using Interview.Data.Crash;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,6 +12,21 @@ namespace Interview.Data.Tests.Teams.Sets;
 public abstract class QuestionSetTests(Database database)
 {
     private QuestionSets Sets => database.Sets;
+
+    [Fact]
+    public async Task A_change_in_the_bank_is_no_pending_edit()
+    {
+        var team = await Team.Create(database);
+        var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
+        var set = await team.Publishes(new FixedPart(asked.Id));
+        await team.Assesses(set);
+        database.Bank.Put(SelfGraded.Ask(asked.Id, "Another wording"));
+
+        var pending = await database.Services.GetRequiredService<SetUpdates>()
+            .FindPending(team.Curator, team.Id, set, Learner.Cancel);
+
+        Assert.Empty(pending!.Edits);
+    }
 
     [Fact]
     public async Task A_published_version_stays_as_it_is()

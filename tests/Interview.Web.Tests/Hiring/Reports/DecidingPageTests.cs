@@ -102,7 +102,7 @@ public sealed class DecidingPageTests(TeamApp app)
                 team.Browser, await team.Gets(TeamRole.Curator), await team.Gets(TeamRole.Reviewer),
             })
         {
-            var estimates = $"{assessment}/questions?view=estimates";
+            var estimates = $"{assessment}/marking?view=estimates";
             var prompt = (await colleague.Page($"/teams/{team.Id}")).QuerySelector($"a[href='{estimates}']");
             Assert.Equal(colleague != team.Browser, prompt is not null);
             using var first = await colleague.Submit(estimates, "main form", ("estimate", "4"));
@@ -217,7 +217,10 @@ public sealed class DecidingPageTests(TeamApp app)
 
         Assert.Equal(TeamApp.Varied, successor.Id);
         Assert.NotEqual(successor.Id, ReplacementQuestions.Find(bank.Find(Choice)!, bank.Questions, seen)?.Id);
-        Assert.Equal(successor.Title, Texts(await team.Browser.Page(replaced.Target()!), ".peek summary")[0]);
+        Assert.Contains(
+            successor.Title,
+            Texts(await team.Browser.Page(replaced.Target()!), ".two-panes")[0],
+            StringComparison.Ordinal);
     }
 
     private static async Task<IHtmlDocument> Mark(HttpClient browser, string assessment, params string[] found)

@@ -183,7 +183,8 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
 
         Assert.EndsWith("/candidates?deleted=yes", deleted.Target(), StringComparison.Ordinal);
         await team.Browser.Page(report, HttpStatusCode.NotFound);
-        Assert.Equal(["1", "1 of 1"], Texts(await team.Browser.Page($"{assessment}/questions"), ".item td")[..2]);
+        var statistics = await team.Browser.Page($"{assessment}/marking?view=questions");
+        Assert.Equal(["1", "1 of 1"], Texts(statistics, ".item td")[..2]);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using AngleSharp.Html.Dom;
 using Interview.Data.Teams;
 using Interview.Web.Tests.Accounts;
+using Interview.Web.Tests.Hiring.Updating;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Hiring.Reports;
@@ -20,22 +21,28 @@ public sealed class RescoreTests(TeamApp app)
         await team.AddAttempt(assessment, "Knows Raft", "1");
         await team.Writes($"{Head}- [x] The Raft protocol\n- [ ] FTP\n", id);
 
-        var asking = await Link(team, assessment, "Re-score with the new text");
-        var yes = (await team.Browser.Page(asking)).QuerySelectorAll("select[name=same] option")[1];
-        Assert.Equal("Yes: The Raft protocol", yes.TextContent);
-        var preview = $"{asking}&same={yes.GetAttribute("value")}";
-        var changes = Texts(await team.Browser.Page(preview), ".changes tbody tr > *");
-        Assert.Equal(["Knows Raft", "Raft", "0 → 1"], changes);
+        var url = await SetPageContext.FindUrl(team.Browser, assessment);
+        await using var page = await SetPageContext.Open(app, team.Owner, url);
+        await page.Press("Details");
+        await page.Press("Re-score with the new text");
+        await page.AssertTexts("select[name=same] option", "Choose…", "Yes: The Raft protocol", "No");
+        await page.Change("select[name=same]", "1-0");
+        await page.AssertTexts(".changes tbody tr > *", "Knows Raft", "Raft", "0 → 1");
         Assert.Equal(["0"], Texts(await team.Browser.Page(assessment), ".points strong"));
-        Assert.Empty(Texts(await (await team.Gets(TeamRole.Reviewer)).Page($"{assessment}/questions"), ".item p a"));
 
-        using var applied = await team.Browser.Submit(preview, "form[action$='/correct']", ("reason", "Wrong key"));
+        await using var reviewer = await SetPageContext.Open(app, (await team.Joins(TeamRole.Reviewer)).User, url);
+        await reviewer.Press("Details");
+        await reviewer.AssertTexts(".set-dialog button", "Close");
+
+        await page.Change("[name=reason]", "Wrong key");
+        await page.Press("Re-score");
         Assert.Equal(["1"], Texts(await team.Browser.Page(assessment), ".points strong"));
-        Assert.Contains("Re-scored: Wrong key", Texts(await team.Browser.Page($"{assessment}/questions"), ".item p"));
+        await page.AssertTexts(".question-results .aside", "Re-scored: Wrong key");
 
-        var undoing = await Link(team, assessment, "Undo the last re-scoring");
-        Assert.Equal(["1 score falls by 1 point."], Texts(await team.Browser.Page(undoing), "#summary"));
-        using var undone = await team.Browser.Submit(undoing, "form[action$='/undo']");
+        await page.Press("Details");
+        await page.Press("Undo the last re-scoring");
+        await page.AssertTexts("#summary", "1 score falls by 1 point.");
+        await page.Press("Undo");
         Assert.Equal(["0"], Texts(await team.Browser.Page(assessment), ".points strong"));
     }
 
@@ -45,23 +52,41 @@ public sealed class RescoreTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses("replication/overlap", "replication/claim");
         await team.AddAttempt(assessment, "Some Name", "1", "false");
-        var leaving = await Link(team, assessment, "Exclude this question", "What W+R>N guarantees");
-        var keying = leaving.Replace("leave=out", "key=0&key=1", StringComparison.Ordinal);
+        var url = await SetPageContext.FindUrl(team.Browser, assessment);
+        await using var page = await SetPageContext.Open(app, team.Owner, url);
 
-        Assert.Equal(["1 score rises by 1 point."], Texts(await team.Browser.Page(keying), "#summary"));
-        using var keyed = await team.Browser.Submit(keying, "form[action$='/correct']", ("reason", "Both hold"));
+        await page.Press("Details");
+        await page.Change(".item label:nth-of-type(2) [name=key]", true);
+        await page.Press("Show what changes");
+        await page.AssertTexts("#summary", "1 score rises by 1 point.");
+        await page.Change("[name=reason]", "Both hold");
+        await page.Press("Re-score");
         Assert.Equal(["2"], Texts(await team.Browser.Page(assessment), ".points strong"));
 
-        Assert.Equal(["The highest score becomes 1."], Texts(await team.Browser.Page(leaving), "#consequences"));
-        using var left = await team.Browser.Submit(leaving, "form[action$='/correct']", ("reason", "<b>Unclear"));
+        await page.Press("Details");
+        await page.Press("Exclude this question");
+        await page.AssertTexts("#consequences", "The highest score becomes 1.");
+        await page.Change("[name=reason]", "<b>Unclear");
+        await page.Press("Exclude");
         Assert.Equal(["1"], Texts(await team.Browser.Page(assessment), ".points strong"));
-        Assert.Contains("Excluded: <b>Unclear", Texts(await team.Browser.Page(left.Target()!), ".item p"));
+        await page.AssertTexts(".question-results .aside", "Excluded: <b>Unclear");
     }
 
-    private static async Task<string> Link(HiringTeam team, string assessment, string words, string? title = null) =>
-        (await team.Browser.Page($"{assessment}/questions")).QuerySelectorAll(".item")
-            .Single(item => title is null || item.QuerySelector("strong")!.TextContent == title).QuerySelectorAll("a")
-            .Single(link => link.TextContent == words).GetAttribute("href")!;
+    [Fact]
+    public async Task The_old_URL_of_a_preview_opens_it_on_the_sets_page()
+    {
+        var team = await HiringTeam.Create(app);
+        var assessment = await team.Assesses("replication/overlap");
+        await team.AddAttempt(assessment, "Some Name", "1");
+        var hash = (await team.Browser.Page($"{assessment}/marking?view=questions")).QuerySelector(".item")!.Id;
+
+        using var moved = await team.Browser.GetAsync(
+            new Uri($"{assessment}/questions/rescore?text={hash}&key=0&key=1", UriKind.Relative),
+            TestContext.Current.CancellationToken);
+
+        await using var page = await SetPageContext.Open(app, team.Owner, moved.Target()!);
+        await page.AssertTexts("#summary", "1 score rises by 1 point.");
+    }
 
     private static string[] Texts(IHtmlDocument page, string selector) =>
         [.. page.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];

@@ -1,6 +1,6 @@
 using System.Text;
 using Bunit;
-using Interview.Web.Library.Questions.Own;
+using Interview.Web.Library.Questions.Imports;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
@@ -25,7 +25,7 @@ public sealed class ImportReviewTests(SmallApp app)
 
         await review.Find("[name=key]").ChangeAsync(new ChangeEventArgs { Value = "ZeroBased" });
 
-        Assert.Equal("Answer: Lease", review.Find(".right-answer").TextContent);
+        Assert.Equal("Lease", review.Find("[data-right]").TextContent.Trim());
         Assert.Equal("Lease", Importer.FindPreview(_owner, _id)!.Questions[0].RightAnswer.Plain);
         Assert.Empty(review.FindAll(".callout"));
     }

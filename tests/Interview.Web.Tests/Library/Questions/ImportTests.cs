@@ -3,7 +3,7 @@ using System.Text;
 using AngleSharp.Html.Dom;
 using Interview.Data.Questions;
 using Interview.Web.Hiring.TeamQuestions;
-using Interview.Web.Library.Questions.Own;
+using Interview.Web.Library.Questions.Imports;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
@@ -33,7 +33,7 @@ public sealed class ImportTests(SmallApp app)
         using var sent = await _browser.Upload("question.md", file);
 
         var preview = await _browser.Page(sent.Target()!);
-        Assert.Equal("A refund arrives twice", preview.QuerySelector(".import-preview summary")!.TextContent);
+        Assert.Equal("A refund arrives twice", preview.QuerySelector(".import-title strong")!.TextContent);
     }
 
     [Fact]
@@ -69,9 +69,9 @@ public sealed class ImportTests(SmallApp app)
 
         Assert.Equal("2 questions found", page.QuerySelector("h1")!.TextContent);
         Assert.Equal(
-            ["Leader", "The sky is green."],
-            page.QuerySelectorAll(".import-preview summary").Select(title => title.TextContent));
-        Assert.Equal("Raft ✓", page.QuerySelector(".import-preview li")!.TextContent);
+            ["Leader", "What elects a leader?", "The sky is green."],
+            page.QuerySelectorAll(".import-title strong, .import-prompt").Select(title => title.TextContent));
+        Assert.Equal("Raft", page.QuerySelector(".import-card [data-right]")!.TextContent.Trim());
         Assert.Contains(
             "Line 3: Two options are identical.",
             page.QuerySelector(".unused")!.TextContent,
@@ -84,7 +84,7 @@ public sealed class ImportTests(SmallApp app)
     {
         using var answer = await _browser.Upload("cards.csv", "Lease,It ends\nLock,It stays\n"u8.ToArray());
 
-        var card = (await _browser.Page(answer.Target()!)).QuerySelector(".import-preview td.text-cell")!;
+        var card = (await _browser.Page(answer.Target()!)).QuerySelector(".import-card")!;
 
         Assert.Equal(1, card.TextContent.AsSpan().Count("It ends"));
     }
@@ -106,6 +106,17 @@ public sealed class ImportTests(SmallApp app)
         using var answer = await _browser.Upload(name, Encoding.UTF8.GetBytes(text));
 
         Assert.Equal(found, (await _browser.Page(answer.Target()!)).QuerySelector("h1")!.TextContent);
+    }
+
+    [Fact]
+    public async Task A_prompt_with_its_answer_is_shown_whole_and_held_back()
+    {
+        const string List = "- Why log?\n- Why lock? (Expected: races)";
+
+        var page = await _browser.Page(await _browser.Previews(List));
+
+        Assert.Equal("Why lock? (Expected: races)", page.QuerySelector("[data-held] .import-prompt")!.TextContent);
+        Assert.Single(await _browser.Imports(List));
     }
 
     [Fact]

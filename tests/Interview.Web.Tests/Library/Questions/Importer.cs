@@ -9,13 +9,14 @@ namespace Interview.Web.Tests.Library.Questions;
 /// <summary>Extension methods for importing questions.</summary>
 internal static class Importer
 {
+    private const string Url = "/questions/import";
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Uploads a file. The response redirects to the preview or shows an error.</summary>
-    public static async Task<HttpResponseMessage> Upload(
-        this HttpClient browser, string name, byte[] file, string url = "/questions/import")
+    public static async Task<HttpResponseMessage> Upload(this HttpClient browser, string name, byte[] file)
     {
-        var form = (await browser.Page(url)).QuerySelector("main form[enctype]")!;
+        var form = (await browser.Page(Url)).QuerySelector("main form[enctype]")!;
         using var content = new MultipartFormDataContent();
         foreach (var field in form.QuerySelectorAll("input[type=hidden]"))
         {
@@ -23,7 +24,7 @@ internal static class Importer
         }
 
         content.Add(new ByteArrayContent(file), "file", name);
-        return await browser.PostAsync(new Uri(url, UriKind.Relative), content, Cancel);
+        return await browser.PostAsync(new Uri(Url, UriKind.Relative), content, Cancel);
     }
 
     /// <summary>Uploads questions as text and returns the preview's URL.</summary>

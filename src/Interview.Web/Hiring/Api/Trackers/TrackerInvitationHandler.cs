@@ -37,7 +37,7 @@ internal sealed class TrackerInvitationHandler(
     {
         var caller = CallerIdentity.Of(context);
         if (!Guid.TryParse(id, out var assessmentId)
-            || await assessments.Find(caller.Key, caller.Team, assessmentId) is not { } found)
+            || await assessments.FindCurrent(caller.Key, caller.Team, assessmentId) is not { } found)
         {
             return TrackerStartResult.Reject(StatusCodes.Status404NotFound, "There is no such assessment.");
         }
@@ -52,7 +52,9 @@ internal sealed class TrackerInvitationHandler(
         return await EnsureInvited(found, invited, application, context);
     }
 
-    private bool IsAccepting(Assessment assessment) => assessment.Terms.ClosesAt - time.GetUtcNow() > MinTimeToStart;
+    private bool IsAccepting(Assessment assessment) =>
+        assessment is { ReplacedBy: null, IsArchived: false }
+        && assessment.Terms.ClosesAt - time.GetUtcNow() > MinTimeToStart;
 
     private async Task<TrackerStartResult> EnsureInvited(
         Assessment assessment, NewCandidate person, Application application, HttpContext context)

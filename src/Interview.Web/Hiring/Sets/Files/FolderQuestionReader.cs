@@ -63,7 +63,7 @@ internal sealed class FolderQuestionReader(OwnQuestions own, ImmutableHashSet<st
         section with { Parts = [.. section.Parts.Select(ResolvePart)] };
 
     private SetPart ResolvePart(SetPart part) =>
-        part is FixedPart fixedPart ? new FixedPart(ResolveId(fixedPart.Question)) : part;
+        part is FixedPart fixedPart ? fixedPart with { Question = ResolveId(fixedPart.Question) } : part;
 
     private string ResolveId(string question)
     {

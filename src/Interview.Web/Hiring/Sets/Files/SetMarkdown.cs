@@ -41,7 +41,7 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
             text.Append(CultureInfo.InvariantCulture, $"\n## {Escape(section.Title)}\n\n")
                 .Append(CultureInfo.InvariantCulture, $"{section.Minutes} minutes, {section.Points} points each")
                 .Append(section.IsShuffled ? ", shuffled\n\n" : "\n\n")
-                .AppendJoin("", section.Parts.Select(part => $"- {FormatPart(part, labels)}\n"));
+                .AppendJoin("", section.Parts.Select(part => $"- {FormatPart(part, labels)}{FormatWorth(part)}\n"));
         }
 
         foreach (var group in Set.Apart)
@@ -67,10 +67,27 @@ internal sealed partial record SetMarkdown(Guid? Id, string Title, SetDefinition
         _ => "",
     };
 
+    private static string FormatWorth(SetPart part)
+    {
+        var text = "";
+        if (part.Points is { } points)
+        {
+            text += string.Create(CultureInfo.InvariantCulture, $"; {points} points");
+        }
+
+        if (part.Minutes is { } minutes)
+        {
+            text += string.Create(CultureInfo.InvariantCulture, $"; {minutes} minutes");
+        }
+
+        return text;
+    }
+
     private static string FormatTopicDraw(DrawnPart draw)
     {
+        var pool = draw.UsesTeamPool ? " of ours" : "";
         var text = string.Create(
-            CultureInfo.InvariantCulture, $"Draw {draw.Count}: {draw.Topic}, level {draw.From} to {draw.To}");
+            CultureInfo.InvariantCulture, $"Draw {draw.Count}{pool}: {draw.Topic}, level {draw.From} to {draw.To}");
         if (draw.Kind is not null)
         {
             text += $", {draw.Kind}";

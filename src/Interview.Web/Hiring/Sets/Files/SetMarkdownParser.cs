@@ -119,8 +119,10 @@ internal sealed partial class SetMarkdownParser
         return null;
     }
 
-    private string? ParseItem(string item)
+    private string? ParseItem(string line)
     {
+        var worth = WorthRegex().Match(line);
+        var item = line[..worth.Index];
         var draw = DrawRegex().Match(item);
         var link = LinkRegex().Match(item);
         var question = link.Success ? link.Groups["question"].Value : item;
@@ -144,10 +146,14 @@ internal sealed partial class SetMarkdownParser
         }
 
         SetPart part = draw.Success ? ParseDraw(draw) : new FixedPart(question);
+        part = part with { Points = ParseAmount(worth, "points"), Minutes = ParseAmount(worth, "minutes") };
         var section = _sections[^1];
         _sections[^1] = section with { Parts = section.Parts.Add(part) };
         return null;
     }
+
+    private static double? ParseAmount(Match worth, string name) =>
+        worth.Groups[name].Success ? double.Parse(worth.Groups[name].ValueSpan, CultureInfo.InvariantCulture) : null;
 
     private static bool IsQuestionId(string text) =>
         IdRegex().IsMatch(text) && !text.EndsWith(SetMarkdown.FileExtension, StringComparison.Ordinal);
@@ -168,6 +174,7 @@ internal sealed partial class SetMarkdownParser
             kind.Success ? kind.Value : null)
         {
             TakesPublic = draw.Groups["public"].Success,
+            UsesTeamPool = draw.Groups["ours"].Success,
         };
 
         int ParseNumber(string name) => int.Parse(draw.Groups[name].ValueSpan, CultureInfo.InvariantCulture);
@@ -179,11 +186,17 @@ internal sealed partial class SetMarkdownParser
     private static partial Regex SettingsRegex();
 
     [GeneratedRegex(
-        "^Draw (?<count>-?[0-9]{1,9}): (reserved/(?<pool>[^ ,/]+)"
-        + "|(?<topic>[^ ,]*), level (?<from>[0-9]{1,9}) to (?<to>[0-9]{1,9})"
+        "^Draw (?<count>-?[0-9]{1,9})(: reserved/(?<pool>[^ ,/]+)"
+        + "|(: (?<topic>[^ ,]*)|(?<ours> of ours): (?<topic>.*))"
+            + ", level (?<from>[0-9]{1,9}) to (?<to>[0-9]{1,9})"
         + "(, (?<kind>[^ ,]+))?(?<public>, public answers too)?)$",
         RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex DrawRegex();
+
+    [GeneratedRegex(
+        @"(; (?<points>[0-9]{1,9}(\.[0-9]+)?) points?)?(; (?<minutes>[0-9]{1,9}(\.[0-9]+)?) minutes?)?$",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex WorthRegex();
 
     [GeneratedRegex(
         @"\]\((\./)?questions/(?<question>[^()]+)\.md\)$",

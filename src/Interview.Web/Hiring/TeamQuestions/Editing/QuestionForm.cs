@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Exchange.Items;
 using Interview.Exchange.MarkdownLists;
 using Interview.Exchange.OwnMarkdown;
+using Interview.Questions;
 using Interview.Questions.Reading;
 using Interview.Web.Shared.Controls;
 
@@ -17,11 +18,6 @@ public sealed class QuestionForm
     internal const string Open = "open";
     internal const int MaxOptions = 9;
     internal const int MaxRubricPoints = 8;
-
-    /// <summary>The names that <see cref="Apply"/> reads.</summary>
-    internal const string FieldNames =
-        "title kind topic level prompt option feedback correct number tolerance truth model point terms why "
-        + "teamtopic points minutes followups redflags keeporder";
 
     private const int MaxDerivedTitleWords = 10;
 
@@ -73,9 +69,9 @@ public sealed class QuestionForm
     internal bool RefersToPositions => OptionReferences.Any(
         Options.Select(option => option.Text), [Prompt, Explanation, .. Options.Select(option => option.Note)]);
 
-    internal ImmutableArray<QuestionFormRow> Options { get; } = CreateRows(MaxOptions);
+    internal ImmutableArray<QuestionFormRow> Options { get; private set; } = CreateRows(MaxOptions);
 
-    internal ImmutableArray<QuestionFormRow> Rubric { get; } = CreateRows(MaxRubricPoints);
+    internal ImmutableArray<QuestionFormRow> Rubric { get; private set; } = CreateRows(MaxRubricPoints);
 
     /// <summary>Sections such as hints, each with its heading.</summary>
     internal List<string> OtherSections { get; } = [];
@@ -109,40 +105,31 @@ public sealed class QuestionForm
         }
     }
 
-    /// <summary>Applies the posted fields, so that saving doesn't depend on what the circuit has received.</summary>
-    internal void Apply(QuestionFormInput posted)
+    internal void SetKind(string kind)
     {
-        Title = Normalize(posted.Title);
-        Kind = Normalize(posted.Kind);
-        Topic = Normalize(posted.Topic);
-        Level = Normalize(posted.Level);
-        Prompt = Normalize(posted.Prompt);
-        Number = Normalize(posted.Number);
-        Tolerance = Normalize(posted.Tolerance);
-        Truth = Normalize(posted.Truth);
-        ModelAnswer = Normalize(posted.Model);
-        Explanation = Normalize(posted.Why);
-        TeamTopic = Normalize(posted.TeamTopic);
-        Points = Normalize(posted.Points);
-        Minutes = Normalize(posted.Minutes);
-        FollowUps = Normalize(posted.FollowUps);
-        RedFlags = Normalize(posted.RedFlags);
-        KeepsOrder = posted.KeepOrder is not null;
-        IsEdited = true;
-        foreach (var (index, option) in Options.Index())
-        {
-            option.Text = Normalize(posted.Option?.ElementAtOrDefault(index));
-            option.Note = Normalize(posted.Feedback?.ElementAtOrDefault(index));
-            option.IsCorrect = posted.Correct?.Contains($"{index}", StringComparer.Ordinal) == true;
-        }
+        Kind = kind;
 
-        foreach (var (index, point) in Rubric.Index())
+        // A single choice can't keep several correct options, so the author selects again.
+        if (kind == SingleChoice && Options.Count(option => option.IsCorrect) > 1)
         {
-            point.Text = Normalize(posted.Point?.ElementAtOrDefault(index));
-            point.Note = Normalize(posted.Terms?.ElementAtOrDefault(index));
+            SetCorrectOptions([]);
         }
+    }
 
-        static string Normalize(string? text) => text?.ReplaceLineEndings("\n") ?? "";
+    internal void RemoveOption(int index) => Options = Options.RemoveAt(index).Add(new QuestionFormRow());
+
+    internal void RemoveRubricPoint(int index) => Rubric = Rubric.RemoveAt(index).Add(new QuestionFormRow());
+
+    /// <summary>Clears a title that only repeats the prompt's start, so that it follows the prompt again.</summary>
+    internal void ClearDerivedTitle()
+    {
+        var prompt = RichText.OfMarkdown(Prompt)?.Plain ?? Prompt;
+        var isExcerpt = Title is [.., '…' or '?' or '.']
+            && $"{prompt} {Prompt}".Contains(Title.TrimEnd('…'), StringComparison.Ordinal);
+        if (isExcerpt || Title == prompt || Title == DeriveTitle())
+        {
+            Title = "";
+        }
     }
 
     internal string ToMarkdown()
@@ -229,6 +216,11 @@ public sealed class QuestionForm
     private string DeriveTitle()
     {
         var firstLine = Prompt.Trim().TrimStart('#').Split('\n')[0];
+        if (RichText.OfMarkdown(firstLine) is { Plain.Length: > 0 } rendered)
+        {
+            firstLine = rendered.Plain;
+        }
+
         var words = firstLine.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var title = string.Join(' ', words.Take(MaxDerivedTitleWords));
         return words.Length > MaxDerivedTitleWords ? $"{title}…" : title;

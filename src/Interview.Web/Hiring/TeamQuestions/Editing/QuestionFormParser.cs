@@ -177,10 +177,17 @@ internal static partial class QuestionFormParser
             var firstLine = item.Lines[0][marker.Length..];
             List<string> lines = [firstLine, .. item.Lines.Skip(1).Select(line => Unindent(line, indent))];
 
+            var children = ((ListItemBlock)item.Node).ToList();
+            if (children is [_, .., FencedCodeBlock { Info: "run" } run])
+            {
+                var runStart = run.Line - item.Node.Line;
+                row.Run = string.Join('\n', lines[runStart..]).Trim();
+                lines = lines[..runStart];
+                children.Remove(run);
+            }
+
             // A block quote that follows the item's text and ends the item is the row's note.
-            var noteStart = item.Node is ListItemBlock { Count: > 1, LastChild: QuoteBlock quote }
-                ? quote.Line - item.Node.Line
-                : lines.Count;
+            var noteStart = children is [_, .., QuoteBlock quote] ? quote.Line - item.Node.Line : lines.Count;
             row.Load(string.Join('\n', lines.Take(noteStart)).Trim());
             row.Note = string.Join('\n', lines.Skip(noteStart).Select(Unquote)).Trim();
             row.IsCorrect = IsChecked(item);

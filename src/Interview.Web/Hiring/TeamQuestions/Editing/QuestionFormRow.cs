@@ -20,6 +20,18 @@ internal sealed partial class QuestionFormRow
 
     public bool IsCorrect { get; set; }
 
+    /// <summary>An option's <c>run</c> block with its fences, or empty.</summary>
+    public string Run { get; set; } = "";
+
+    /// <summary>The text before any edit.</summary>
+    public string LoadedText => _loaded.Text;
+
+    /// <summary>Whether candidates see the text with formatting, instead of as it's typed.</summary>
+    public bool IsMarkdown => _hasFormatting || Text.Contains('`', StringComparison.Ordinal);
+
+    /// <summary>Whether an option that's now correct still has feedback that calls it a misconception.</summary>
+    public bool HasOutdatedNote => IsCorrect && Note.StartsWith("Misconception", StringComparison.Ordinal);
+
     public bool HasText => !string.IsNullOrWhiteSpace(Text);
 
     public bool HasContent => HasText || !string.IsNullOrWhiteSpace(Note);
@@ -57,13 +69,17 @@ internal sealed partial class QuestionFormRow
         var edited = _hasFormatting ? Text.Trim() : Escape(Text.Trim());
         var markdown = Text == _loaded.Text ? _loaded.Markdown : edited;
         var item = marker + separator + markdown.ReplaceLineEndings("\n  ");
-        if (string.IsNullOrWhiteSpace(Note))
+        if (!string.IsNullOrWhiteSpace(Note) && !HasOutdatedNote)
         {
-            return item;
+            item += $"\n{Note.Trim()}".ReplaceLineEndings("\n  > ");
         }
 
-        var quote = Note.Trim().ReplaceLineEndings("\n  > ");
-        return $"{item}\n  > {quote}";
+        if (Run.Length > 0)
+        {
+            item += $"\n{Run}".ReplaceLineEndings("\n  ");
+        }
+
+        return item;
     }
 
     private static string Unescape(string markdown) => EscapeRegex.Replace(markdown, "${character}");

@@ -5,6 +5,7 @@ using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Kinds.History;
 using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Kinds.Schedule;
+using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Web.Library.Answering.Drills;
 
@@ -17,6 +18,7 @@ internal static class DrillInstructions
         FixQuestion => "Pick the changes that fix the system. A simulation checks every outcome.",
         HistoryQuestion => "Look at who read and wrote what, and classify the history.",
         PredictQuestion => "Predict the outcome. A simulation runs it and checks your answer.",
+        ScheduleQuestion { Drill: SettingsDrill } => "Find settings with which the system breaks the invariant.",
         ScheduleQuestion => "You're in control of this system. Make it break the invariant.",
         _ => throw new UnreachableException($"The kind \"{drill.Kind}\" has no instructions."),
     };

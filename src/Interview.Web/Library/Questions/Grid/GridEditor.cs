@@ -6,8 +6,8 @@ using Interview.Questions;
 namespace Interview.Web.Library.Questions.Grid;
 
 /// <summary>Applies an edit to rows of the grid, all or none.</summary>
-/// <param name="save">Stores edits, and returns an error message or null. It's null for a preview.</param>
-internal sealed class GridEditor(OwnQuestions parser, Func<IEnumerable<ItemEdit>, Task<string?>>? save)
+/// <param name="save">Stores edits, and returns an error message or null.</param>
+internal sealed class GridEditor(OwnQuestions parser, Func<IEnumerable<ItemEdit>, Task<string?>> save)
 {
     public async Task<GridResult> Edit(IReadOnlyList<GridRow> rows, RowEdit edit)
     {
@@ -54,7 +54,7 @@ internal sealed class GridEditor(OwnQuestions parser, Func<IEnumerable<ItemEdit>
     private async Task<string?> Apply(Dictionary<GridRow, Question> changes)
     {
         var edits = changes.Select(change => new ItemEdit(change.Value, change.Key.Question.ContentHash)).ToList();
-        if (save is not null && await save(edits) is { } error)
+        if (await save(edits) is { } error)
         {
             return error;
         }

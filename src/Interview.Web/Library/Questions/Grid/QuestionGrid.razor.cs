@@ -10,7 +10,7 @@ using Microsoft.JSInterop;
 
 namespace Interview.Web.Library.Questions.Grid;
 
-/// <summary>Searches, selects, and edits questions, in an import's preview and in a team's list.</summary>
+/// <summary>Searches, selects, and edits a team's questions.</summary>
 public sealed partial class QuestionGrid(
     OwnQuestions parser, QuestionBank bank, NavigationManager navigation, IJSRuntime js)
 {
@@ -39,14 +39,11 @@ public sealed partial class QuestionGrid(
     /// <summary>The number of rows on a page.</summary>
     [Parameter] public int PageSize { get; set; } = Pager.Size;
 
-    /// <summary>The URL prefix of a learner's unsaved images, or null for a team's questions.</summary>
-    [Parameter] public string? Pictures { get; set; }
-
     /// <summary>Whether selecting and editing are off.</summary>
     [Parameter] public bool IsReadOnly { get; set; }
 
-    /// <summary>Stores edits, and returns an error message or null. A preview stores nothing.</summary>
-    [Parameter] public Func<IEnumerable<ItemEdit>, Task<string?>>? Save { get; set; }
+    /// <summary>Stores edits, and returns an error message or null.</summary>
+    [Parameter, EditorRequired] public required Func<IEnumerable<ItemEdit>, Task<string?>> Save { get; set; }
 
     /// <summary>Raised after a row or the selection changes.</summary>
     [Parameter] public EventCallback Changed { get; set; }
@@ -59,8 +56,6 @@ public sealed partial class QuestionGrid(
 
     private static IEnumerable<SelectOption> BulkKinds => KindConverter.Kinds
         .Select(kind => new SelectOption(kind, QuestionKinds.Get(kind).Label)).Prepend(new("", "Kind"));
-
-    private bool IsForTeam => Pictures is null;
 
     private int PageCount => Pager.CountPages(Rows.Count(IsShown), PageSize);
 
@@ -127,9 +122,6 @@ public sealed partial class QuestionGrid(
     private List<GridRow> ListSelectedRows() => [.. Rows.Where(row => row.IsSelected)];
 
     private bool IsLocked(GridRow row) => IsReadOnly || row.State == ItemState.Retired;
-
-    // A retired question can be selected to restore it, but not to import it.
-    private bool IsSkipped(GridRow row) => Save is null && row.State == ItemState.Retired;
 
     private static string GetStatusOrder(GridRow row) => $"{row.Status} {row.Question.Level}";
 

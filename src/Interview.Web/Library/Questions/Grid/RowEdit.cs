@@ -5,17 +5,10 @@ namespace Interview.Web.Library.Questions.Grid;
 /// <summary>A change to some rows. A null value leaves a field as it is, and an empty one clears it.</summary>
 internal sealed record RowEdit(string? Kind = null, string? Topic = null, string? Points = null)
 {
-    public bool MovesAnswer { get; init; }
-
     /// <summary>Returns the row's new source. A row that can't become the kind keeps its own.</summary>
     public string Apply(GridRow row)
     {
         var source = row.Question.Source;
-        if (MovesAnswer)
-        {
-            source = QuestionSource.MoveAnswerToPrompt(source);
-        }
-
         if (Kind is not null && Kind != row.Question.Kind && row.Kinds.Contains(Kind, StringComparer.Ordinal))
         {
             source = QuestionSource.ChangeKind(source, Kind);

@@ -1,5 +1,6 @@
 using Interview.Data.Questions;
 using Interview.Questions;
+using Interview.Web.Library.Questions.Imports;
 using Interview.Web.Shared.Visitors;
 
 namespace Interview.Web.Library.Questions.Own;

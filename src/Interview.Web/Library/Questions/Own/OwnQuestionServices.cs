@@ -1,3 +1,5 @@
+using Interview.Web.Library.Questions.Imports;
+
 namespace Interview.Web.Library.Questions.Own;
 
 /// <summary>Registers the services that import and export learners' own questions.</summary>

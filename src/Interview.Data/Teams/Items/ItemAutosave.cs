@@ -1,0 +1,112 @@
+using Interview.Data.Code;
+using Interview.Data.Model;
+using Interview.Data.Questions;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Items;
+
+/// <summary>Saves a team's question while a member types, even if it isn't valid yet.</summary>
+public sealed class ItemAutosave
+{
+    /// <summary>A member's edits within this time share one entry in the history and the audit log.</summary>
+    private static readonly TimeSpan HistoryInterval = TimeSpan.FromMinutes(10);
+
+    private readonly TeamAuthorizer _authorizer;
+    private readonly ExerciseProofs _proofs;
+
+    internal ItemAutosave(TeamAuthorizer authorizer, ExerciseProofs proofs)
+    {
+        _authorizer = authorizer;
+        _proofs = proofs;
+    }
+
+    /// <summary>Saves a valid question, unless someone else has changed it. The call is idempotent.</summary>
+    /// <param name="basis">The <see cref="TeamItem.LatestSource"/> that the member edited.</param>
+    public async Task<TeamOutcome> Save(
+        Guid user, Guid organization, string basis, Question question, CancellationToken cancel = default)
+    {
+        if (!await _proofs.AreValid(user, [question], cancel))
+        {
+            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+        }
+
+        return await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            var found = await FindUnchanged(work, question.Id, basis, question.Source);
+            if (found.Value is not { } row)
+            {
+                return found.Outcome;
+            }
+
+            await SetIncompleteSource(work, row, source: null);
+            if (row.ContentHash == question.ContentHash)
+            {
+                return TeamOutcome.Succeeded;
+            }
+
+            return await TryContinueEdit(work, row, question)
+                ? TeamOutcome.Succeeded
+                : await TeamItems.SaveAndAudit(work, question);
+        }, cancel);
+    }
+
+    /// <summary>Keeps text that isn't a valid question beside the last text that was. The call is idempotent.</summary>
+    /// <param name="basis">The <see cref="TeamItem.LatestSource"/> that the member edited.</param>
+    public Task<TeamOutcome> SaveIncomplete(
+        Guid user, Guid organization, string id, string basis, string source, CancellationToken cancel = default) =>
+        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            var found = await FindUnchanged(work, id, basis, source);
+            if (found.Value is { } row)
+            {
+                await SetIncompleteSource(work, row, source == row.Source ? null : source);
+            }
+
+            return found.Outcome;
+        }, cancel);
+
+    private static async Task<TeamResult<OwnQuestionRow>> FindUnchanged(
+        TeamContext work, string id, string basis, string source)
+    {
+        await work.Lock();
+        var key = OwnQuestions.ParseKey(id);
+        var stored = await TeamItems.QueryRows(work).AsNoTracking().SingleOrDefaultAsync(row => row.Id == key);
+        if (stored is null || stored.State == ItemState.Retired)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        var latest = stored.IncompleteSource ?? stored.Source;
+        return latest == basis || latest == source ? stored : TeamOutcome.EditConflict;
+    }
+
+    private static Task<int> SetIncompleteSource(TeamContext work, OwnQuestionRow stored, string? source) =>
+        TeamItems.QueryRows(work).Where(row => row.Id == stored.Id)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IncompleteSource, source));
+
+    /// <summary>Extends the member's latest edit, if it's recent and nothing has happened to it since.</summary>
+    private static async Task<bool> TryContinueEdit(TeamContext work, OwnQuestionRow stored, Question question)
+    {
+        var events = work.Db.ItemEvents.Where(row => row.ItemId == stored.Id);
+        var last = await events.OrderByDescending(row => row.Id).FirstOrDefaultAsync();
+        if (last is not { Step: ItemStep.Written, Comment: "" } || last.By != work.User)
+        {
+            return false;
+        }
+
+        var stateAfterEdit = await TeamItems.RequiresApproval(work) ? ItemState.Draft : ItemState.Published;
+        if (stored.State != stateAfterEdit || work.Now - last.At > HistoryInterval)
+        {
+            return false;
+        }
+
+        await events.Where(row => row.Id == last.Id)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ContentHash, question.ContentHash));
+        await TeamItems.QueryRows(work).Where(row => row.Id == stored.Id).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.Source, question.Source)
+            .SetProperty(row => row.ContentHash, question.ContentHash)
+            .SetProperty(row => row.ChangedAt, work.Now));
+        return true;
+    }
+}

@@ -1,0 +1,47 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Updates;
+
+/// <summary>An update that was computed outside a transaction.</summary>
+/// <param name="DecisionId">The ID shared by the decisions that it reopens.</param>
+internal sealed record SetUpdatePlan(
+    PendingEdits Pending, SetUpdateRequest Request, List<TestUpdatePlan> Tests, Guid DecisionId);
+
+/// <summary>What an update does to one test.</summary>
+internal sealed record TestUpdatePlan(StoredAttempts Before, TestActivity Activity, EditEffect Effect)
+{
+    public AssessmentRow Test => Before.Assessment;
+
+    /// <summary>The scoring afterward, if earlier attempts stay in one ranking with later ones.</summary>
+    public StoredAttempts? After { get; init; }
+
+    public CorrectionPreview? Scores { get; init; }
+
+    /// <summary>The state that <see cref="Scores"/> was computed from.</summary>
+    public ScoreVersion? ScoreVersion { get; init; }
+}
+
+/// <summary>Counts that grow whenever a candidate starts a test, or a member changes it.</summary>
+/// <param name="Attempts">Includes those of colleagues and of deleted candidates.</param>
+internal sealed record TestActivity(int Attempts, int AuditEntries)
+{
+    public static async Task<TestActivity> Load(InterviewDb db, Guid test, CancellationToken cancel)
+    {
+        var quiz = GradedAttempts.GetQuizSlug(test);
+        return new TestActivity(
+            await db.Sessions.CountAsync(row => row.Quiz == quiz, cancel),
+            await db.AuditEntries.CountAsync(row => row.AssessmentId == test, cancel));
+    }
+
+    /// <summary>Blocks sign-ups and starts until the transaction ends, and then counts.</summary>
+    public static async Task<TestActivity> LockAndLoad(InterviewDb db, Guid test)
+    {
+        await db.Assessments.Where(row => row.Id == test)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Version, row => row.Version));
+        await InvitationStore.LockUnstarted(db, test);
+        return await Load(db, test, CancellationToken.None);
+    }
+}

@@ -1,0 +1,128 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
+using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Updates;
+
+/// <summary>Re-scores outside a transaction, and commits the result only if it still holds.</summary>
+internal sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts attempts)
+{
+    /// <summary>Plans the update of a set's open tests, or returns null if it has none.</summary>
+    public async Task<SetUpdatePlan?> Plan(TeamContext work, Guid set, bool changesMeaning, CancellationToken cancel)
+    {
+        if (await loader.Load(work, set, cancel) is not { } pending)
+        {
+            return null;
+        }
+
+        var plan = new SetUpdatePlan(pending, new(pending.Basis, changesMeaning), [], Guid.CreateVersion7(work.Now));
+        foreach (var test in pending.Tests)
+        {
+            plan.Tests.Add(await PlanTest(work, plan, test, cancel));
+        }
+
+        return plan;
+    }
+
+    /// <summary>Plans the update that's waiting for approval, or returns null.</summary>
+    public async Task<SetUpdatePlan?> PlanRequested(TeamContext work, Guid set, CancellationToken cancel)
+    {
+        var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
+        var request = row is null ? null : SetUpdateRequest.Find(row);
+        return request is null ? null : await Plan(work, set, request.ChangesMeaning, cancel);
+    }
+
+    /// <summary>Applies a plan in a transaction that has locked the team. A refusal changes nothing.</summary>
+    public async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)
+    {
+        foreach (var test in plan.Tests)
+        {
+            if (!await LockAndVerify(work, test))
+            {
+                return TeamOutcome.EditConflict;
+            }
+        }
+
+        var pending = await loader.Load(work, plan.Pending.Set.Id, CancellationToken.None);
+        if (pending?.Basis != plan.Request.Basis || !pending.Tests.SequenceEqual(plan.Pending.Tests))
+        {
+            return TeamOutcome.EditConflict;
+        }
+
+        if (!pending.Draft.Faults.IsEmpty)
+        {
+            return TeamOutcome.SetHasErrors;
+        }
+
+        if (pending.Tests.Exists(test => test.Terms.AreValid && !pending.GetTerms(test).AreValid))
+        {
+            return TeamOutcome.InvalidTerms;
+        }
+
+        return await SetUpdateWriter.Write(work, plan with { Pending = pending });
+    }
+
+    private static async Task<bool> LockAndVerify(TeamContext work, TestUpdatePlan plan)
+    {
+        var activity = await TestActivity.LockAndLoad(work.Db, plan.Test.Id);
+        var hasFirstAttempt = plan.Activity.Attempts == 0 && activity.Attempts > 0;
+        if (hasFirstAttempt || activity.AuditEntries != plan.Activity.AuditEntries)
+        {
+            return false;
+        }
+
+        return plan.ScoreVersion is null
+            || plan.ScoreVersion == await ScoreVersion.Load(work, plan.Test.Id, CancellationToken.None);
+    }
+
+    private async Task<TestUpdatePlan> PlanTest(
+        TeamContext work, SetUpdatePlan update, AssessmentRow test, CancellationToken cancel)
+    {
+        var activity = await TestActivity.Load(work.Db, test.Id, cancel);
+        var effect = update.Pending.GetEffect(update.Request.ChangesMeaning);
+        var rescores = effect == EditEffect.Rescored;
+        var version = rescores ? await ScoreVersion.Load(work, test.Id, cancel) : null;
+        var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Id, work.Now);
+        var before = await attempts.LoadStored(work.Db, test, finished, only: _ => rescores, cancel);
+        if (activity.Attempts == 0)
+        {
+            return new TestUpdatePlan(before, activity, EditEffect.Comparable);
+        }
+
+        var plan = new TestUpdatePlan(before, activity, effect);
+        if (effect == EditEffect.Separate)
+        {
+            return plan;
+        }
+
+        var removed = await LoadRemoved(work, before, update.Pending.Rows, cancel);
+        var after = ComparableUpdate.Apply(before, update.Pending, removed, update.DecisionId);
+        if (after.Slots.IsEmpty)
+        {
+            // Only excluded questions are left, so there's nothing to compare by.
+            return plan with { Effect = EditEffect.Separate };
+        }
+
+        var estimates = await StoredEstimates.Load(work.Db, test.Id, cancel);
+        var scores = rescores ? ComparableUpdate.Compare(before, after, estimates) : null;
+        return plan with { After = after, Scores = scores, ScoreVersion = version };
+    }
+
+    private async Task<List<Question>> LoadRemoved(
+        TeamContext work, StoredAttempts stored, RowComparison rows, CancellationToken cancel)
+    {
+        var originals = stored.Set.ListRows();
+        var questions = new List<Question>();
+        foreach (var part in rows.Removed.Select(row => originals[stored.Map.GetOriginalRow(row.Index)].Part))
+        {
+            var original = stored.Set.Items.First(item => part.IsQuestion(item.Question));
+            questions.Add(await attempts.LoadQuestion(work.Db, original, cancel));
+        }
+
+        return questions;
+    }
+}

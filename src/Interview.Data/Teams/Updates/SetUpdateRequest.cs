@@ -1,0 +1,18 @@
+using System.Text.Json;
+using Interview.Data.Model;
+
+namespace Interview.Data.Teams.Updates;
+
+/// <summary>A curator's decision to update a set's open tests.</summary>
+/// <param name="Basis">The <see cref="PendingUpdate.Basis"/> that they saw.</param>
+/// <param name="ChangesMeaning">Whether the new wording changes a question's meaning or difficulty.</param>
+public sealed record SetUpdateRequest(string Basis, bool ChangesMeaning)
+{
+    /// <summary>Returns the request that's waiting for approval, or null.</summary>
+    internal static SetUpdateRequest? Find(QuestionSetRow set) =>
+        set is { IsInReview: true, RequestedUpdate: { } json }
+            ? JsonSerializer.Deserialize<SetUpdateRequest>(json)
+            : null;
+
+    internal string Serialize() => JsonSerializer.Serialize(this);
+}

@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using Interview.Data.Teams.Reports;
+using Interview.Questions;
+using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Open;
+
+namespace Interview.Data.Teams.Updates;
+
+/// <summary>A question's text after a comparable update.</summary>
+/// <param name="OriginalHash">The hash of the question's text in the test's original version.</param>
+/// <param name="GradingHash">The hash of the original or corrected text that this one only rewords.</param>
+/// <param name="Places">For each option or other part of the original, its index in this text.</param>
+internal sealed record UpdatedText(
+    string Question, string Hash, string OriginalHash, string GradingHash, ImmutableArray<int> Places)
+{
+    /// <summary>Restates an answer as one to the original text, so that the same corrections apply to it.</summary>
+    public ScoredAnswer MapToOriginal(ScoredAnswer answer, Question original)
+    {
+        if (original is OpenQuestion or CodeQuestion || original.DrawLike(answer.Question) is not { } variant)
+        {
+            return answer;
+        }
+
+        if (answer.Response is null)
+        {
+            return answer with { Question = variant };
+        }
+
+        var originalPlaces = Places.Index().ToDictionary(place => place.Item, place => place.Index);
+        if (new ResponseMapper(answer.Question, variant, originalPlaces).Map(answer.Response) is not { } response)
+        {
+            return answer;
+        }
+
+        var hasOriginalKey = GradingHash == OriginalHash;
+        return new ScoredAnswer(variant, response, hasOriginalKey ? answer.Score : variant.Mark(response).Score);
+    }
+}

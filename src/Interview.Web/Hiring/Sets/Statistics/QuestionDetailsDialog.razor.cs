@@ -1,0 +1,154 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
+using Interview.Questions;
+using Interview.Web.Hiring.Reports;
+using Microsoft.AspNetCore.Components;
+using MudBlazor;
+
+namespace Interview.Web.Hiring.Sets.Statistics;
+
+/// <summary>A question's full statistics, and its corrections with a preview of who is affected.</summary>
+public sealed partial class QuestionDetailsDialog
+{
+    private readonly Dictionary<int, string> _pairs = [];
+    private CorrectionPreview? _preview;
+
+    /// <summary>The previewed correction, or null for an undo.</summary>
+    private CorrectionRequest? _request;
+    private string _reason = "";
+    private string? _error;
+    private bool _isSaving;
+
+    [Parameter, EditorRequired] public required SetContext Context { get; set; }
+    [Parameter, EditorRequired] public required SetResults Results { get; set; }
+    [Parameter, EditorRequired] public required ItemReport Report { get; set; }
+
+    /// <summary>A correction to preview right away, if any.</summary>
+    [Parameter] public CorrectionRequest? Linked { get; set; }
+
+    [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
+
+    [Inject] private Corrections Corrections { get; set; } = null!;
+    [Inject] private QuestionSets Sets { get; set; } = null!;
+
+    private Guid TeamId => Context.Team.Id;
+
+    private Guid TestId => Results.Test!.Id;
+
+    private bool IsMapped =>
+        _preview!.Reworded.All(reworded => !string.IsNullOrEmpty(_pairs.GetValueOrDefault(reworded.Part.Place)));
+
+    private string ActionLabel => _request switch
+    {
+        null => "Undo",
+        { LeavesOut: true } => "Exclude",
+        _ => "Re-score",
+    };
+
+    private string Heading => (_preview, _request) switch
+    {
+        (null, _) => Report.Question.Title,
+        (_, null) => $"Undo the last correction of “{Report.Question.Title}”?",
+        _ => $"{ActionLabel} “{Report.Question.Title}”?",
+    };
+
+    internal static Task Show(
+        IDialogService dialogs,
+        SetContext context,
+        SetResults results,
+        ItemReport report,
+        CorrectionRequest? linked = null)
+    {
+        var parameters = new DialogParameters
+        {
+            [nameof(Context)] = context,
+            [nameof(Results)] = results,
+            [nameof(Report)] = report,
+            [nameof(Linked)] = linked,
+        };
+        var options = new DialogOptions { MaxWidth = MaxWidth.Medium, FullWidth = true };
+        return dialogs.ShowAsync<QuestionDetailsDialog>(report.Question.Title, parameters, options);
+    }
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        if (Linked is null)
+        {
+            return;
+        }
+
+        foreach (var (before, after) in Linked.Same)
+        {
+            _pairs[before] = $"{before}-{after}";
+        }
+
+        await Preview(Linked);
+    }
+
+    private static string DescribeRefusal(CorrectionRequest request) => request switch
+    {
+        { LeavesOut: true } => "This question can't be excluded: it already is, or it's the only one that counts.",
+        { Key: not null } => "Nothing would change. Choose at least one answer, different from the current key.",
+        _ => "There's nothing to re-score with. The new text may be waiting for approval, or have changed again.",
+    };
+
+    private async Task Preview(CorrectionRequest request)
+    {
+        _preview = await Corrections.Preview(Context.User, TeamId, TestId, request);
+        _request = request;
+        _error = _preview is null ? DescribeRefusal(request) : null;
+    }
+
+    private async Task PreviewUndo()
+    {
+        var number = Report.Correction!.Number;
+        _preview = await Corrections.PreviewUndo(Context.User, TeamId, TestId, Report.ContentHash, number);
+        _request = null;
+        _error = _preview is null ? TeamRefusals.DescribeForTeam(TeamOutcome.NotLatestCorrection) : null;
+    }
+
+    private Task Map(QuestionPart part, string pair)
+    {
+        _pairs[part.Place] = pair;
+        return Preview(_request! with { Same = PartMapping.Parse(_pairs.Values) });
+    }
+
+    private void GoBack()
+    {
+        _preview = null;
+        _error = null;
+        _pairs.Clear();
+    }
+
+    private async Task Confirm()
+    {
+        _isSaving = true;
+        var outcome = _request is null
+            ? await Corrections.Undo(Context.User, TeamId, TestId, Report.ContentHash, Report.Correction!.Number)
+            : await Corrections.Apply(Context.User, TeamId, TestId, _request, _reason);
+        await Finish(outcome);
+        _isSaving = false;
+    }
+
+    private async Task Replace(Question successor)
+    {
+        var basis = new SetDraft(Context.Set.Title, Context.Set.Draft);
+        var changed = basis with { Definition = basis.Definition.ReplaceQuestion(Report.Question.Id, successor.Id) };
+        var saved = await Sets.Merge(Context.User, TeamId, Context.Set.Id, basis, changed);
+        await Finish(saved.Value?.Refused is null ? saved.Outcome : TeamOutcome.EditConflict);
+    }
+
+    private async Task Finish(TeamOutcome outcome)
+    {
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            _error = TeamRefusals.DescribeForTeam(outcome);
+            return;
+        }
+
+        await Context.Reload();
+        Dialog.Close();
+    }
+}

@@ -1,0 +1,12 @@
+using Interview.Data.Teams.Assessing;
+using Interview.Web.Shared.Controls;
+
+namespace Interview.Web.Hiring.Sets;
+
+/// <summary>Tells a set's tests apart.</summary>
+internal static class TestLabels
+{
+    public static string Describe(Assessment test) =>
+        $"{test.Terms.Title}, from {TimeText.FormatDateTime(test.Terms.OpensAt)} "
+        + $"({PluralText.Format(test.Candidates, "candidate")})";
+}

@@ -1,0 +1,63 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
+using Interview.Web.Shared;
+using Microsoft.AspNetCore.Components;
+using MudBlazor;
+
+namespace Interview.Web.Hiring.Sets.Updating;
+
+/// <summary>A set's changes, reviews, and comments.</summary>
+public sealed partial class HistoryDialog
+{
+    private SetReview? _review;
+    private string _comment = "";
+    private string? _error;
+
+    [Parameter, EditorRequired] public required SetContext Context { get; set; }
+
+    /// <summary>The version whose later changes are shown first, if any.</summary>
+    [Parameter] public int? From { get; set; }
+
+    /// <summary>The version to compare it with, or null for the draft.</summary>
+    [Parameter] public int? To { get; set; }
+
+    [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
+
+    [Inject] private SetReviews Reviews { get; set; } = null!;
+
+    private bool CanComment => _review is not null && Context.Team.Role.Allows(TeamRight.Review);
+
+    internal static Task Show(IDialogService dialogs, SetContext context, int? from = null, int? to = null)
+    {
+        var parameters = new DialogParameters { [nameof(Context)] = context, [nameof(From)] = from, [nameof(To)] = to };
+        var options = new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true };
+        return dialogs.ShowAsync<HistoryDialog>("History and comments", parameters, options);
+    }
+
+    /// <inheritdoc/>
+    protected override Task OnInitializedAsync() => Load();
+
+    private async Task Load() => _review = await Reviews.Find(Context.User, Context.Team.Id, Context.Set.Id);
+
+    private async Task Apply(ItemStep step)
+    {
+        var comment = FormText.NormalizeLines(_comment);
+        var outcome = await Reviews.ApplyStep(
+            Context.User, Context.Team.Id, Context.Set.Id, _review!.ContentHash, step, comment);
+        await Load();
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            _error = TeamRefusals.DescribeForTeam(outcome);
+            return;
+        }
+
+        _error = null;
+        _comment = "";
+        if (step == ItemStep.SentBack)
+        {
+            await Context.Reload();
+            Dialog.Close();
+        }
+    }
+}

@@ -1,0 +1,159 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.Updates;
+using Microsoft.AspNetCore.Components;
+using MudBlazor;
+
+namespace Interview.Web.Hiring.Sets.Updating;
+
+/// <summary>Shows a set's pending edits and whom they affect, and applies, submits, or approves them.</summary>
+public sealed partial class UpdateDialog
+{
+    private SetUpdatePreview? _preview;
+    private SetReview? _review;
+    private bool _changesMeaning;
+    private bool _isSaving;
+    private string? _error;
+
+    [Parameter, EditorRequired] public required SetContext Context { get; set; }
+
+    /// <summary>The invitation page that the member is on their way to, if any.</summary>
+    [Parameter] public string? NextUrl { get; set; }
+
+    [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
+
+    [Inject] private SetUpdates Updates { get; set; } = null!;
+    [Inject] private SetDiscards Discards { get; set; } = null!;
+    [Inject] private SetReviews Reviews { get; set; } = null!;
+    [Inject] private ISnackbar Snackbar { get; set; } = null!;
+    [Inject] private NavigationManager Navigation { get; set; } = null!;
+
+    private Guid TeamId => Context.Team.Id;
+
+    private Guid SetId => Context.Set.Id;
+
+    private PendingUpdate Pending => _preview!.Pending;
+
+    private SetUpdateRequest Request => new(Pending.Basis, _changesMeaning);
+
+    private bool IsApproving => _review is { CanApprove: true } && Pending.Requested is not null;
+
+    private bool AsksAboutMeaning =>
+        Pending.Edits.Any(edit => edit.IsReworded) && Pending.Edits.All(edit => edit.Effect != EditEffect.Separate);
+
+    /// <summary>Sets share the pools of their draws, so an edit to a drawn question can't move to another.</summary>
+    private bool CanSaveAsNewSet => _preview!.Effect == EditEffect.Separate
+        && !IsApproving
+        && !Pending.Edits.Any(edit => edit is { Part: DrawnPart, QuestionId: not null });
+
+    private (string Label, Func<Task<TeamOutcome>> Command) MainAction => (IsApproving, Context.Team.ReviewsSets) switch
+    {
+        (true, _) => ("Approve and update", Approve),
+        (_, true) => ("Ask for approval", AskForApproval),
+        _ => (UpdateText.GetAction(_preview!), Apply),
+    };
+
+    internal static Task Show(IDialogService dialogs, SetContext context, string? nextUrl = null)
+    {
+        var parameters = new DialogParameters { [nameof(Context)] = context, [nameof(NextUrl)] = nextUrl };
+        var options = new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true, CloseButton = true };
+        return dialogs.ShowAsync<UpdateDialog>("Update the test", parameters, options);
+    }
+
+    /// <inheritdoc/>
+    protected override Task OnInitializedAsync()
+    {
+        // An earlier message would cover the buttons.
+        Snackbar.Clear();
+        return Load();
+    }
+
+    private async Task Load()
+    {
+        _review = Context.Team.ReviewsSets ? await Reviews.Find(Context.User, TeamId, SetId) : null;
+        var pending = await Updates.FindPending(Context.User, TeamId, SetId);
+        var changesNumber = pending is not null && pending.Edits.Any(edit => edit.ChangesNumber);
+        _changesMeaning = pending?.Requested?.ChangesMeaning ?? (_changesMeaning || changesNumber);
+        await LoadPreview();
+    }
+
+    private async Task LoadPreview()
+    {
+        var changesMeaning = _changesMeaning;
+        var preview = await Updates.Preview(Context.User, TeamId, SetId, changesMeaning);
+        if (changesMeaning == _changesMeaning)
+        {
+            _preview = preview;
+        }
+    }
+
+    private async Task Run(Func<Task<TeamOutcome>> command)
+    {
+        if (_isSaving)
+        {
+            return;
+        }
+
+        _isSaving = true;
+        var outcome = await command();
+        if (outcome == TeamOutcome.Succeeded)
+        {
+            return;
+        }
+
+        _error = outcome == TeamOutcome.EditConflict
+            ? "The set or its test has just changed, so nothing was updated. Check this again."
+            : TeamRefusals.DescribeForTeam(outcome);
+        await Load();
+        _isSaving = false;
+    }
+
+    private async Task<TeamOutcome> Apply()
+    {
+        var result = await Updates.Apply(Context.User, TeamId, SetId, Request);
+        var message = result.Value is { IsSeparate: true }
+            ? "Updated, with a separate ranking. Their links still work."
+            : "Updated. Their links still work.";
+        return await Report(result.Outcome, message, () => Updates.Undo(Context.User, TeamId, result.Value!));
+    }
+
+    private async Task<TeamOutcome> AskForApproval() => await Report(
+        await Updates.RequestApproval(Context.User, TeamId, SetId, Request),
+        "The test will be updated once a second person approves.");
+
+    private async Task<TeamOutcome> Approve() => await Report(
+        await Reviews.ApplyStep(Context.User, TeamId, SetId, _review!.ContentHash, ItemStep.Published, comment: ""),
+        "Approved and updated.");
+
+    private async Task<TeamOutcome> SaveAsNewSet()
+    {
+        var created = await Discards.SaveAsNewSet(Context.User, TeamId, SetId, Pending.Basis);
+        if (created.Succeeded)
+        {
+            Navigation.NavigateTo($"{Context.TeamUrl}/sets/{created.Value}", forceLoad: true);
+        }
+
+        return created.Outcome;
+    }
+
+    private async Task<TeamOutcome> Report(TeamOutcome outcome, string message, Func<Task<TeamOutcome>>? undo = null)
+    {
+        if (outcome == TeamOutcome.Succeeded)
+        {
+            await Snackbar.Report(Context, outcome, message, undo);
+            Finish();
+        }
+
+        return outcome;
+    }
+
+    private void Finish()
+    {
+        Dialog.Close();
+        if (NextUrl is not null)
+        {
+            Navigation.NavigateTo(NextUrl, forceLoad: true);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using Interview.Data.Teams.Updates;
+
+namespace Interview.Web.Hiring.Sets.Updating;
+
+/// <summary>Describes what an update does to each group of candidates.</summary>
+internal static class UpdateText
+{
+    public static string GetHeading(SetUpdatePreview? preview) => preview?.Effect == EditEffect.Rescored
+        ? "Update the test, and re-score its candidates?"
+        : "Update the test for those who haven't started?";
+
+    public static string GetAction(SetUpdatePreview preview) => preview switch
+    {
+        { Effect: EditEffect.Rescored } => "Update and re-score",
+        { Pending.NotStarted: 0 } => "Update",
+        _ => $"Update for {PluralText.Format(preview.Pending.NotStarted, "person", "people")}",
+    };
+
+    public static IEnumerable<(string Who, string What)> ListGroups(SetUpdatePreview preview)
+    {
+        var rescores = preview.Effect == EditEffect.Rescored;
+        var waiting = preview.Pending.NotStarted;
+        yield return waiting == 0
+            ? ("Anyone you invite later", "Will get the update")
+            : (PluralText.Format(waiting, "hasn't started", "haven't started"), "Will get the update (same link)");
+        if (preview.Taking > 0)
+        {
+            var effect = rescores ? "Will be scored the new way" : "Won't be interrupted";
+            yield return (PluralText.Format(preview.Taking, "is taking it", "are taking it"), effect);
+        }
+
+        if (preview.Finished > 0)
+        {
+            var effect = rescores ? DescribeScores(preview) : "Scores and decisions stay";
+            yield return (PluralText.Format(preview.Finished, "has finished", "have finished"), effect);
+        }
+
+        if (preview.EarlierCandidates > 0)
+        {
+            yield return (
+                $"{preview.EarlierCandidates} had an earlier test",
+                "Their scores and ranking stay. A question's Details can re-score them.");
+        }
+    }
+
+    private static string DescribeScores(SetUpdatePreview preview)
+    {
+        if (preview.Scores.IsEmpty)
+        {
+            return "Will be re-scored";
+        }
+
+        var changes = preview.Scores.SelectMany(test => test.Changes.Changes).ToList();
+        var changed = changes.Count(change => change.ChangesScore);
+        var reopened = changes.Count(change => change.ReopensDecision);
+        var scores = changed == 0 ? "No score changes" : PluralText.Format(changed, "score changes", "scores change");
+        return reopened == 0
+            ? $"{scores}, and no decision reopens"
+            : $"{scores}, and {PluralText.Format(reopened, "decision reopens", "decisions reopen")}";
+    }
+}

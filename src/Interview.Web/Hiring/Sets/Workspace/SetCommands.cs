@@ -1,0 +1,172 @@
+using Interview.Data.Teams.Sets;
+using Interview.Questions;
+using Interview.Web.Hiring.Sets.Adding;
+using Interview.Web.Hiring.TeamQuestions.Editing;
+using MudBlazor;
+
+namespace Interview.Web.Hiring.Sets.Workspace;
+
+/// <summary>The edits of a set that open a dialog, move the selection, or offer Undo.</summary>
+internal sealed class SetCommands(
+    SetWorkspaceState state, QuestionWriter writer, IDialogService dialogs, ISnackbar snackbar)
+{
+    private readonly AddDraft _adding = new();
+    private bool _isCopying;
+
+    public Task Add(AddDialogTab tab)
+    {
+        var request = CreateRequest($"Add to {state.Editing.Draft.Title}", Append) with
+        {
+            GetTime = () => (state.EstimatedMinutes, state.Set.Minutes),
+            AddDraw = AddDraw,
+        };
+        return AddDialog.Show(dialogs, request, _adding, tab);
+    }
+
+    public Task Replace(SetRow row)
+    {
+        var request = CreateRequest($"Replace “{row.Title}”", Apply) with
+        {
+            Button = "Replace",
+            Topic = row.Question?.GetTopicForTeam() ?? "",
+        };
+        return AddDialog.Show(dialogs, request, new AddDraft(), AddDialogTab.Bank);
+
+        async Task Apply(AddedQuestions added)
+        {
+            await state.ReloadQuestions();
+            var parts = ListNewParts(added).Select(part => part with { Points = row.Points });
+            var set = FindAgain(row) is { } current ? state.Set.Replace(current, parts) : state.Set.Append(parts);
+            await ChangeWithUndo(set, $"Replaced. {added.Import?.Note}");
+        }
+    }
+
+    public Task KeepApart(Question question)
+    {
+        var request = CreateRequest($"Never ask with “{question.Title}”", Apply) with
+        {
+            Button = "Keep apart",
+            IsBankOnly = true,
+            CanPick = other => other.Id != question.Id && state.Set.MayAsk(other),
+        };
+        return AddDialog.Show(dialogs, request, new AddDraft(), AddDialogTab.Bank);
+
+        Task Apply(AddedQuestions picked) =>
+            state.Change(state.Set.KeepApart([question.Id, .. picked.Questions.Select(other => other.Id)]));
+    }
+
+    public async Task MakeOurs(SetRow row)
+    {
+        // Ignore the second half of a double click.
+        if (_isCopying || FindAgain(row) is null)
+        {
+            return;
+        }
+
+        _isCopying = true;
+        var draft = new QuestionDraft(CopiedRuns.Copy(row.Question!));
+        var (copy, problem) = await writer.Add(state.User, state.Team.Id, draft);
+        await state.ReloadQuestions();
+        _isCopying = false;
+        if (copy is null)
+        {
+            snackbar.Add($"This question can't be copied. {problem}", Severity.Error);
+        }
+        else if (FindAgain(row) is { } current)
+        {
+            state.Selection.NeedsFocus = true;
+            await state.Change(state.Set.ReplaceWithCopy(current, copy.Id));
+        }
+    }
+
+    public Task Move(SetRow row, int step)
+    {
+        var (section, index) = state.Set.FindNeighbor(row, step);
+        return Move(row, section, index);
+    }
+
+    public async Task Move(SetRow row, int section, int index)
+    {
+        var saving = state.Change(state.Set.Move(row, section, index));
+        await Focus(state.Rows.FindLast(moved => moved.Section == section && moved.Index <= index));
+        await saving;
+    }
+
+    public Task Remove(SetRow row)
+    {
+        state.Pane = null;
+        state.Selection.IsOpen = false;
+        state.Selection.NeedsFocus = true;
+        return ChangeWithUndo(state.Set.Replace(row), "Removed.");
+    }
+
+    /// <summary>Applies an edit. Undoing it keeps what anyone has changed since.</summary>
+    /// <param name="undoMore">Undoes what came with the edit, and returns a message.</param>
+    public async Task ChangeWithUndo(SetDefinition set, string message, Func<Task<string>>? undoMore = null)
+    {
+        var before = state.Editing.Draft;
+        var after = before with { Definition = set };
+        await state.Change(after);
+        if (state.Editing is { Problem: null, Refused: null })
+        {
+            snackbar.OfferUndo(message, Undo);
+        }
+
+        async Task Undo()
+        {
+            var merge = SetMerge.Compute(after, before, state.Editing.Draft);
+            if (merge.HasConflict)
+            {
+                snackbar.Add("That can't be undone, because the same rows have changed since.", Severity.Error);
+                return;
+            }
+
+            await state.Change(merge.Draft);
+            if (undoMore is not null)
+            {
+                snackbar.Add(await undoMore());
+                await state.Reload();
+            }
+        }
+    }
+
+    private AddRequest CreateRequest(string title, Func<AddedQuestions, Task> apply) =>
+        new(title, state.Team, state.User, state.Questions.Own, apply)
+        {
+            CanPick = question => !state.Set.HasFixedQuestion(question),
+        };
+
+    /// <summary>A colleague's edit may have moved or removed the row in the meantime.</summary>
+    private SetRow? FindAgain(SetRow row) => state.Rows.Find(other => other.Key == row.Key);
+
+    private List<SetPart> ListNewParts(AddedQuestions added) =>
+        [.. added.Questions.Where(question => !state.Set.HasFixedQuestion(question)).Select(RowDefaults.CreatePart)];
+
+    private async Task Append(AddedQuestions added)
+    {
+        // An import can update the question that's open.
+        await (added.Import is null ? state.ReloadQuestions() : state.Reload());
+        var parts = ListNewParts(added);
+        var fitting = parts.Take(SelectionSets.MaxQuestions - state.Set.Questions).ToList();
+        var message = $"Added {PluralText.Format(fitting.Count, "question")}. {added.Import?.Note}";
+        if (fitting.Count < parts.Count)
+        {
+            message += $" A set can ask up to {SelectionSets.MaxQuestions}. You can find the rest under Bank.";
+        }
+
+        await ChangeWithUndo(state.Set.Append(fitting), message, added.Import?.Undo);
+        await state.Select(selection => selection.Select(state.Rows.LastOrDefault()));
+    }
+
+    private async Task AddDraw(DrawnPart draw)
+    {
+        await state.Change(state.Set.Append([draw]));
+        await state.Select(selection => selection.Open(state.Rows[^1]));
+    }
+
+    private Task Focus(SetRow? row) => state.Select(selection =>
+    {
+        selection.Select(row);
+        selection.NeedsFocus = true;
+    });
+}

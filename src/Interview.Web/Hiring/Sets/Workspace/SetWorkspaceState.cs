@@ -1,0 +1,160 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
+using Interview.Questions;
+using Interview.Web.Hiring.Sets.Statistics;
+using Interview.Web.Hiring.TeamQuestions.Editing;
+using Interview.Web.Study.Quizzes;
+
+namespace Interview.Web.Hiring.Sets.Workspace;
+
+/// <summary>The set that a member has open. An edit shows at once, and is then saved.</summary>
+internal sealed class SetWorkspaceState(
+    QuestionSets sets,
+    SetOverviews overviews,
+    TeamItems items,
+    Organizations teams,
+    SetResultsLoader results,
+    QuestionBank bank,
+    TimeProvider time)
+{
+    private QuestionSet _stored = null!;
+    private Guid? _test;
+
+    /// <summary>Renders the page.</summary>
+    public Action Changed { get; set; } = () => { };
+
+    public DatabaseRetryPolicy Retries { get; } = new(time);
+
+    public Guid User { get; private set; }
+
+    public Organization Team { get; private set; } = null!;
+
+    public SetContext Context { get; private set; } = null!;
+
+    public SetEditSession Editing { get; private set; } = null!;
+
+    public SetRowBuilder Questions { get; private set; } = null!;
+
+    public SetCheck Check { get; private set; } = null!;
+
+    public List<SetRow> Rows { get; private set; } = [];
+
+    public SetResults Results { get; private set; } = null!;
+
+    public IReadOnlyList<SetOverview> TeamSets { get; private set; } = [];
+
+    public RowSelection Selection { get; } = new();
+
+    /// <summary>The open question's pane, which saves its own edits.</summary>
+    public QuestionPane? Pane { get; set; }
+
+    /// <summary>How often everything was loaded. An open question is read again when this changes.</summary>
+    public int LoadCount { get; private set; }
+
+    public SetDefinition Set => Editing.Draft.Definition;
+
+    public bool CanEdit => Team.Role.Allows(TeamRight.Curate);
+
+    public double EstimatedMinutes => Rows.Sum(row => row.Count * row.Minutes);
+
+    /// <summary>Loads everything. Returns false if the member can't see the set.</summary>
+    public async Task<bool> Load(Guid user, Guid teamId, Guid setId, Guid? test)
+    {
+        if (await teams.Find(user, teamId) is not { } team || await sets.Find(user, teamId, setId) is not { } set)
+        {
+            return false;
+        }
+
+        TeamSets = await overviews.ListForTeam(user, teamId) ?? [];
+        Results = await results.Load(user, team, setId, test);
+        Questions = new SetRowBuilder(bank, team, await items.ListForTeam(user, teamId) ?? []);
+        User = user;
+        Team = team;
+        _test = test;
+        _stored = set;
+        Editing = new SetEditSession(
+            new SetDraft(set.Title, set.Draft.Sections.IsEmpty ? set.Draft.AddSection() : set.Draft),
+            (basis, changed) => Retries.Run(() => sets.Merge(user, teamId, setId, basis, changed)));
+        LoadCount++;
+        BuildRows();
+        UpdateContext();
+        return true;
+    }
+
+    public async Task Reload()
+    {
+        await Flush();
+        await Retries.Run(() => Load(User, Team.Id, _stored.Id, _test));
+        Changed();
+    }
+
+    public async Task ReloadQuestions()
+    {
+        Questions = new SetRowBuilder(bank, Team, await Retries.Run(() => items.ListForTeam(User, Team.Id)) ?? []);
+        await ShowSaved();
+    }
+
+    /// <summary>Waits for pending saves, and returns whether all of them succeeded.</summary>
+    public async Task<bool> Flush()
+    {
+        await Editing.Saving;
+        var isQuestionSaved = Pane is null || await Pane.Flush();
+        return isQuestionSaved && Editing.Problem is null;
+    }
+
+    /// <summary>Waits for the set's own saves. A refusal has its own notice, so the browser needn't retry.</summary>
+    public async Task<bool> ConfirmSave()
+    {
+        await Editing.Saving;
+        return true;
+    }
+
+    public Task Change(SetDefinition set) => Change(Editing.Draft with { Definition = set });
+
+    public async Task Change(SetDraft draft)
+    {
+        var saving = Editing.Change(draft);
+        BuildRows();
+        Changed();
+        await saving;
+
+        // A colleague may have added a question that they've just written.
+        await (Editing.IsMerged ? ReloadQuestions() : ShowSaved());
+    }
+
+    /// <summary>Changes the selection, unless that would drop an edit that couldn't be saved.</summary>
+    public async Task Select(Action<RowSelection> select)
+    {
+        if (Pane is null || await Pane.Flush())
+        {
+            select(Selection);
+        }
+
+        Changed();
+    }
+
+    public ItemReport? FindReport(string? id) => Results.Reports.FirstOrDefault(report => report.Question.Id == id);
+
+    public ItemReport? FindReport(SetRow row) => FindReport(row.Key) ?? FindReport((row.Part as FixedPart)?.CopyOf);
+
+    private async Task ShowSaved()
+    {
+        _stored = await Retries.Run(() => sets.Find(User, Team.Id, _stored.Id)) ?? _stored;
+        BuildRows();
+        UpdateContext();
+        Changed();
+    }
+
+    private void BuildRows()
+    {
+        Check = Questions.Check(Set);
+        Rows = Questions.Build(Set, Check);
+        Selection.Follow(Rows);
+    }
+
+    private void UpdateContext() =>
+        Context = new SetContext(User, Team, _stored, Check, Questions.Labels, Flush, Reload);
+}

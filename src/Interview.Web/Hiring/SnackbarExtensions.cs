@@ -1,0 +1,33 @@
+using Interview.Data.Teams;
+using MudBlazor;
+
+namespace Interview.Web.Hiring;
+
+/// <summary>The notices of a team's interactive pages.</summary>
+internal static class SnackbarExtensions
+{
+    private const int UndoDurationMs = 10_000;
+
+    /// <summary>Says why a command was refused, if it was.</summary>
+    public static void ShowRefusal(this ISnackbar snackbar, TeamOutcome outcome)
+    {
+        if (outcome != TeamOutcome.Succeeded)
+        {
+            snackbar.Add(TeamRefusals.DescribeForTeam(outcome), Severity.Error);
+        }
+    }
+
+    /// <summary>Replaces earlier notices, so that it's clear what Undo takes back.</summary>
+    public static void OfferUndo(this ISnackbar snackbar, string message, Func<Task> undo)
+    {
+        snackbar.Clear();
+        snackbar.Add(message, Severity.Normal, options =>
+        {
+            options.Action = "Undo";
+            options.HideIcon = true;
+            options.RequireInteraction = false;
+            options.OnClick = _ => undo();
+            options.VisibleStateDuration = UndoDurationMs;
+        });
+    }
+}

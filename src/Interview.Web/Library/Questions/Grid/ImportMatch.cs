@@ -1,8 +1,0 @@
-using Interview.Questions;
-
-namespace Interview.Web.Library.Questions.Grid;
-
-/// <summary>A team's question that a row of an import can replace.</summary>
-/// <param name="Existing">The question as it's saved.</param>
-/// <param name="Updated">What it would become.</param>
-internal sealed record ImportMatch(Question Existing, Question Updated);

@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using System.Text.RegularExpressions;
+using Interview.Data.Teams.Items;
+using Interview.Exchange.MarkdownLists;
+using Interview.Questions;
+
+namespace Interview.Web.Library.Questions.Imports;
+
+/// <summary>The questions that a team has before an import, and where each came from.</summary>
+internal sealed partial record ExistingQuestions(
+    IReadOnlyList<TeamItem> Items, IReadOnlyDictionary<string, ItemOrigin> Origins)
+{
+    public static ExistingQuestions None { get; } = new([], ImmutableDictionary<string, ItemOrigin>.Empty);
+
+    /// <summary>Lists the questions that no row has claimed.</summary>
+    public IEnumerable<TeamItem> ListUnmatched(IEnumerable<ImportRow> rows)
+    {
+        var matched = rows.Select(row => row.Match?.Existing.Id).ToHashSet(StringComparer.Ordinal);
+        return Items.Where(item => !matched.Contains(item.Question.Id));
+    }
+
+    /// <summary>Lists the questions that came from an earlier version of the file, and aren't in this one.</summary>
+    /// <remarks>An earlier version has the same name, or its import added a question that this file has.</remarks>
+    public List<Question> ListMissing(ImportPreview preview)
+    {
+        // A row that was skipped or hidden is still in the file.
+        var unusedLines = new Lazy<HashSet<string>>(() => preview.Unused
+            .SelectMany(text => text.Source.Text.Split('\n'))
+            .Select(line => ListMarker.Parse(line)?.Text ?? line)
+            .ToHashSet(StringComparer.Ordinal));
+        var idsInFile = preview.Rows.Select(row => row.Existing?.Id).OfType<string>()
+            .ToHashSet(StringComparer.Ordinal);
+        var importTimes = idsInFile.Select(id => Origins.GetValueOrDefault(id)?.AddedAt).ToHashSet();
+        var name = RemoveCopyNumber(preview.File.Name);
+        var activeQuestions = Items.Where(item => item.State != ItemState.Retired).Select(item => item.Question);
+        return [.. activeQuestions.Where(question => IsFromEarlierVersion(question) && !IsInFile(question))];
+
+        bool IsInFile(Question question) =>
+            idsInFile.Contains(question.Id) || unusedLines.Value.Contains(question.Prompt.Plain.Split('\n')[0]);
+
+        bool IsFromEarlierVersion(Question question) =>
+            Origins.GetValueOrDefault(question.Id) is { } origin && IsSameFile(origin);
+
+        bool IsSameFile(ItemOrigin origin) =>
+            importTimes.Contains(origin.AddedAt) || (origin.FileName is { } other && RemoveCopyNumber(other) == name);
+    }
+
+    // A browser saves the second download of "backend.csv" as "backend (1).csv".
+    private static string RemoveCopyNumber(string fileName) =>
+        CopyNumberRegex().Replace(Path.GetFileNameWithoutExtension(fileName), "");
+
+    [GeneratedRegex(@" ?\([0-9]+\)$", RegexOptions.NonBacktracking)]
+    private static partial Regex CopyNumberRegex();
+}

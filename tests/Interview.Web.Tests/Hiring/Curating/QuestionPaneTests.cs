@@ -1,0 +1,134 @@
+using Bunit;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Sets;
+using Interview.Web.Hiring.TeamQuestions;
+using Interview.Web.Tests.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.Tests.Hiring.Curating;
+
+[Collection(nameof(SharedSmallApps))]
+public sealed class QuestionPaneTests(SmallApp app)
+{
+    private const string Own = "Which lock expires?\n- [ ] A mutex\n- [x] A lease";
+
+    private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_generated_title_follows_the_prompt_and_typing_is_one_entry_in_the_history()
+    {
+        await using var set = await Workspace.Open(app, Own);
+
+        await set.Fill("Question", "Which lock times");
+        await set.Fill("Question", "Which lock times out?");
+
+        await set.Expect(".set-row b", "Which lock times out?");
+        Assert.Single((await set.LoadOnlyItem()).Events);
+    }
+
+    [Fact]
+    public async Task The_fields_and_the_Markdown_follow_each_other_and_keep_what_has_no_field()
+    {
+        await using var set = await Workspace.Open(app, $"{ItemText.Example}\n## Hints\n\n1. Think of retries.\n");
+
+        await set.Fill("Title", "Kafka: lag");
+        await set.Fill("Topic", "Payments");
+        await set.Press("More for this question");
+        await set.Press("Edit as Markdown");
+        var text = set.Page.Find("[name=text]").GetAttribute("value")!;
+        await set.Fill("text", text.Replace("level: 3", "level: 5", StringComparison.Ordinal));
+
+        var saved = (await set.LoadOnlyItem()).Question;
+        Assert.Equal(
+            ("Kafka: lag", "Payments", 5, "Think of retries."),
+            (saved.Title, saved.TeamTopic, saved.Level, saved.Hints[0].Plain));
+    }
+
+    [Fact]
+    public async Task An_incomplete_edit_is_kept_and_blocks_inviting_until_it_is_discarded()
+    {
+        await using var set = await Workspace.Open(app, Own);
+        var sets = app.Services.GetRequiredService<QuestionSets>();
+
+        await set.Press("Remove option 2");
+        await using var reloaded = set.OpenAgain();
+        await reloaded.Expect(".set-rows", "Incomplete");
+        await reloaded.Expect(".pane-notices", "Write at least two options.");
+        Assert.Null((await sets.Publish(set.Member.Id, set.Team, set.Set, Cancel))!.Version);
+
+        await reloaded.Press("Discard this edit");
+        Assert.Equal(1, (await sets.Publish(set.Member.Id, set.Team, set.Set, Cancel))!.Version);
+    }
+
+    [Theory]
+    [InlineData("Keep mine", "Mine?")]
+    [InlineData("Use theirs", "Theirs?")]
+    public async Task Who_edits_a_text_that_has_changed_sees_both_and_chooses(string choice, string prompt)
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+
+        await theirs.Fill("Question", "Theirs?");
+        await mine.Fill("Question", "Mine?");
+        await mine.Expect(".pane-notices", "Theirs?");
+        Assert.Equal("Theirs?", (await mine.LoadOnlyItem()).Question.Prompt.Plain);
+        await mine.Press(choice);
+
+        await mine.Expect(".question-text .rendered", prompt);
+        Assert.Equal(prompt, (await mine.LoadOnlyItem()).Question.Prompt.Plain);
+    }
+
+    [Fact]
+    public async Task Text_that_a_browser_restores_does_not_overwrite_a_newer_edit()
+    {
+        await using var set = await Workspace.Open(app, Own);
+        var basis = set.Page.Find("[name=basis]").GetAttribute("value")!;
+        await set.Fill("Question", "Newer?");
+        await using var restored = set.OpenAgain();
+
+        await restored.Change("[name=basis]", basis);
+        await restored.Fill("Question", "Typed before the crash?");
+
+        await restored.Expect(".pane-notices", "Not saved");
+        Assert.Equal("Newer?", (await set.LoadOnlyItem()).Question.Prompt.Plain);
+    }
+
+    [Fact]
+    public async Task With_approval_an_edit_needs_a_second_person()
+    {
+        await using var before = await Workspace.Open(app, Own);
+        await app.Services.GetRequiredService<Organizations>()
+            .RequireApproval(before.Member.Id, before.Team, isWanted: true, Cancel);
+        await using var author = before.OpenAgain();
+
+        await author.Fill("Question", "Which lock times out?");
+        await author.Expect(".set-rows", "Needs approval");
+        await author.Click("#state ~ button:last-child");
+        Assert.DoesNotContain("Approve", author.Page.Find(".pane-body").TextContent, StringComparison.Ordinal);
+        var colleague = await author.Member.Invites($"/teams/{author.Team}", TeamRole.Reviewer);
+        await using var reviewer = author.OpenAgain(colleague);
+        await reviewer.OpenDialog("Send back…");
+        await reviewer.Change("[name=comment]", "Clear.");
+        await reviewer.Click(".mud-dialog-actions button:last-child");
+
+        await reviewer.Page.WaitForAssertionAsync(() => Assert.Empty(reviewer.Page.FindAll(".set-row .warn")));
+        var item = await author.LoadOnlyItem();
+        Assert.Equal(ItemState.Published, item.State);
+        Assert.Contains(item.Events, step => step.Comment == "Clear.");
+    }
+
+    [Fact]
+    public async Task A_copy_takes_the_public_questions_row()
+    {
+        await using var set = await Workspace.Open(app, "replication/overlap");
+        await set.Fill("points-replication/overlap", "2", ".set-rows");
+
+        await set.Press("Make it ours");
+
+        await set.Expect(".pane-notices", "Candidates can look up this text");
+        var copy = new FixedPart((await set.LoadOnlyItem()).Question.Id) { CopyOf = "replication/overlap", Points = 2 };
+        Assert.Equal(copy, Assert.Single((await set.LoadSet()).Sections[0].Parts));
+    }
+}

@@ -1,0 +1,67 @@
+// @ts-check
+// What the set's page and the question pane can't leave to the server.
+
+/** @param {Event} event @param {string} selector */
+function findTarget(event, selector) {
+  return event.target instanceof Element ? event.target.closest(selector) : null;
+}
+
+/** A reload has to open the question again, or its unsent text would stay in the browser. @param {string} id */
+function rememberQuestion(id) {
+  const url = new URL(location.href);
+  if (document.querySelector(".set-workspace") && url.searchParams.get("question") !== id) {
+    url.searchParams.set("question", id);
+    history.replaceState(history.state, "", url);
+  }
+}
+
+document.addEventListener("keydown", (event) => {
+  // These keys select or move a row, instead of scrolling.
+  if (["ArrowUp", "ArrowDown"].includes(event.key) && findTarget(event, ".set-row > button")) {
+    event.preventDefault();
+  }
+
+  // Enter goes to the next option or rubric point. Shift+Enter starts a new line.
+  const field = findTarget(event, ".option-list textarea");
+  if (field && event.key === "Enter" && !event.shiftKey && !event.isComposing) {
+    event.preventDefault();
+    const stops = [...field.closest(".option-list")?.querySelectorAll("textarea, [data-adds-line]") ?? []];
+    const next = /** @type {HTMLElement} */ (stops[stops.indexOf(field) + 1]);
+    next.focus();
+    next.click();
+  }
+});
+
+document.addEventListener("input", (event) => {
+  if (findTarget(event, ".autosave .mud-radio")) {
+    // A click saves it. As a draft, it would be sent again, but under a name that's new on every page.
+    event.stopPropagation();
+  } else if (findTarget(event, ".question-pane [name]:not([name=basis])")) {
+    // The browser's draft also names the text that was edited, so that restoring it can't overwrite a newer one.
+    const basis = document.querySelector(".question-pane [name=basis]");
+    basis?.dispatchEvent(new Event("input", { bubbles: true }));
+    rememberQuestion(basis?.getAttribute("data-question") ?? "");
+  }
+}, true);
+
+// Blazor doesn't let a change bubble, so an AutosaveRegion gets its own, after those of its fields.
+document.addEventListener("change", (event) => {
+  const region = findTarget(event, ".autosave");
+  queueMicrotask(() => region?.dispatchEvent(new Event("change")));
+});
+
+// A run or a row can appear outside its pane's view. The stylesheet reports that with an animation.
+document.addEventListener("animationstart", (event) => {
+  if (event.animationName === "appears") {
+    findTarget(event, "*")?.scrollIntoView({ block: "nearest" });
+  }
+});
+
+// A finger scrolls the list, unless it starts on a row's number.
+for (const type of ["touchstart", "touchmove", "touchend"]) {
+  addEventListener(type, (event) => {
+    if (findTarget(event, ".mud-drop-zone") && !findTarget(event, ".row-number")) {
+      event.stopPropagation();
+    }
+  }, { capture: true, passive: true });
+}
