@@ -135,7 +135,7 @@ internal static partial class FormatDetector
     [GeneratedRegex(@"^[ \t]*[B-Zb-z][.)].*\n\s*(?i:answer)\s*[:：]", Options)]
     private static partial Regex AikenRegex();
 
-    [GeneratedRegex(@"^[0-9]+[.)] (.*\?|(Explain|Describe|Design|Compare) )", Options)]
+    [GeneratedRegex(@"^[0-9]+[.)] (.*\?|(Explain|Describe|Design|Compare) |(?i:true( or |/)false|t/f))", Options)]
     private static partial Regex NumberedQuestionRegex();
 
     [GeneratedRegex(@"\{\{c[0-9]+::|<br ?/?>|</(b|i|div|span)>|<img |&nbsp;", Options)]

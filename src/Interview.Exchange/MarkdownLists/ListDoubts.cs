@@ -15,7 +15,7 @@ internal sealed class ListDoubts(ImportCollector collector)
 
     public void Add(ListMarker marker, Item item)
     {
-        if (item.IsChoice)
+        if (item.Kind != ItemKind.Open)
         {
             return;
         }

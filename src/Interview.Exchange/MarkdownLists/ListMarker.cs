@@ -23,7 +23,11 @@ internal sealed record ListMarker(string Style, string Text, string Number)
     public int? Position =>
         int.TryParse(string.Concat(Number.Where(char.IsDigit)), CultureInfo.InvariantCulture, out var n) ? n : null;
 
-    public bool LooksLikeQuestion => IsLabeled || ListSyntax.AsksRegex().IsMatch(Text);
+    public bool LooksLikeQuestion =>
+        IsLabeled
+        || ListSyntax.AsksRegex().IsMatch(Text)
+        || (ListSyntax.TrueOrFalseRegex().IsMatch(Text) && !LooksLikeTitle)
+        || ListSyntax.KeyedStatementRegex().IsMatch(Text);
 
     /// <summary>Whether it's styled as a heading and has no question mark, so the question may be below it.</summary>
     public bool CanIntroducePrompt => (IsHeading || Style == "**") && !Text.AsSpan().ContainsAny('?', '？');
@@ -31,6 +35,7 @@ internal sealed record ListMarker(string Style, string Text, string Number)
     /// <summary>Whether it reads as a name, which the prompt can do without.</summary>
     public bool LooksLikeTitle =>
         Text is [.., not ('.' or ':' or ',')]
+        && !ListSyntax.TrailingKeyRegex().IsMatch(Text)
         && Text.AsSpan().Count(' ') < MaxTitleWords
         && !ListSyntax.AsksRegex().IsMatch(Text);
 

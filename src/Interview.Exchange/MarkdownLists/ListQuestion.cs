@@ -12,6 +12,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
 
     private List<(string Text, bool IsCode)> _lines = [];
     private bool _isPromptBelow;
+    private bool _hasRubric;
 
     /// <summary>Whether most of the list's questions are a title with the prompt below it.</summary>
     public bool ListHasTitles { get; init; }
@@ -43,6 +44,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
             .Where(line => line.IsCode || !ListSyntax.NavigationRegex().IsMatch(line.Text))
             .Select(line => line.IsCode ? line : (RemoveFoldTags(line.Text), false))];
         var notes = InterviewerNotes.Take(_lines);
+        _hasRubric = notes.Contains(Sections.Rubric);
         _isPromptBelow = prompt.Length == 0 || (marker.CanIntroducePrompt && HasPromptBelow());
         var item = _isPromptBelow && marker.LooksLikeTitle ? ReadTitled(prompt) : ReadQuestion(prompt);
         foreach (var section in notes)
@@ -73,7 +75,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
     private Item ReadTitled(string title)
     {
         var item = ReadQuestion("") with { Title = Markdown.ToPlain(Convert(title)) };
-        if (!item.IsChoice && !PromptSyntax.Request.IsMatch(item.Prompt))
+        if (item.Kind == ItemKind.Open && !PromptSyntax.Request.IsMatch(item.Prompt))
         {
             collector.Note(
                 lineNumber,
@@ -127,12 +129,13 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         var answerStart = TakeAnswerLabels();
         var hasLabel = answerStart < _lines.Count;
         var options = FindOptions(answerStart);
-        var isLetteredWithoutKey = !hasLabel && options.Count > 0 && options[0].Match.Groups["letter"].Success;
+        var hasKey = hasLabel || (options.Count > 1 && options.Exists(option => HasCorrectMark(option.Match.Value)));
+        var isLetteredWithoutKey = !hasKey && options.Count > 0 && options[0].Match.Groups["letter"].Success;
 
         var areParts = options.Count > 1 && options.TrueForAll(option => Asks(option.Match));
         if (_isPromptBelow && isLetteredWithoutKey && areParts)
         {
-            return ReadOpen(prompt, answerStart);
+            return ReadWithoutOptions(prompt, answerStart);
         }
 
         // Without a key, lettered points after several lines of prose are part of a written answer.
@@ -140,7 +143,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         {
             var name = ImportCollector.QuoteName(prompt);
             collector.Note(lineNumber, $"The lettered list in {name} was read as part of its answer.");
-            return ReadOpen(prompt, answerStart: 0);
+            return ReadWithoutOptions(prompt, answerStart: 0);
         }
 
         if (options.Count > 1)
@@ -153,10 +156,10 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         {
             var (index, only) = options[0];
             _lines[index] = (only.Groups["text"].Value, false);
-            return ReadOpen(prompt, index);
+            return ReadWithoutOptions(prompt, index);
         }
 
-        return ReadOpen(prompt, hasLabel || _isPromptBelow ? answerStart : 0);
+        return ReadWithoutOptions(prompt, hasLabel || _isPromptBelow ? answerStart : 0);
     }
 
     private static bool Asks(Match option) => PromptSyntax.Request.IsMatch(option.Groups["text"].Value);
@@ -178,7 +181,42 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         }
 
         var lettered = FindLetteredOptions(end);
-        return lettered.Count > 0 ? lettered : FindNumberedOptions(end, Join(end..).Split('\n')[0]);
+        if (lettered.Count > 0)
+        {
+            return lettered;
+        }
+
+        var marked = FindMarkedOptions(end);
+        return marked.Count > 0 ? marked : FindNumberedOptions(end, Join(end..).Split('\n')[0]);
+    }
+
+    /// <summary>Any unbroken list right below the prompt holds options if an item is marked "(correct)".</summary>
+    private List<(int Index, Match Match)> FindMarkedOptions(int end)
+    {
+        var items = Find(ListSyntax.ListItemRegex()).FindAll(item => item.Index < end);
+        if (items.Count < 2 || !items.Exists(item => HasCorrectMark(item.Match.Value)))
+        {
+            return [];
+        }
+
+        var linesAbove = CountProseLinesBefore(items[0].Index);
+        var isUnbroken = CountProseLinesBefore(items[^1].Index + 1) - linesAbove == items.Count;
+        return isUnbroken && (_isPromptBelow || linesAbove == 0) ? items : [];
+    }
+
+    private static bool HasCorrectMark(string option) => ListSyntax.CorrectMarkRegex().IsMatch(option);
+
+    private static string RemoveMark(string option)
+    {
+        var text = ListSyntax.CorrectMarkRegex().Replace(option, "${bold}");
+
+        // Bold would give the answer away, too.
+        if (text != option && text.Split("**") is ["", var bold, ""])
+        {
+            return bold;
+        }
+
+        return ListSyntax.WrongMarkRegex().Replace(text, "");
     }
 
     private List<(int Index, Match Match)> FindLetteredOptions(int end) => [.. Find(ListSyntax.LetterOptionRegex())
@@ -203,13 +241,11 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
 
     private static char GetLetter(Match option) => char.ToUpperInvariant(option.Groups["letter"].Value[0]);
 
-    private Item ReadOpen(string prompt, int answerStart) => new()
+    private Item ReadWithoutOptions(string prompt, int answerStart)
     {
-        Kind = ItemKind.Open,
-        Line = lineNumber,
-        Prompt = Convert($"{prompt}\n\n{Join(..answerStart)}"),
-        Explanation = Sections.Join((Sections.ModelAnswer, Convert(Join(answerStart..)))),
-    };
+        var reader = new ListAnswer(Convert, what => collector.Note(lineNumber, what)) { HasRubric = _hasRubric };
+        return reader.Read($"{prompt}\n\n{Join(..answerStart)}".Trim(), Join(answerStart..)) with { Line = lineNumber };
+    }
 
     private Item ReadChoice(string prompt, List<(int Index, Match Match)> options, int answerStart)
     {
@@ -218,11 +254,19 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         var texts = options.Zip(optionEnds, GetOptionText).ToList();
         var correct = Enumerable.Range(0, options.Count)
             .Where(index => options[index].Match.Groups["mark"].Value is "x" or "X" || texts[index].Contains('✅'))
+            .Union(Enumerable.Range(0, options.Count).Where(index => HasCorrectMark(texts[index])))
             .ToArray();
+        texts = texts.ConvertAll(RemoveMark);
+        var areNumbered = options[0].Match.Groups["number"].Success;
+        Func<string, List<string>, int[]?> parse = areNumbered ? ListKey.ParseNumbered : ListKey.ParseLettered;
         if (correct.Length == 0)
         {
-            var areNumbered = options[0].Match.Groups["number"].Success;
-            correct = TakeKey(answerStart, texts, areNumbered ? ListKey.ParseNumbered : ListKey.ParseLettered);
+            correct = TakeKey(answerStart, texts, parse);
+        }
+        else if (parse(RemoveBold(Join(answerStart..).Split('\n')[0]), texts)?.Except(correct).Any() == true)
+        {
+            var name = ImportCollector.QuoteName(prompt);
+            collector.Note(lineNumber, $"{name} marks one option, but its answer names another. The mark was used.");
         }
 
         var parts = texts.Select((text, index) => new ItemPart(ConvertOption(text), correct.Contains(index)));

@@ -37,6 +37,15 @@ internal static class ListSource
         text = ListSyntax.NotesLabelRegex().Replace(text, "${text}");
         text = ListSyntax.ExplanationLabelRegex().Replace(text, "");
         text = ListSyntax.BulletRegex().Replace(text, "");
+        text = ListSyntax.CorrectMarkRegex().Replace(text, "");
+        text = ListSyntax.WrongMarkRegex().Replace(text, "");
+
+        // A numeric answer is saved without its thousands separators.
+        if (text.Contains(',') && ListSyntax.BareNumberRegex().IsMatch(text))
+        {
+            return "";
+        }
+
         return SourceSyntax.RemoveMarkup(text);
     }
 }

@@ -8,6 +8,9 @@ internal static partial class ListSyntax
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
         | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking;
 
+    private const string TrueOrFalse = "(true( or | ?/ ?|-)false|t ?/ ?f)";
+    private const string CorrectMark = @"([(\[](correct|(correct|right) answer)[)\]]|(<-+|←) ?correct( answer)?)";
+
     /// <summary>Says for each line whether it's part of a fenced code block.</summary>
     public static IEnumerable<(string Text, bool IsCode)> MarkCode(IEnumerable<string> lines)
     {
@@ -55,6 +58,38 @@ internal static partial class ListSyntax
             + @"|name|tell|true or false)\s",
         Options)]
     public static partial Regex AsksRegex();
+
+    /// <summary>Matches "True or false:" or "T/F" at the start of a prompt or as its last sentence.</summary>
+    [GeneratedRegex(@"^\W*" + TrueOrFalse + @"\b|[.(]\s*" + TrueOrFalse + @"\W*$", Options)]
+    public static partial Regex TrueOrFalseRegex();
+
+    /// <summary>Matches a final "(false)", "[F]", or "- False", with the end of the sentence before it.</summary>
+    [GeneratedRegex(
+        @"(?<end>[.?!])?\s+[*_]*([(\[](answer: ?)?(?<key>true|false|t|f)[)\]]|[-–—→] (?<key>true|false))[*_.\s]*$",
+        Options)]
+    public static partial Regex TrailingKeyRegex();
+
+    /// <summary>Matches the end of "POST is idempotent. (false)".</summary>
+    [GeneratedRegex(@"[.?!]\s+[*_]*[(\[](answer: ?)?(true|false)[)\]][*_.\s]*$", Options)]
+    public static partial Regex KeyedStatementRegex();
+
+    [GeneratedRegex(@"^\**-?[0-9][0-9,.]*\**$", Options)]
+    public static partial Regex BareNumberRegex();
+
+    /// <summary>Matches a bullet, or a label such as "2)" or "b." anywhere in a line.</summary>
+    [GeneratedRegex(@"\n\s*[-*+•]\s|[\s(\[*][1-9a-i]([)\]]|[.:]\s)", Options)]
+    public static partial Regex OptionLabelRegex();
+
+    /// <summary>Matches the "(correct)" or "&lt;- correct" that ends an option.</summary>
+    [GeneratedRegex(
+        @"\s+(" + CorrectMark + @"|\*+" + CorrectMark + @"\*+|_+" + CorrectMark + @"_+)\.?(?<bold>\*\*)?\s*$", Options)]
+    public static partial Regex CorrectMarkRegex();
+
+    [GeneratedRegex(@"\s+[*_]*[(\[](incorrect|wrong)( answer)?[)\]][*_.\s]*$", Options)]
+    public static partial Regex WrongMarkRegex();
+
+    [GeneratedRegex(@"^\s*([-*+•]|(?<number>[1-9])[.)])\s+(?<text>.*)", Options)]
+    public static partial Regex ListItemRegex();
 
     [GeneratedRegex(@"^\s*([-*+]|\d+\.)\s+\[(?<mark>[ x]?)\](\s+|$)(?<text>.*)", Options)]
     public static partial Regex TaskOptionRegex();

@@ -106,9 +106,30 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         && position - 1 != _lastInnerPosition
         && marker.Text.EndsWith('?');
 
+    /// <summary>Whether a line has the next number and follows a finished question, whatever its wording.</summary>
+    private bool ContinuesNumbering(ListMarker marker, int index)
+    {
+        if (_question is not { } question || style != "1." || marker.Style != style)
+        {
+            return false;
+        }
+
+        var previous = marker.Position - 1;
+        var followsBreak = string.IsNullOrWhiteSpace(lines[index - 1]) || IsOptionOrLabel(lines[index - 1]);
+        return followsBreak
+            && previous == question.Marker.Position
+            && previous != _lastInnerPosition
+            && index - question.Index <= MaxQuestionLines
+            && !lines[question.Index..index].Any(StartsListAfterLabel);
+    }
+
+    private static bool StartsListAfterLabel(string line) =>
+        ListSyntax.NumberOptionRegex().IsMatch(ListSyntax.AnswerLabelRegex().Match(line).Groups["text"].Value);
+
     private void ReadMarker(ListMarker marker, int index)
     {
-        if (StartsQuestion(marker, index) || IsNextItem(marker, index, _question?.Index) || HasNextNumber(marker))
+        var isNextInOrder = HasNextNumber(marker) || ContinuesNumbering(marker, index);
+        if (isNextInOrder || StartsQuestion(marker, index) || IsNextItem(marker, index, _question?.Index))
         {
             EndQuestion(index);
             _between.EndBlock();

@@ -1,0 +1,117 @@
+using System.Text;
+using Interview.Questions;
+
+namespace Interview.Exchange.Tests;
+
+public sealed class PastedListTests
+{
+    private static readonly QuestionBank Bank = QuestionBank.Load(Path.Combine(AppContext.BaseDirectory, "Tables"));
+
+    [Fact]
+    public void A_list_can_mix_kinds_and_ways_to_give_the_key()
+    {
+        var import = Read("""
+            1) Which HTTP status means too many requests?
+            a) 404
+            b) 429 (correct)
+            c) 503
+
+            2) How many bits are in a byte?
+            Answer: 8
+
+            3) True or false: POST is idempotent. (false)
+
+            4) Tell me about an outage you handled.
+               - look for: ownership, clear timeline
+
+            5) Which index suits range queries?
+            A. Hash
+            B. B-tree
+            Ans: B
+            """);
+
+        Assert.Equal(
+            [Items.ItemKind.SingleChoice, "numeric", "true-false", "open", Items.ItemKind.SingleChoice],
+            import.Files.Select(file => Parse(file).Kind));
+        Assert.Contains("read as a numeric question", Assert.Single(import.Notes).What, StringComparison.Ordinal);
+        Assert.Empty(import.Unused);
+        Assert.All(import.Files, file => Assert.Null(file.Warning));
+    }
+
+    [Theory]
+    [InlineData("a) 404\nb) 429 (correct)")]
+    [InlineData("a) 404 (wrong)\nb) 429 [Correct answer]")]
+    [InlineData("a) 404\nb) 429 **(correct)**")]
+    [InlineData("a) 404\nb) **429 (correct)**")]
+    [InlineData("a) 404\nb) 429 <- correct")]
+    [InlineData("- 404\n- 429 (correct)")]
+    [InlineData("   1) 404\n   2) 429 (correct)")]
+    public void A_marked_option_is_the_key_and_loses_its_mark(string options) =>
+        AssertImported($"1) Which?\n{options}", "- [ ] 404\n- [x] 429\n", noteCount: 0);
+
+    [Fact]
+    public void Several_options_can_be_marked() =>
+        AssertImported("1) Which?\na) 2 (correct)\nb) 3 (correct)\nc) 4", "- [x] 2\n- [x] 3\n- [ ] 4", noteCount: 0);
+
+    [Theory]
+    [InlineData("1) Which?\na) 404\nb) 429 (correct)\nAns: A", "names another")]
+    [InlineData("1) POST is safe. (false)\nAnswer: true", "both true and false")]
+    public void Keys_that_disagree_are_pointed_out(string text, string message) =>
+        Assert.Contains(message, Assert.Single(Read(text).Notes).What, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("True or false: POST is safe. (false)", "True or false: POST is safe.", 0)]
+    [InlineData("T/F: POST is safe. [F]", "T/F: POST is safe.", 0)]
+    [InlineData("True/False: POST is safe - False", "True/False: POST is safe", 1)]
+    [InlineData("POST is safe. (False)", "POST is safe.", 1)]
+    [InlineData("POST is safe.\nAnswer: false", "POST is safe.", 1)]
+    [InlineData("T/F: C lacks while (true)\nAnswer: False.", "T/F: C lacks while (true)", 0)]
+    public void A_statement_with_a_key_is_true_or_false(string text, string prompt, int noteCount) =>
+        AssertImported($"1. Why lock?\nRaces.\n2) {text}", $"answer: false\n---\n\n{prompt}\n", noteCount);
+
+    [Theory]
+    [InlineData("8", "answer: 8\n")]
+    [InlineData("8.", "answer: 8\n")]
+    [InlineData("**0.5**", "answer: 0.5\n")]
+    [InlineData("86,400", "answer: 86400\n")]
+    [InlineData("8\nExplanation: By convention.", "How many?\n\n## Why\n\nBy convention.")]
+    public void A_number_alone_is_a_numeric_answer(string answer, string expected) =>
+        AssertImported($"1) How many?\nAnswer: {answer}", expected, noteCount: 1);
+
+    [Theory]
+    [InlineData("Which?\n- Mutex\n- Lease\nAnswer: 2")]
+    [InlineData("Which?\nMutex\nLease\nAnswer: 2")]
+    [InlineData("Which? (1) Mutex (2) Lease\nAnswer: 2")]
+    [InlineData("Which?\n1) Mutex\n2) Lease\nAnswer: 2")]
+    [InlineData("Which mode?\nAnswer: 0644")]
+    [InlineData("How many?\nAnswer: 1,5")]
+    [InlineData("How many?\nAnswer: 8\nor 9 with parity")]
+    [InlineData("How many?\nAnswer: 8\nRubric: Shows the work")]
+    [InlineData("Explain while (true)")]
+    public void A_doubtful_key_leaves_the_question_written(string text) =>
+        Assert.Equal("open", Parse(Read($"1) {text}").Files[^1]).Kind);
+
+    [Theory]
+    [InlineData("Answer: Races.\n2) Your worst outage.", 2)]
+    [InlineData("Races.\n\n2. Your worst outage.", 2)]
+    [InlineData("Answer:\n1. Races.\n\n2. Order.", 1)]
+    [InlineData("Answer: 1. Races.\n2. Order.", 1)]
+    public void The_next_number_starts_a_question_unless_it_continues_an_answer(string rest, int count) =>
+        Assert.Equal(count, Read($"1. Why lock?\n{rest}").Files.Length);
+
+    private static void AssertImported(string text, string expected, int noteCount)
+    {
+        var import = Read(text);
+
+        Assert.Contains(expected, Parse(import.Files[^1]).Source, StringComparison.Ordinal);
+        Assert.Equal(noteCount, import.Notes.Length);
+        Assert.Null(import.Files[^1].Warning);
+        Assert.Empty(import.Unused);
+    }
+
+    private static Question Parse(ImportedFile file) =>
+        Bank.Restore("own/a", QuestionSource.SetField(file.Text, "id", "own/a"));
+
+    private static Import Read(string text) => new ImportReader("own", new ImportDefaults("none", 3))
+        .Read(new MemoryStream(Encoding.UTF8.GetBytes(text)), "");
+}
