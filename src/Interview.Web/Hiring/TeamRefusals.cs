@@ -30,7 +30,7 @@ internal static class TeamRefusals
         TeamOutcome.AlreadyDecided => "First change the decision to “Not decided yet”.",
         TeamOutcome.InvalidMinutes => $"Enter 0 to {Candidates.MaxExtraMinutes} minutes.",
         TeamOutcome.InvalidDeadline =>
-            "The deadline has to be in the future, between the assessment's opening and closing times.",
+            "The deadline has to be in the future, between the test's opening and closing times.",
         TeamOutcome.InvalidPerson => "Each person needs a valid name and email address.",
         TeamOutcome.InvalidChoice => "That option isn't available. Reload the page, and choose again.",
         TeamOutcome.EditConflict => "This has changed in the meantime. Read it again, then decide.",
@@ -55,7 +55,7 @@ internal static class TeamRefusals
         TeamOutcome.CommentRequired => "Write a comment first.",
         TeamOutcome.CommentTooLong =>
             $"A comment can have up to {Numbers.FormatCount(TeamItems.MaxCommentLength)} characters.",
-        TeamOutcome.InvalidTerms => "The assessment's settings aren't valid.",
+        TeamOutcome.InvalidTerms => "The test's settings aren't valid.",
         TeamOutcome.RulesLocked => "These settings can't be saved. Once a candidate has started, the time limit, "
             + "what they may use, and what's recorded are locked.",
         TeamOutcome.InvalidCandidateLimit =>
@@ -132,8 +132,8 @@ internal static class TeamRefusals
     {
         TeamOutcome.InvalidPerson => "Enter your name, and an email address like name@example.org.",
         TeamOutcome.InvalidMinutes => "The clock hasn't started. Check the terms and your time, and try again.",
-        TeamOutcome.SetArchived => $"{team} is no longer taking sign-ups for this assessment.",
-        TeamOutcome.Full => $"This assessment is full. Ask {team} for a link of your own.",
+        TeamOutcome.SetArchived => $"{team} is no longer taking sign-ups for this test.",
+        TeamOutcome.Full => $"This test is full. Ask {team} for a link of your own.",
         TeamOutcome.Withdrawn => $"You can't sign up here with this address. Ask {team} for a link of your own.",
         _ => null,
     };

@@ -20,10 +20,10 @@ internal static class TeamRoleLabels
     /// <summary>Everything that a role allows, for someone who doesn't know the other roles.</summary>
     public static string DescribeAllRights(TeamRole role) => role switch
     {
-        TeamRole.Owner => "write questions, invite candidates, read reports, and manage the team",
+        TeamRole.Owner => "write questions, invite and interview candidates, read reports, and manage the team",
         TeamRole.Curator => "write questions, invite and interview candidates, grade answers, and read reports",
-        TeamRole.Reviewer => "read reports, approve questions, grade answers, and interview candidates",
-        _ => "read the reports that an owner shares with you",
+        TeamRole.Reviewer => "read reports, approve questions, grade answers, and set up and run interviews",
+        _ => "read the reports that an owner shares with you, and interview candidates when you're on the panel",
     };
 
     /// <summary>What a member with a role can do.</summary>
@@ -31,7 +31,7 @@ internal static class TeamRoleLabels
     {
         TeamRole.Owner => "also manages members and reads the audit log",
         TeamRole.Curator => "also writes questions, builds question sets, and invites candidates",
-        TeamRole.Reviewer => "reads everything, approves questions, grades answers, and sets up interviews",
-        _ => "reads the reports of the assessments that an owner gives them",
+        TeamRole.Reviewer => "reads everything, approves questions, grades answers, and sets up and runs interviews",
+        _ => "reads the reports of the tests that an owner gives them, and interviews candidates when on the panel",
     };
 }

@@ -109,7 +109,7 @@ public sealed class InvitationEmailTests(InvitationEmailTests.HandSendingApp app
         var link = (await invited.Page()).QuerySelector("#invitation-link")!.GetAttribute("value")!;
         var button = Assert.Single(new HtmlParser().ParseDocument(mail.HtmlBody!).Links);
         Assert.StartsWith("Payments via ", mail.From.Mailboxes.Single().Name, StringComparison.Ordinal);
-        Assert.Equal(("Open your assessment", link), (button.TextContent, button.GetAttribute("href")));
+        Assert.Equal(("Open your test", link), (button.TextContent, button.GetAttribute("href")));
         Assert.Contains(link, mail.TextBody, StringComparison.Ordinal);
     }
 

@@ -55,8 +55,8 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
     }
 
     [Theory]
-    [InlineData(204, "The test reached", "Delivered")]
-    [InlineData(500, "The test didn't reach", "Answered 500. We gave up.")]
+    [InlineData(204, "The test event reached", "Delivered")]
+    [InlineData(500, "The test event didn't reach", "Answered 500. We gave up.")]
     public async Task A_test_is_sent_at_once_and_only_once(int status, string said, string listed)
     {
         await using var receiver = new WebhookReceiver { Status = status };

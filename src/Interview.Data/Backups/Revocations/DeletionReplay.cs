@@ -69,7 +69,7 @@ internal sealed class DeletionReplay(List<DeletionRow> log, HashSet<Guid> surviv
             DeletionKind.Note or DeletionKind.Bookmark or DeletionKind.Draft => $"a {kind} of user {deletion.Subject}",
             DeletionKind.UnusedPictures => $"{kind} of user {deletion.Subject}",
             DeletionKind.InterviewerNotes => $"{kind} in mock interview {deletion.Subject}",
-            DeletionKind.Estimates => $"{kind} for assessment {deletion.Subject}",
+            DeletionKind.Estimates => $"{kind} for hiring test {deletion.Subject}",
             _ => $"{kind} {deletion.Subject}",
         };
     }

@@ -15,7 +15,7 @@ public sealed record WebhookMessage(string Type, DateTimeOffset Timestamp, Webho
         (WebhookEvents.ResultCorrected, "A final score changed"),
         (WebhookEvents.CandidateDecided, "A decision was made or reopened"),
         (WebhookEvents.AssessmentClosed, "An assessment can no longer be started"),
-        (WebhookEvents.Test, "An owner sent a test"),
+        (WebhookEvents.Test, "An owner sent a test event"),
     ];
 }
 

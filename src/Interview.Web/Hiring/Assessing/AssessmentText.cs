@@ -55,7 +55,7 @@ internal static class AssessmentText
         CandidateView.Answers =>
             $"You see your score. After {FormatTime(offer.Terms, offer.Terms.ClosesAt)}, "
             + "you also see each question with its answer, once the team no longer asks it. "
-            + "That excludes questions that this site reserves for assessments.",
+            + "That excludes questions that this site reserves for hiring tests.",
         _ => $"You get a confirmation. {offer.Organization} tells you the result.",
     };
 
@@ -125,7 +125,7 @@ internal static class AssessmentText
         var hidesOnlyReserved = result.Reserved + result.Items.Length == result.QuestionCount;
         if (result.Reserved > 0 && hidesOnlyReserved)
         {
-            return $"This site reserves {result.Reserved} of your questions for assessments, "
+            return $"This site reserves {result.Reserved} of your questions for hiring tests, "
                 + "and doesn't show those again.";
         }
 

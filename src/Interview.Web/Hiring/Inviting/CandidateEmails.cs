@@ -14,14 +14,14 @@ internal static partial class CandidateEmails
 
     private const string LinkPlaceholder = "{link}";
     private const string QuestionsPlaceholder = "{questions}";
-    private const string OpenLabel = "Open your assessment";
+    private const string OpenLabel = "Open your test";
     private const string ExtraTimeOffer =
         "Need more time, for example because of a disability? Choose it on the first page. You don't have to say why.";
 
     /// <summary>Builds the invitation from the terms, with placeholders for values that vary or may change.</summary>
     public static string BuildDefaultTemplate(string team, AssessmentTerms terms) => JoinParagraphs(
         "Hi {name},",
-        $"{team} invites you to an assessment: {terms.Title}. It takes {{minutes}} minutes. "
+        $"{team} invites you to a test: {terms.Title}. It takes {{minutes}} minutes. "
         + "Start anytime before {last start}.",
         terms.Welcome,
         QuestionsPlaceholder,
@@ -47,7 +47,7 @@ internal static partial class CandidateEmails
             text = JoinParagraphs(text, LinkPlaceholder);
         }
 
-        var subject = $"Your assessment with {team}: {terms.Title}";
+        var subject = $"Your test with {team}: {terms.Title}";
         var filledText = PlaceholderRegex().Replace(text, FillPlaceholder);
 
         // Splitting and joining drops the paragraphs that an empty placeholder left blank.
@@ -69,10 +69,10 @@ internal static partial class CandidateEmails
     public static Email BuildReminder(Addressee to, string? link) => CreateEmail(
         to,
         link,
-        $"Reminder: your assessment with {to.Team}",
+        $"Reminder: your test with {to.Team}",
         JoinParagraphs(
             $"Hi {GetGreetingName(to.Person)},",
-            $"You can still start your assessment with {to.Team} before "
+            $"You can still start your test with {to.Team} before "
             + $"{AssessmentText.FormatTime(to.Terms, to.Terms.ClampDeadline(to.Person.Deadline))}: {to.Terms.Title}. "
             + $"It takes {to.Terms.Minutes + to.Person.ExtraMinutes} minutes.",
             link is null ? "The link is in your invitation." : $"This link is only for you:\n{link}",
@@ -92,8 +92,8 @@ internal static partial class CandidateEmails
             $"Hi {GetGreetingName(to.Person)},",
             message,
             link is null
-                ? "This message is also on your assessment page."
-                : $"This message is also on your assessment page:\n{link}",
+                ? "This message is also on your test page."
+                : $"This message is also on your test page:\n{link}",
             FormatContactLine(to.Terms)));
 
     /// <summary>Puts a name in spoken order: "Duarte, Ines" is reversed, but "Sam Lee, Jr." is unchanged.</summary>

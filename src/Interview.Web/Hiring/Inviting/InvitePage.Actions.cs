@@ -152,7 +152,7 @@ public sealed partial class InvitePage
         {
             // The key was already used for other people. With a new one, the form can be sent again.
             _idempotencyKey = RandomNumberGenerator.GetHexString(IdempotencyKeyLength);
-            var advice = IsNew ? "Sending it again creates a second assessment." : "Send it again to invite these.";
+            var advice = IsNew ? "Sending it again creates a second test." : "Send it again to invite these.";
             return $"You already sent this form with other people, so nothing new went out. {advice}";
         }
 

@@ -161,10 +161,10 @@ public sealed partial class InvitePage
     {
         if (IsSettings)
         {
-            return "Assessment settings";
+            return "Test settings";
         }
 
-        return IsNew && _sent is not null ? "Your assessment is ready" : "Invite candidates";
+        return IsNew && _sent is not null ? "Your test is ready" : "Invite candidates";
     }
 
     private string GetInviteLabel()
@@ -192,7 +192,7 @@ public sealed partial class InvitePage
 
         if (!IsNew && _terms.ClosesAt <= Time.GetUtcNow())
         {
-            return "This assessment has closed. No one can start until you reopen it in its settings.";
+            return "This test has closed. No one can start until you reopen it in its settings.";
         }
 
         if (!Invitations.CanSend)

@@ -157,7 +157,7 @@ public sealed class TermsForm
 
         if (terms.OpensAt >= terms.ClosesAt)
         {
-            return "The assessment has to close after it opens.";
+            return "The test has to close after it opens.";
         }
 
         if (terms.DaysToStart is < 1 or > AssessmentTerms.MaxDaysToStart)
@@ -167,7 +167,7 @@ public sealed class TermsForm
 
         if (terms.ClosesAt >= terms.KeepUntil)
         {
-            return "Keep the answers until after the assessment closes.";
+            return "Keep the answers until after the test closes.";
         }
 
         return null;

@@ -23,6 +23,17 @@ internal static class AuditEntryText
         _ => Describe(entry),
     };
 
+    /// <summary>Describes the action for downloads, whose values call a test an assessment.</summary>
+    public static string DescribeForDownload(AuditEntry entry) => entry.Act switch
+    {
+        TeamAction.GaveAssessments => $"Chose which assessments {DescribeMember(entry)} sees",
+        TeamAction.CreatedAssessment when entry.Detail.Length > 0 => $"Created an assessment from {entry.Detail}",
+        TeamAction.CreatedAssessment or TeamAction.ChangedAssessment or TeamAction.SharedReport
+            or TeamAction.WithdrewReport =>
+            Describe(entry).Replace("a test", "an assessment", StringComparison.Ordinal),
+        _ => Describe(entry),
+    };
+
     /// <summary>Describes the action, and the affected member if there is one.</summary>
     public static string Describe(AuditEntry entry) => entry.Act switch
     {
@@ -35,7 +46,7 @@ internal static class AuditEntryText
         TeamAction.ChangedRole => $"Made {DescribeMember(entry)} {DescribeRole(entry.Detail)}",
         TeamAction.RemovedMember => $"Removed {DescribeMember(entry)} from the team",
         TeamAction.CreatedKey => $"Created the API key “{entry.Detail}”",
-        TeamAction.GaveAssessments => $"Chose which assessments {DescribeMember(entry)} sees",
+        TeamAction.GaveAssessments => $"Chose which tests {DescribeMember(entry)} sees",
         TeamAction.ConnectedTracker => $"Connected {entry.Detail}",
         TeamAction.WithdrewKey when entry.Detail.Length > 0 => $"Revoked the API key “{entry.Detail}”",
         TeamAction.WithdrewKey => "Revoked an API key",
@@ -168,8 +179,8 @@ internal static class AuditEntryText
         (TeamAction.DecidedCandidate, nameof(Decision.Advance)) => "Advanced a candidate",
         (TeamAction.DecidedCandidate, nameof(Decision.Decline)) => "Declined a candidate",
         (TeamAction.DecidedCandidate, nameof(Decision.Open)) => "Reopened a decision",
-        (TeamAction.CreatedAssessment, not "") => $"Created an assessment from {entry.Detail}",
-        (TeamAction.ChangedAssessment, not "") => "Changed the settings of an assessment, and its contact or texts",
+        (TeamAction.CreatedAssessment, not "") => $"Created a test from {entry.Detail}",
+        (TeamAction.ChangedAssessment, not "") => "Changed the settings of a test, and its contact or texts",
         (TeamAction.PublishedItem, not "") => $"Published the question “{entry.Detail}”",
         (TeamAction.UpdatedTest, nameof(EditEffect.Separate)) => "Updated a test, and started a separate ranking",
         (TeamAction.UpdatedTest, nameof(EditEffect.Rescored)) => "Updated a test, and re-scored everyone",
@@ -187,8 +198,8 @@ internal static class AuditEntryText
         TeamAction.PublishedSet => $"Published version {entry.Detail} of a question set",
         TeamAction.ImportedSet when entry.Detail == "1" => "Imported a question set with 1 question",
         TeamAction.ImportedSet => $"Imported a question set with {entry.Detail} questions",
-        TeamAction.CreatedAssessment => "Created an assessment",
-        TeamAction.ChangedAssessment => "Changed the settings of an assessment",
+        TeamAction.CreatedAssessment => "Created a test",
+        TeamAction.ChangedAssessment => "Changed the settings of a test",
         TeamAction.ChangedPublicLink when entry.Detail == "0" => "Closed a public link",
         TeamAction.ChangedPublicLink => $"Opened a public link for up to {entry.Detail} candidates",
         TeamAction.InvitedCandidates when entry.Detail == "1" => "Invited a candidate",
@@ -207,9 +218,9 @@ internal static class AuditEntryText
         TeamAction.CompensatedForOutage => "Moved a deadline that passed during an outage",
         TeamAction.DecidedCandidate => "Decided on a candidate",
         TeamAction.DeletedCandidate => "Deleted a candidate's data",
-        TeamAction.SharedReport when entry.Detail == "1" => "Shared the results of an assessment for a day",
-        TeamAction.SharedReport => $"Shared the results of an assessment for {entry.Detail} days",
-        TeamAction.WithdrewReport => "Revoked a link to the results of an assessment",
+        TeamAction.SharedReport when entry.Detail == "1" => "Shared the results of a test for a day",
+        TeamAction.SharedReport => $"Shared the results of a test for {entry.Detail} days",
+        TeamAction.WithdrewReport => "Revoked a link to the results of a test",
         TeamAction.AskedForDeletion => "Asked the team to delete their data",
         TeamAction.EmailedInvitations when entry.Detail == "1" => "Emailed an invitation",
         TeamAction.EmailedInvitations => $"Emailed {entry.Detail} invitations",

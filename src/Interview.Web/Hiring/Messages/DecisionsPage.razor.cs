@@ -13,10 +13,10 @@ namespace Interview.Web.Hiring.Messages;
 public sealed partial class DecisionsPage
 {
     private const string DefaultAdvanceMessage =
-        "Thank you for taking our assessment. We'd like to move forward and will be in touch about next steps.";
+        "Thank you for taking our test. We'd like to move forward and will be in touch about next steps.";
 
     private const string DefaultDeclineMessage =
-        "Thank you for the time you spent on our assessment. We've decided not to move forward with your application.";
+        "Thank you for the time you spent on our test. We've decided not to move forward with your application.";
 
     private DecisionList? _list;
     private string? _error;

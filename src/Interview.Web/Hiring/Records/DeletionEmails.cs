@@ -17,7 +17,7 @@ internal sealed partial class DeletionEmails(
     {
         var date = warning.At.UtcDateTime.ToString("MMMM d, yyyy, 'at' h:mm tt 'UTC'", CultureInfo.InvariantCulture);
         var records = new Uri(site, $"/teams/{warning.Team}/assessments/{warning.Assessment}#records").AbsoluteUri;
-        var candidates = $"{PluralText.Format(warning.Candidates, "candidate")} of the assessment \"{warning.Title}\"";
+        var candidates = $"{PluralText.Format(warning.Candidates, "candidate")} of the test \"{warning.Title}\"";
         return new Email(address, $"Candidate data will be deleted soon: {warning.Title}", $"""
             On {date}, we delete the names and answers of {candidates}. That can't be undone.
 

@@ -16,7 +16,7 @@ internal static class RecordTables
         ("at", "When (UTC)",
             entry => entry.At.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture)),
         ("by", "Who", AuditEntryText.DescribeActor),
-        ("act", "Act", AuditEntryText.Describe),
+        ("act", "Act", AuditEntryText.DescribeForDownload),
         ("about", "Assessment or set", entry => entry.Title),
         ("number", "Candidate", entry => entry.Number),
         ("name", "Name", entry => entry.Name),

@@ -14,7 +14,7 @@ internal static class ExposureText
         + $"{TimeText.FormatDuration(leak.Earlier.MedianTime)}.";
 
     public static string Describe(Exposure exposure) =>
-        $"{PluralText.Format(exposure.Seen, "candidate has", "candidates have")} seen it, in all your assessments. "
+        $"{PluralText.Format(exposure.Seen, "candidate has", "candidates have")} seen it, in all your tests. "
         + DescribeLeakCheck(exposure);
 
     private static string DescribeLeakCheck(Exposure exposure) => exposure switch

@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.Reports;
 /// <summary>A page of the ranking, where a member selects candidates and decides on them together.</summary>
 public sealed partial class RankingForm
 {
-    private const string DefaultReason = "Based on the assessment results.";
+    private const string DefaultReason = "Based on the test results.";
 
     private ImmutableArray<RankingRow> _rows;
     private PagedRanking _page = null!;

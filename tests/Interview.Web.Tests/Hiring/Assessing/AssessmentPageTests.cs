@@ -39,8 +39,8 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Theory]
-    [InlineData(1, "This assessment isn't open yet")]
-    [InlineData(-8, "This assessment is closed")]
+    [InlineData(1, "This test isn't open yet")]
+    [InlineData(-8, "This test is closed")]
     public async Task Outside_its_window_a_link_says_when_it_works(int days, string heading)
     {
         var terms = HiringTeam.Terms;
@@ -124,7 +124,7 @@ public sealed class AssessmentPageTests(SmallApp app) : IClassFixture<SmallApp>
             link, Form, ("name", "Another Name"), ("email", "another@example.org"));
 
         Assert.Contains("Enter your name", await Alert(nameless), StringComparison.Ordinal);
-        Assert.Contains("This assessment is full", await Alert(late), StringComparison.Ordinal);
+        Assert.Contains("This test is full", await Alert(late), StringComparison.Ordinal);
         var own = taken.Target()!;
         Assert.NotEqual(link, own);
         using var started = await _browser.Submit(own, Form);

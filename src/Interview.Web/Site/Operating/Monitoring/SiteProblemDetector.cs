@@ -73,7 +73,7 @@ internal static class SiteProblemDetector
         {
             yield return new(
                 $"The clock on {name} is {DescribeSkew(metrics.ClockAhead)}",
-                "It differs from the database's, so exams and assessments end at the wrong time.",
+                "It differs from the database's, so exams and hiring tests end at the wrong time.",
                 "The clock is wrong",
                 IsUrgent: true);
         }
