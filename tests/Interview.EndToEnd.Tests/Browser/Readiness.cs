@@ -11,6 +11,7 @@ internal static class Readiness
     public static Task UntilReady(this IPage page) => page.WaitForFunctionAsync("""
         () => !document.querySelector(".live:disabled, :not(:defined, scenario-page, estimate-field)")
           && !document.querySelector(".mud-disabled:not(.mud-data-grid *)")
+          && !document.querySelector(".item-details:not(:has(.question-pane))")
           && !document.querySelector("scenario-page:not(:defined) scenario-stage")
           && !document.querySelector("scenario-page .widget-picture svg:empty")
           && !document.querySelector("scenario-page .race-tiles button:not([tabindex])")

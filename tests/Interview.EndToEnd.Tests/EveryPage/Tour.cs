@@ -136,6 +136,8 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/quiz/{}/{}/result"] = [$"/quiz/{QuizPage.Slug}/{over}/result"];
         _samples["/quiz/{}/{}/review"] = [$"/quiz/{QuizPage.Slug}/{over}/review"];
         _samples["/quiz/{}/{}/review/{}"] = [$"/quiz/{QuizPage.Slug}/{over}/review/1"];
+        var missed = Guid.Parse((await Start(Number, QuizMode.Practice)).Split('/')[^1]);
+        await sessions.Answer(new Submission(_owner, missed, 0, 1, "1", Certainty: null), Cancel);
         _samples["/today/mistakes/{}"] = ["/today/mistakes/1"];
         _samples["/today/mistakes/{}/{}"] = [$"/today/mistakes/{Missing}/{Missing}"];
         _samples["/quiz/{}/{}"] = [await Start(Open, QuizMode.Practice), await Start(Number, QuizMode.Exam)];

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Interview.Exchange.OwnMarkdown;
 using Interview.Questions;
 using Interview.Questions.Checking;
+using Interview.Questions.Kinds.Drills;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
