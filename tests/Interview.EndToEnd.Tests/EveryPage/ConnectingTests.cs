@@ -22,7 +22,8 @@ public sealed class ConnectingTests(Chromium chromium, FilledApp app) : TourTest
           }
 
           const controls = "button, input, select, textarea, summary, [role=button], [role=combobox], [tabindex='0']";
-          const works = (one) => one.matches("a[href], [data-copy], [readonly], [role=region], [role=group], .scroll-box")
+          const works = (one) => one.matches("a[href], [data-copy], [readonly]")
+            || one.matches("[role=region], [role=group], .scroll-box")
             || (one.form?.getAttribute("method") === "post" && one.matches("[type=submit]"));
           const waits = (one) => one.matches(":disabled, .mud-disabled, .mud-disabled *")
             || getComputedStyle(one).pointerEvents === "none";

@@ -61,12 +61,12 @@ public sealed class TeamPageTests(SmallApp app)
         var team = await owner.CreatesTeam();
         var set = await owner.Publishes(team);
 
-        var next = Assert.Single((await owner.Browser.Page(set)).QuerySelectorAll("main .primary"));
+        var before = await owner.Browser.Page(set);
         var candidates = await owner.Assesses(team, set);
+        var after = await owner.Browser.Page(set);
 
-        Assert.Equal("Invite candidates", next.TextContent);
-        Assert.Equal($"{team}/start?set={set.Split('/')[^1]}", next.GetAttribute("href"));
-        Assert.Equal(candidates, (await owner.Browser.Page(set)).QuerySelector("main .primary")!.GetAttribute("href"));
+        Assert.Null(before.QuerySelector(".set-buttons a"));
+        Assert.Equal(candidates, after.QuerySelector(".set-buttons a")!.GetAttribute("href"));
     }
 
     [Fact]

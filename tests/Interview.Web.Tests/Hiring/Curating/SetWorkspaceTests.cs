@@ -55,6 +55,7 @@ public sealed class SetWorkspaceTests(SmallApp app)
 
         await page.OpenDialog("Pick from the bank");
         await page.CloseDialog("Add a random draw");
+        await page.Change(".draw-fields [name=count]", "3");
         await page.Expect(Rows, "Too few questions fit");
         await page.Expect(".draw-pool h3", "1 question fits 1 ours");
         await page.Change(".draw-fields [type=checkbox]", value: true);
