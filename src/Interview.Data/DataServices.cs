@@ -189,6 +189,7 @@ public static class DataServices
         .AddService<CandidateResults>()
         .AddService<CandidateReviews>()
         .AddService<CandidateDecisions>()
+        .AddService<InterviewDecisions>()
         .AddService<CandidateMocks>()
         .AddService<LiveInterviewKits>()
         .AddService<LiveInterviews>()

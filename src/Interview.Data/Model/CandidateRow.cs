@@ -25,6 +25,9 @@ internal sealed record CandidateRow
     /// <summary>The email address, or null if the candidate deleted their data.</summary>
     public required string? Email { get; init; }
 
+    /// <summary>Whether the address is also someone else's, so that it doesn't identify the person.</summary>
+    public bool HasSharedEmail { get; init; }
+
     public required int ExtraMinutes { get; init; }
 
     /// <summary>The invitation's own deadline to start, or null. The assessment may close sooner.</summary>
@@ -84,6 +87,7 @@ internal sealed record CandidateRow
     /// <summary>The time that the candidate gets if they continue a finished attempt, or null if they can't.</summary>
     public int? ReopenedMinutes { get; init; }
 
+    /// <summary>The decision on the test. It has no meaning in a record without one.</summary>
     public Decision Decision { get; init; }
 
     /// <summary>When the team last sent its decision to the person, or null.</summary>

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Model;
 
-/// <summary>A hiring decision and its reason. A candidate's latest decision applies.</summary>
+/// <summary>A decision on a test, and its reason. A candidate's latest decision applies.</summary>
 internal sealed class DecisionRow
 {
     public required Guid CandidateId { get; init; }
@@ -17,4 +17,7 @@ internal sealed class DecisionRow
     public required string Reason { get; init; }
 
     public required DateTimeOffset At { get; init; }
+
+    /// <summary>False if an earlier release stored it, until startup checks whether it's about an interview.</summary>
+    public bool IsRoundKnown { get; init; }
 }

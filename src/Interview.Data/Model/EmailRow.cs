@@ -3,7 +3,7 @@ using Interview.Data.Emails;
 namespace Interview.Data.Model;
 
 /// <summary>A queued email. It's deleted once it's sent or abandoned.</summary>
-internal sealed class EmailRow
+internal sealed record EmailRow
 {
     public required Guid Id { get; init; }
 
@@ -12,6 +12,9 @@ internal sealed class EmailRow
 
     /// <summary>The recipient candidate, if any. Deleting the candidate deletes the email.</summary>
     public Guid? CandidateId { get; init; }
+
+    /// <summary>The interview whose decision this announces, if any.</summary>
+    public Guid? InterviewId { get; init; }
 
     /// <summary>The kind of follow-up email to a candidate, or null for an invitation.</summary>
     public FollowUpEmailKind? Later { get; init; }

@@ -90,6 +90,8 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<DecisionRow> Decisions => Set<DecisionRow>();
 
+    public DbSet<InterviewDecisionRow> InterviewDecisions => Set<InterviewDecisionRow>();
+
     public DbSet<ReportLinkRow> ReportLinks => Set<ReportLinkRow>();
 
     public DbSet<ApiKeyRow> ApiKeys => Set<ApiKeyRow>();

@@ -1,3 +1,6 @@
+using Interview.Data.Emails;
+using Interview.Data.Teams.Reports;
+
 namespace Interview.Data.Model;
 
 /// <summary>An interview in which a team asks a candidate the questions of a set.</summary>
@@ -36,4 +39,20 @@ internal sealed class LiveInterviewRow
     public DateTimeOffset? EndedAt { get; init; }
 
     public DateTimeOffset? CanceledAt { get; init; }
+
+    /// <summary>The decision on this interview. The candidate's row has the decision on their test.</summary>
+    public Decision Decision { get; init; }
+
+    /// <summary>Whether the decision is from data format 6 or earlier, when an interview couldn't send it.</summary>
+    public bool HasLegacyDecision { get; init; }
+
+    /// <summary>The decision last sent to the candidate, which may differ from the current one.</summary>
+    public Decision? SentDecision { get; init; }
+
+    public DateTimeOffset? DecisionSentAt { get; init; }
+
+    /// <summary>The message sent with the decision. It's never the internal reason.</summary>
+    public string? DecisionMessage { get; init; }
+
+    public EmailState? DecisionEmailState { get; init; }
 }

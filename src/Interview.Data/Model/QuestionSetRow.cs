@@ -25,4 +25,10 @@ internal sealed class QuestionSetRow
 
     /// <summary>The update of its open tests that approving the draft applies, as JSON, or null.</summary>
     public string? RequestedUpdate { get; init; }
+
+    /// <summary>The default message for those who advance after an interview, if any.</summary>
+    public string? AdvanceMessage { get; init; }
+
+    /// <summary>The default message for those who are declined after an interview, if any.</summary>
+    public string? DeclineMessage { get; init; }
 }

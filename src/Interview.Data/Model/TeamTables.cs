@@ -1,3 +1,4 @@
+using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
@@ -154,6 +155,13 @@ internal static class TeamTables
             decisions.HasOne<CandidateRow>().WithMany().HasForeignKey(decision => decision.CandidateId)
                 .OnDelete(DeleteBehavior.Cascade);
         });
+        model.Entity<InterviewDecisionRow>(decisions =>
+        {
+            decisions.HasKey(decision => new { decision.InterviewId, decision.Id });
+            decisions.Property(decision => decision.Decision).HasConversion<string>();
+            decisions.HasOne<LiveInterviewRow>().WithMany().HasForeignKey(decision => decision.InterviewId)
+                .OnDelete(DeleteBehavior.Cascade);
+        });
         model.Entity<CandidateLinkRow>(links =>
         {
             links.HasKey(link => link.CandidateId);
@@ -178,6 +186,10 @@ internal static class TeamTables
                 .OnDelete(DeleteBehavior.Cascade);
             interviews.HasIndex(interview => interview.CandidateId);
             interviews.HasIndex(interview => interview.Key).IsUnique();
+            interviews.HasIndex(interview => interview.SetId);
+            interviews.Property(interview => interview.Decision).HasConversion<string>().HasDefaultValue(Decision.Open);
+            interviews.Property(interview => interview.SentDecision).HasConversion<string>();
+            interviews.Property(interview => interview.DecisionEmailState).HasConversion<string>();
         });
         model.Entity<ScorecardRow>(scorecards =>
         {

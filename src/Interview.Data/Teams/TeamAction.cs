@@ -153,6 +153,12 @@ public enum TeamAction
     /// <summary>Posted the decision on a candidate's page.</summary>
     SentDecision,
 
+    /// <summary>Decided on an interview. The detail is its set's title.</summary>
+    DecidedInterview,
+
+    /// <summary>Sent a candidate the decision on an interview. The detail is its set's title.</summary>
+    SentInterviewDecision,
+
     /// <summary>Changed an invitation's deadline.</summary>
     SetDeadline,
 

@@ -75,7 +75,7 @@ internal static class TeamRefusals
         TeamOutcome.InvalidGrades => "Grade each written answer against its rubric.",
         TeamOutcome.AlreadySubmitted => "You've already submitted this form.",
         TeamOutcome.StillJudging => "This candidate's code is still being tested. Try again in a moment.",
-        TeamOutcome.InvalidSelection => $"Select 1 to {Candidates.PageSize} candidates.",
+        TeamOutcome.InvalidSelection => $"Select 1 to {CandidateDecisions.MaxRounds} candidates.",
         TeamOutcome.InvalidDecisionReason =>
             $"Enter a reason of up to {Numbers.FormatCount(CandidateDecisions.MaxReasonLength)} characters.",
         TeamOutcome.InvalidCorrectionReason => $"Enter a reason of up to {Corrections.MaxReasonLength} characters.",
@@ -92,6 +92,9 @@ internal static class TeamRefusals
         TeamOutcome.InvalidPanel => "Choose at least one member of the team as an interviewer.",
         TeamOutcome.NotOnPanel => "You aren't on this interview's panel.",
         TeamOutcome.InterviewCanceled => "This interview was canceled.",
+        TeamOutcome.InterviewUnfinished => "Nothing was saved: one of these interviews still needs a scorecard.",
+        TeamOutcome.GradesRequired => "You're grading this candidate's test. Submit your grades first.",
+        TeamOutcome.Unreachable => "We can't email one of these candidates. Add their address, or tell them yourself.",
         TeamOutcome.ScorecardRequired => "You're interviewing this candidate. Submit your scorecard first.",
         TeamOutcome.NotesTooLong =>
             $"Notes can have up to {Numbers.FormatCount(CandidateMocks.MaxNotesLength)} characters.",

@@ -1,7 +1,6 @@
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Messages;
-using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Trackers;
 using Microsoft.EntityFrameworkCore;
 
@@ -20,10 +19,6 @@ internal static partial class InvitationStore
     /// <summary>Corrects a name, unless the candidate has deleted it.</summary>
     public static Task<int> SetName(IQueryable<CandidateRow> rows, string name) =>
         rows.Where(row => row.Name != null).ExecuteUpdateAsync(set => set.SetProperty(row => row.Name, name));
-
-    /// <summary>Copies a decision that was recorded on another of the person's records.</summary>
-    public static Task<int> CopyDecision(IQueryable<CandidateRow> rows, Decision decision) =>
-        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.Decision, decision));
 
     public static Task<int> ClearReminder(IQueryable<CandidateRow> rows) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.AwaitsReminder, false));

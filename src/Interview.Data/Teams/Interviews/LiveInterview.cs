@@ -23,6 +23,18 @@ public sealed record LiveInterview(
     /// <summary>Whether it has started, or is over.</summary>
     public LiveInterviewStatus Status { get; init; }
 
+    /// <summary>The decision on this interview, or null if it's hidden from the member.</summary>
+    public Decision? Decision { get; init; }
+
+    /// <summary>The decision last sent to the candidate, or null if there's none, or if it's hidden.</summary>
+    public Decision? SentDecision { get; init; }
+
+    /// <summary>Whether the candidate has yet to be told the decision. It's false while that's hidden.</summary>
+    public bool HasUnsentDecision { get; init; }
+
+    /// <summary>Whether it's ready for a decision: it wasn't canceled, and the panel's scorecards are in.</summary>
+    public bool IsFinished => Status != LiveInterviewStatus.Canceled && Submitted > 0 && !Missing.Any();
+
     /// <summary>The member's own scorecard, once it's submitted.</summary>
     public Scorecard? OwnScorecard { get; init; }
 
@@ -87,6 +99,9 @@ public sealed record InterviewedCandidate(Guid Id, Guid Assessment, int Number, 
 {
     /// <summary>The email address, or null if there's none, or if it's hidden.</summary>
     public string? Email { get; init; }
+
+    /// <summary>Whether they withdrew by deleting their data, and so need no decision.</summary>
+    public bool HasWithdrawn { get; init; }
 }
 
 /// <summary>An interviewer.</summary>

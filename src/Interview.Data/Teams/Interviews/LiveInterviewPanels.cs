@@ -30,6 +30,15 @@ internal static class LiveInterviewPanels
         .Where(row => !work.Db.Scorecards.Any(
             card => card.InterviewId == row.InterviewId && card.MemberId == row.MemberId && card.Content != null));
 
+    /// <summary>Queries the interviews for which <see cref="LiveInterview.IsFinished"/> is true.</summary>
+    public static IQueryable<LiveInterviewRow> QueryFinished(TeamContext work)
+    {
+        var missing = QueryMissing(work);
+        return work.QueryInterviews()
+            .Where(row => row.CanceledAt == null && !missing.Any(member => member.InterviewId == row.Id))
+            .Where(row => work.Db.Scorecards.Any(card => card.InterviewId == row.Id && card.Content != null));
+    }
+
     /// <summary>Lists all records of the people whom the member still has to score.</summary>
     public static async Task<HashSet<Guid>> ListUnscoredCandidates(TeamContext work, CancellationToken cancel)
     {

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Interview.Data.Model;
+using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Interviews;
@@ -53,6 +54,10 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
         return found.ConvertAll(entry => Build(entry.Row, entry.Candidate, entry.Title, [.. panels[entry.Row.Id]]));
     }
 
+    private static bool HasUnsentDecision(LiveInterviewRow row) =>
+        row is { CanceledAt: null, HasLegacyDecision: false, Decision: not Decision.Open }
+        && row.Decision != row.SentDecision;
+
     private static Scorecard? ReadScorecard(Interviewer? interviewer, DateTimeOffset? firstSubmission)
     {
         if (interviewer?.Card is not { Content: not null } card)
@@ -78,6 +83,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
         var canReadScores = !isBlind || self?.Card is not null;
         var canRun = row.CanceledAt is null && (self is not null || work.Role.Allows(TeamRight.Review));
         var scorecards = panel.Select(interviewer => ReadScorecard(interviewer, firstSubmission)).OfType<Scorecard>();
+        var showsDecision = !isBlind && work.CanSee(candidate.AssessmentId);
         return new LiveInterview(
             row.Id,
             row.SetId,
@@ -85,18 +91,21 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
             title,
             row.StartedAt ?? row.CreatedAt,
             canRun ? row.Key : null,
-            ToCandidate(candidate, isBlind, isOnPanel: self is not null),
+            ToCandidate(candidate, showsDecision ? row.Decision : null, isOnPanel: self is not null),
             LiveInterviewItem.Deserialize(row.Items),
             [.. panel.Select(member => new PanelMember(member.Id, member.Email, member.Card is not null))],
             canReadScores ? [.. scorecards] : [])
         {
             Status = GetStatus(row),
+            Decision = showsDecision ? row.Decision : null,
+            SentDecision = showsDecision ? row.SentDecision : null,
+            HasUnsentDecision = showsDecision && candidate.Name is not null && HasUnsentDecision(row),
             IsOnPanel = self is not null,
             OwnScorecard = ReadScorecard(self, firstSubmission),
         };
     }
 
-    private InterviewedCandidate ToCandidate(CandidateRow row, bool isBlind, bool isOnPanel)
+    private InterviewedCandidate ToCandidate(CandidateRow row, Decision? decision, bool isOnPanel)
     {
         // An interviewer meets the candidate, so hiding the name from them would achieve nothing.
         var isNamed = isOnPanel || !ungraded.Contains(row.Id) || work.Role.Allows(TeamRight.Curate);
@@ -107,9 +116,10 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
             row.AssessmentId,
             row.Number,
             isNamed && row.Name is not null ? row.Name : $"Candidate {row.Number}",
-            canSeeRecord && !isBlind ? row.Decision : null)
+            decision)
         {
             Email = showsEmail ? row.Email : null,
+            HasWithdrawn = row.Name is null,
         };
     }
 

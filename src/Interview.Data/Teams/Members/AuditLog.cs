@@ -143,7 +143,9 @@ public sealed class AuditLog
 
     private static AuditEntry HideDecision(AuditEntry entry)
     {
-        if (entry.Act is not (TeamAction.DecidedCandidate or TeamAction.SentDecision or TeamAction.LostChange))
+        var revealsDecision = entry.Act is TeamAction.DecidedCandidate or TeamAction.SentDecision
+            or TeamAction.DecidedInterview or TeamAction.SentInterviewDecision or TeamAction.LostChange;
+        if (!revealsDecision)
         {
             return entry;
         }

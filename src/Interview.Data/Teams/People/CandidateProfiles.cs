@@ -1,7 +1,6 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Marking;
-using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.People;
@@ -110,7 +109,6 @@ public sealed class CandidateProfiles
             await CandidateIdentity.Link(work.Db, ids);
             await SetName(work, ids, name, loggedByCaller: duplicate);
             await work.WriteAuditEntry(TeamAction.MergedCandidates, duplicate);
-            await CandidateDecisions.CopyToTests(work, ids);
             return TeamOutcome.Succeeded;
         }, cancel);
 

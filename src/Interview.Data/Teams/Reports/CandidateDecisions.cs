@@ -2,7 +2,6 @@ using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Marking;
-using Interview.Data.Teams.People;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
@@ -14,16 +13,21 @@ public sealed class CandidateDecisions
     /// <summary>The maximum length of a decision's reason, in characters.</summary>
     public const int MaxReasonLength = 2000;
 
+    /// <summary>The maximum number of tests and interviews that one command decides on.</summary>
+    public const int MaxRounds = 200;
+
     private readonly TeamAuthorizer _authorizer;
     private readonly WrittenAnswers _written;
+    private readonly InterviewDecisions _interviews;
 
-    internal CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers written)
+    internal CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers written, InterviewDecisions interviews)
     {
         _authorizer = authorizer;
         _written = written;
+        _interviews = interviews;
     }
 
-    /// <summary>Records or reopens the decision for a candidate.</summary>
+    /// <summary>Records or reopens the decision on a candidate's test.</summary>
     public Task<TeamOutcome> Decide(
         Guid user,
         Guid organization,
@@ -33,7 +37,13 @@ public sealed class CandidateDecisions
         CancellationToken cancel = default) =>
         _authorizer.Write(user, organization, TeamRight.Curate, async work =>
         {
-            if (FindRefusal(decision, reason) is { } refusal)
+            // An earlier release's form names the record, even if it's about an interview.
+            if (await FindStandaloneInterview(work, candidate) is { } interview)
+            {
+                return await _interviews.SaveAll(work, [interview], decision, reason);
+            }
+
+            if (FindRefusal(decision, reason, roundCount: 1) is { } refusal)
             {
                 return refusal;
             }
@@ -46,8 +56,7 @@ public sealed class CandidateDecisions
             return await Save(work, candidate, Guid.CreateVersion7(work.Now), decision, reason.Trim());
         }, cancel);
 
-    /// <summary>Makes the same decision for up to a page of candidates, skipping those who already have it.</summary>
-    /// <remarks>Saves nothing if any candidate is unfinished or withdrew.</remarks>
+    /// <summary>Calls <see cref="DecideRounds"/> for the candidates of one test.</summary>
     public Task<TeamOutcome> DecideMany(
         Guid user,
         Guid organization,
@@ -56,31 +65,24 @@ public sealed class CandidateDecisions
         Decision decision,
         string reason,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-        {
-            if (FindRefusal(decision, reason) is { } refusal)
-            {
-                return refusal;
-            }
+        DecideRounds(user, organization, candidateIds, [], decision, reason, cancel);
 
-            var ids = candidateIds.Distinct().ToList();
-            if (ids.Count is 0 or > Candidates.PageSize)
-            {
-                return TeamOutcome.InvalidSelection;
-            }
-
-            if (!await work.QueryAssessment(assessment).AnyAsync())
-            {
-                return TeamOutcome.NotFound;
-            }
-
-            if (await NeedsScorecard(work, ids))
-            {
-                return TeamOutcome.ScorecardRequired;
-            }
-
-            return await SaveMany(work, assessment, ids, decision, reason.Trim());
-        }, cancel);
+    /// <summary>Makes the same decision on tests and interviews, skipping those that already have it.</summary>
+    /// <remarks>Saves nothing if any of them is unfinished, or if its candidate withdrew.</remarks>
+    public Task<TeamOutcome> DecideRounds(
+        Guid user,
+        Guid organization,
+        IReadOnlyCollection<Guid> testRecordIds,
+        IReadOnlyCollection<Guid> interviewIds,
+        Decision decision,
+        string reason,
+        CancellationToken cancel = default) =>
+        _authorizer.Write(
+            user,
+            organization,
+            TeamRight.Curate,
+            work => SaveRounds(work, [.. testRecordIds.Distinct()], [.. interviewIds.Distinct()], decision, reason),
+            cancel);
 
     /// <summary>
     /// Lists a candidate's decisions, newest first. Others' are hidden while the member has to grade or score them.
@@ -126,9 +128,9 @@ public sealed class CandidateDecisions
             Decision = decision,
             Reason = reason,
             At = work.Now,
+            IsRoundKnown = true,
         });
         await work.Db.SaveChangesAsync();
-        await CopyToInterviews(work, candidate, decision);
         await WebhookEvents.Publish(work.Db, WebhookEvents.CandidateDecided, row, work.Now);
 
         // Recheck the result, because one grade per answer is enough once there's a decision.
@@ -136,93 +138,99 @@ public sealed class CandidateDecisions
         return TeamOutcome.Succeeded;
     }
 
-    /// <summary>After a merge, gives a person's undecided tests the decision that was made since they ended.</summary>
-    internal static async Task CopyToTests(TeamContext work, List<Guid> records)
-    {
-        var interviewed = QueryInterviewOnly(work).Where(row => records.Contains(row.Id));
-        var latest = await work.Db.Decisions.Where(decision => interviewed.Any(row => row.Id == decision.CandidateId))
-            .OrderByDescending(decision => decision.Id)
-            .FirstOrDefaultAsync();
-        if (latest is null || latest.Decision == Decision.Open)
-        {
-            return;
-        }
-
-        var ended = work.Db.Sessions.Where(session => (session.FinishedAt ?? session.Deadline) <= latest.At);
-        var tests = await work.Db.Candidates
-            .Where(row => records.Contains(row.Id) && ended.Any(session => session.Id == row.SessionId))
-            .Where(row => !work.Db.Decisions.Any(decision => decision.CandidateId == row.Id))
-            .Select(row => row.Id)
-            .ToListAsync();
-        foreach (var test in tests)
-        {
-            await Save(work, test, Guid.CreateVersion7(work.Now), latest.Decision, latest.Reason);
-        }
-    }
-
-    /// <summary>
-    /// Copies a decision to the person's interview-only records, so that the comparison and the scorecard export match
-    /// the person's page.
-    /// </summary>
-    private static async Task CopyToInterviews(TeamContext work, Guid candidate, Decision decision)
-    {
-        if (await QueryInterviewOnly(work).AnyAsync())
-        {
-            var records = await CandidateIdentity.ListRecords(work, candidate);
-            var interviewed = QueryInterviewOnly(work).Where(row => records.Contains(row.Id));
-            await InvitationStore.CopyDecision(interviewed, decision);
-        }
-    }
-
-    private static IQueryable<CandidateRow> QueryInterviewOnly(TeamContext work)
-    {
-        var ids = work.QueryAllAssessments().Where(row => row.IsInterviewOnly).Select(row => row.Id);
-        return work.Db.Candidates.Where(row => ids.Contains(row.AssessmentId));
-    }
-
-    private static async Task<TeamOutcome> SaveMany(
-        TeamContext work, Guid assessment, List<Guid> ids, Decision decision, string reason)
-    {
-        await work.Lock();
-        var finished = GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now);
-        var selected = work.Db.Candidates
-            .Where(row => row.AssessmentId == assessment && ids.Contains(row.Id) && !row.IsColleague);
-        var rows = await selected
-            .Where(row => row.Name != null && finished.Contains(row.SessionId!.Value))
-            .OrderBy(row => row.Number)
-            .ToListAsync();
-        if (rows.Count != ids.Count)
-        {
-            var refusedId = ids.Except(rows.Select(row => row.Id)).First();
-            return await selected.SingleOrDefaultAsync(row => row.Id == refusedId) switch
-            {
-                null => TeamOutcome.NotFound,
-                { Name: null } => TeamOutcome.DataDeleted,
-                { SessionId: null } => TeamOutcome.NotStarted,
-                _ => TeamOutcome.StillRunning,
-            };
-        }
-
-        foreach (var row in rows.Where(row => row.Decision != decision))
-        {
-            await Save(work, row.Id, Guid.CreateVersion7(work.Now), decision, reason);
-        }
-
-        return TeamOutcome.Succeeded;
-    }
-
-    private static async Task<bool> NeedsScorecard(TeamContext work, List<Guid> candidates) =>
-        (await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(candidates);
-
-    private static TeamOutcome? FindRefusal(Decision decision, string reason)
+    internal static TeamOutcome? FindRefusal(Decision decision, string reason, int roundCount)
     {
         if (!Enum.IsDefined(decision))
         {
             return TeamOutcome.InvalidChoice;
         }
 
-        var isValid = !string.IsNullOrWhiteSpace(reason) && reason.Length <= MaxReasonLength;
-        return isValid ? null : TeamOutcome.InvalidDecisionReason;
+        if (string.IsNullOrWhiteSpace(reason) || reason.Length > MaxReasonLength)
+        {
+            return TeamOutcome.InvalidDecisionReason;
+        }
+
+        return roundCount is 0 or > MaxRounds ? TeamOutcome.InvalidSelection : null;
+    }
+
+    /// <summary>Finds the latest interview of a record without a test.</summary>
+    private static Task<Guid?> FindStandaloneInterview(TeamContext work, Guid candidate) => (
+        from row in work.QueryCandidate(candidate)
+        join assessment in work.Db.Assessments on row.AssessmentId equals assessment.Id
+        join interview in work.Db.LiveInterviews on row.Id equals interview.CandidateId
+        where assessment.IsInterviewOnly
+        orderby interview.CanceledAt != null, interview.Id descending
+        select (Guid?)interview.Id).FirstOrDefaultAsync();
+
+    private static async Task<TeamResult<List<CandidateRow>>> LoadFinishedTests(TeamContext work, List<Guid> ids)
+    {
+        var tests = work.QueryAssessments().Select(row => row.Id);
+        var selected = work.Db.Candidates
+            .Where(row => ids.Contains(row.Id) && tests.Contains(row.AssessmentId) && !row.IsColleague);
+        var rows = await selected.OrderBy(row => row.Number).ToListAsync();
+        if (rows.Count != ids.Count)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (await NeedsScorecard(work, ids))
+        {
+            return TeamOutcome.ScorecardRequired;
+        }
+
+        if (rows.Find(row => row.Name is null || row.SessionId is null) is { } refused)
+        {
+            return refused.Name is null ? TeamOutcome.DataDeleted : TeamOutcome.NotStarted;
+        }
+
+        foreach (var test in rows.GroupBy(row => row.AssessmentId))
+        {
+            var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Key, work.Now);
+            if (await selected.CountAsync(row => finished.Contains(row.SessionId!.Value)) != test.Count())
+            {
+                return TeamOutcome.StillRunning;
+            }
+        }
+
+        return rows;
+    }
+
+    private static async Task<bool> NeedsScorecard(TeamContext work, List<Guid> candidates) =>
+        (await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(candidates);
+
+    private async Task<TeamOutcome> SaveRounds(
+        TeamContext work, List<Guid> recordIds, List<Guid> interviewIds, Decision decision, string reason)
+    {
+        if (FindRefusal(decision, reason, recordIds.Count + interviewIds.Count) is { } refusal)
+        {
+            return refusal;
+        }
+
+        await work.Lock();
+        var tests = await LoadFinishedTests(work, recordIds);
+        var interviews = await _interviews.LoadDecidable(work, interviewIds);
+        if (tests.Value is null || interviews.Value is null)
+        {
+            return tests.Succeeded ? interviews.Outcome : tests.Outcome;
+        }
+
+        var finished = LiveInterviewPanels.QueryFinished(work);
+        if (await finished.CountAsync(row => interviewIds.Contains(row.Id)) != interviewIds.Count)
+        {
+            return TeamOutcome.InterviewUnfinished;
+        }
+
+        foreach (var row in tests.Value.Where(row => row.Decision != decision))
+        {
+            await Save(work, row.Id, Guid.CreateVersion7(work.Now), decision, reason.Trim());
+        }
+
+        foreach (var row in interviews.Value.Where(row => row.Decision != decision))
+        {
+            await InterviewDecisions.Save(work, row, decision, reason.Trim());
+        }
+
+        return TeamOutcome.Succeeded;
     }
 }
 

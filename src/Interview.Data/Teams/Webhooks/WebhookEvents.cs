@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Trackers;
 using Microsoft.EntityFrameworkCore;
 
@@ -56,6 +57,19 @@ internal static class WebhookEvents
             Decision = type == CandidateDecided ? $"{candidate.Decision}".ToLowerInvariant() : null,
         };
         return Publish(db, webhooks, type, data, now);
+    }
+
+    /// <summary>Publishes the decision on a test's interview. Tracking systems only know about the test.</summary>
+    public static async Task PublishInterviewDecision(TeamContext work, LiveInterviewRow interview, Decision decision)
+    {
+        var candidate = await work.QueryCandidate(interview.CandidateId).SingleAsync();
+        var webhooks = QueryReceivers(work.Db, candidate.AssessmentId).Where(row => row.Tracker == null);
+        var data = ToEventData(candidate) with
+        {
+            Decision = $"{decision}".ToLowerInvariant(),
+            InterviewId = interview.Id,
+        };
+        await Publish(work.Db, webhooks, CandidateDecided, data, work.Now);
     }
 
     /// <summary>Publishes the new statuses of an assessment's invitations.</summary>

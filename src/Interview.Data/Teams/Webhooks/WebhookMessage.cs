@@ -25,4 +25,5 @@ public sealed record WebhookData(
     [property: Description("In all events except assessment.closed and webhook.test.")] Guid? CandidateId = null,
     [property: Description("Your own ID for the candidate, if you sent one.")] string? ExternalId = null,
     [property: Description("In candidate.decided: advance, decline, or open.")] string? Decision = null,
-    [property: Description("In invitation.updated: the new status.")] InvitationStatus? Status = null);
+    [property: Description("In invitation.updated: the new status.")] InvitationStatus? Status = null,
+    [property: Description("In candidate.decided, if the decision is on an interview.")] Guid? InterviewId = null);

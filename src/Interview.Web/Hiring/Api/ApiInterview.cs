@@ -30,7 +30,7 @@ internal sealed record ApiInterview(
         interview.At,
         [.. interview.Missing.Select(member => member.Email).OfType<string>()],
         [.. interview.Scorecards.Select(card => CreateScorecard(card, interview))],
-        ToName(interview.Candidate.Decision.GetValueOrDefault()),
+        ToName(interview.Decision.GetValueOrDefault()),
         reportUrl);
 
     private static ApiScorecard CreateScorecard(Scorecard card, LiveInterview interview) => new(

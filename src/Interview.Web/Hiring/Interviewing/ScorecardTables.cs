@@ -25,7 +25,7 @@ internal static class ScorecardTables
             ("questionsScored", "Questions scored", row => row.Total.Scored),
             ("recommendation", "Recommendation", row => LiveInterviewText.GetLabel(row.Card.Recommendation)),
             ("summary", "Summary", row => row.Card.Summary),
-            ("decision", "Decision", row => DecisionLabels.GetLabel(row.Interview.Candidate.Decision)),
+            ("decision", "Decision", row => DecisionLabels.GetLabel(row.Interview.Decision)),
             ("email", "Email", row => row.Interview.Candidate.Email),
             ("set", "Question set", row => row.Interview.Title),
             ("status", "Status", row => LiveInterviewText.GetLabel(row.Interview.Status)),

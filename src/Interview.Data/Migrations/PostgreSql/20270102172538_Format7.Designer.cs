@@ -13,7 +13,7 @@ using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 namespace Interview.Data.Migrations.PostgreSql
 {
     [DbContext(typeof(PostgreSqlDb))]
-    [Migration("20270102151853_Format7")]
+    [Migration("20270102172538_Format7")]
     partial class Format7
     {
         /// <inheritdoc />
@@ -627,6 +627,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("boolean")
                         .HasColumnName("has_answered_groups");
 
+                    b.Property<bool>("HasSharedEmail")
+                        .HasColumnType("boolean")
+                        .HasColumnName("has_shared_email");
+
                     b.Property<bool>("IsColleague")
                         .HasColumnType("boolean")
                         .HasColumnName("is_colleague");
@@ -822,6 +826,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("text")
                         .HasColumnName("decision");
 
+                    b.Property<bool>("IsRoundKnown")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_round_known");
+
                     b.Property<string>("Reason")
                         .IsRequired()
                         .HasColumnType("text")
@@ -975,6 +983,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("expires_at");
 
+                    b.Property<Guid?>("InterviewId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("interview_id");
+
                     b.Property<string>("Later")
                         .HasColumnType("text")
                         .HasColumnName("later");
@@ -1122,6 +1134,40 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.ToTable("interview_boards");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
+                {
+                    b.Property<Guid>("InterviewId")
+                        .HasColumnType("uuid")
+                        .HasColumnName("interview_id");
+
+                    b.Property<Guid>("Id")
+                        .HasColumnType("uuid")
+                        .HasColumnName("id");
+
+                    b.Property<DateTimeOffset>("At")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("at");
+
+                    b.Property<Guid>("By")
+                        .HasColumnType("uuid")
+                        .HasColumnName("by");
+
+                    b.Property<string>("Decision")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("decision");
+
+                    b.Property<string>("Reason")
+                        .IsRequired()
+                        .HasColumnType("text")
+                        .HasColumnName("reason");
+
+                    b.HasKey("InterviewId", "Id")
+                        .HasName("pk_interview_decisions");
+
+                    b.ToTable("interview_decisions");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
                 {
                     b.Property<Guid>("ItemId")
@@ -1259,9 +1305,32 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("uuid")
                         .HasColumnName("created_by");
 
+                    b.Property<string>("Decision")
+                        .IsRequired()
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("text")
+                        .HasDefaultValue("Open")
+                        .HasColumnName("decision");
+
+                    b.Property<string>("DecisionEmailState")
+                        .HasColumnType("text")
+                        .HasColumnName("decision_email_state");
+
+                    b.Property<string>("DecisionMessage")
+                        .HasColumnType("text")
+                        .HasColumnName("decision_message");
+
+                    b.Property<DateTimeOffset?>("DecisionSentAt")
+                        .HasColumnType("timestamp with time zone")
+                        .HasColumnName("decision_sent_at");
+
                     b.Property<DateTimeOffset?>("EndedAt")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("ended_at");
+
+                    b.Property<bool>("HasLegacyDecision")
+                        .HasColumnType("boolean")
+                        .HasColumnName("has_legacy_decision");
 
                     b.Property<string>("Items")
                         .IsRequired()
@@ -1272,6 +1341,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .IsRequired()
                         .HasColumnType("text")
                         .HasColumnName("key");
+
+                    b.Property<string>("SentDecision")
+                        .HasColumnType("text")
+                        .HasColumnName("sent_decision");
 
                     b.Property<Guid>("SetId")
                         .HasColumnType("uuid")
@@ -1310,6 +1383,9 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.HasIndex("Key")
                         .IsUnique()
                         .HasDatabaseName("ix_live_interviews_key");
+
+                    b.HasIndex("SetId")
+                        .HasDatabaseName("ix_live_interviews_set_id");
 
                     b.ToTable("live_interviews");
                 });
@@ -2160,6 +2236,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("uuid")
                         .HasColumnName("id");
 
+                    b.Property<string>("AdvanceMessage")
+                        .HasColumnType("text")
+                        .HasColumnName("advance_message");
+
                     b.Property<DateTimeOffset>("ChangedAt")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("changed_at");
@@ -2167,6 +2247,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<Guid?>("ChangedBy")
                         .HasColumnType("uuid")
                         .HasColumnName("changed_by");
+
+                    b.Property<string>("DeclineMessage")
+                        .HasColumnType("text")
+                        .HasColumnName("decline_message");
 
                     b.Property<string>("Draft")
                         .IsRequired()
@@ -3118,6 +3202,16 @@ namespace Interview.Data.Migrations.PostgreSql
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_interview_boards_live_interviews_interview_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                        .WithMany()
+                        .HasForeignKey("InterviewId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_interview_decisions_live_interviews_interview_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>

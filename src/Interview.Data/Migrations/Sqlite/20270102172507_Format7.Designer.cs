@@ -12,7 +12,7 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 namespace Interview.Data.Migrations.Sqlite
 {
     [DbContext(typeof(SqliteDb))]
-    [Migration("20270102151844_Format7")]
+    [Migration("20270102172507_Format7")]
     partial class Format7
     {
         /// <inheritdoc />
@@ -622,6 +622,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("has_answered_groups");
 
+                    b.Property<bool>("HasSharedEmail")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("has_shared_email");
+
                     b.Property<bool>("IsColleague")
                         .HasColumnType("INTEGER")
                         .HasColumnName("is_colleague");
@@ -817,6 +821,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("decision");
 
+                    b.Property<bool>("IsRoundKnown")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_round_known");
+
                     b.Property<string>("Reason")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -970,6 +978,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("expires_at");
 
+                    b.Property<Guid?>("InterviewId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("interview_id");
+
                     b.Property<string>("Later")
                         .HasColumnType("TEXT")
                         .HasColumnName("later");
@@ -1117,6 +1129,40 @@ namespace Interview.Data.Migrations.Sqlite
                     b.ToTable("interview_boards");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
+                {
+                    b.Property<Guid>("InterviewId")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("interview_id");
+
+                    b.Property<Guid>("Id")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("id");
+
+                    b.Property<long>("At")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("at");
+
+                    b.Property<Guid>("By")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("by");
+
+                    b.Property<string>("Decision")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("decision");
+
+                    b.Property<string>("Reason")
+                        .IsRequired()
+                        .HasColumnType("TEXT")
+                        .HasColumnName("reason");
+
+                    b.HasKey("InterviewId", "Id")
+                        .HasName("pk_interview_decisions");
+
+                    b.ToTable("interview_decisions");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
                 {
                     b.Property<Guid>("ItemId")
@@ -1254,9 +1300,32 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("created_by");
 
+                    b.Property<string>("Decision")
+                        .IsRequired()
+                        .ValueGeneratedOnAdd()
+                        .HasColumnType("TEXT")
+                        .HasDefaultValue("Open")
+                        .HasColumnName("decision");
+
+                    b.Property<string>("DecisionEmailState")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("decision_email_state");
+
+                    b.Property<string>("DecisionMessage")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("decision_message");
+
+                    b.Property<long?>("DecisionSentAt")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("decision_sent_at");
+
                     b.Property<long?>("EndedAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("ended_at");
+
+                    b.Property<bool>("HasLegacyDecision")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("has_legacy_decision");
 
                     b.Property<string>("Items")
                         .IsRequired()
@@ -1267,6 +1336,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .IsRequired()
                         .HasColumnType("TEXT")
                         .HasColumnName("key");
+
+                    b.Property<string>("SentDecision")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("sent_decision");
 
                     b.Property<Guid>("SetId")
                         .HasColumnType("TEXT")
@@ -1305,6 +1378,9 @@ namespace Interview.Data.Migrations.Sqlite
                     b.HasIndex("Key")
                         .IsUnique()
                         .HasDatabaseName("ix_live_interviews_key");
+
+                    b.HasIndex("SetId")
+                        .HasDatabaseName("ix_live_interviews_set_id");
 
                     b.ToTable("live_interviews");
                 });
@@ -2155,6 +2231,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("id");
 
+                    b.Property<string>("AdvanceMessage")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("advance_message");
+
                     b.Property<long>("ChangedAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("changed_at");
@@ -2162,6 +2242,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<Guid?>("ChangedBy")
                         .HasColumnType("TEXT")
                         .HasColumnName("changed_by");
+
+                    b.Property<string>("DeclineMessage")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("decline_message");
 
                     b.Property<string>("Draft")
                         .IsRequired()
@@ -3111,6 +3195,16 @@ namespace Interview.Data.Migrations.Sqlite
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired()
                         .HasConstraintName("fk_interview_boards_live_interviews_interview_id");
+                });
+
+            modelBuilder.Entity("Interview.Data.Model.InterviewDecisionRow", b =>
+                {
+                    b.HasOne("Interview.Data.Model.LiveInterviewRow", null)
+                        .WithMany()
+                        .HasForeignKey("InterviewId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired()
+                        .HasConstraintName("fk_interview_decisions_live_interviews_interview_id");
                 });
 
             modelBuilder.Entity("Interview.Data.Model.ItemEventRow", b =>
