@@ -29,7 +29,7 @@ internal sealed record Precision(double StandardError, CutScore? Line)
     /// <param name="highest">What each question is worth.</param>
     /// <param name="test">The statistics of the scores so far.</param>
     /// <param name="line">The passing score, or null if there is none.</param>
-    public static Precision Compute(IEnumerable<double> highest, TestStatistics test, CutScore? line)
+    public static Precision Compute(IEnumerable<double> highest, Reliability test, CutScore? line)
     {
         if (test.Count >= MinCountForError && test.StandardError is { } measuredError)
         {

@@ -7,15 +7,18 @@ internal sealed class Sample
     private const double RoundingTolerance = 1e-12;
 
     private readonly double[] _deviations;
-    private readonly double[] _sortedDeviations;
 
     /// <summary>Creates a sample. Samples to be compared must list the same people in the same order.</summary>
     public Sample(double[] marks)
     {
         Mean = marks.Length == 0 ? null : marks.Average();
-        _deviations = Array.ConvertAll(marks, mark => mark - Mean!.Value);
-        _sortedDeviations = [.. _deviations];
-        Array.Sort(_sortedDeviations);
+        var mean = Mean ?? 0;
+        _deviations = new double[marks.Length];
+        for (var i = 0; i < marks.Length; i++)
+        {
+            _deviations[i] = marks[i] - mean;
+        }
+
         Variance = Covariance(this);
     }
 
@@ -30,8 +33,8 @@ internal sealed class Sample
                 return null;
             }
 
-            var lowerMiddle = _sortedDeviations[(_sortedDeviations.Length - 1) / 2];
-            var upperMiddle = _sortedDeviations[_sortedDeviations.Length / 2];
+            var lowerMiddle = SortedDeviations[(SortedDeviations.Length - 1) / 2];
+            var upperMiddle = SortedDeviations[SortedDeviations.Length / 2];
             return Mean + ((lowerMiddle + upperMiddle) / 2);
         }
     }
@@ -73,6 +76,8 @@ internal sealed class Sample
 
     private double Count => _deviations.Length;
 
+    private double[] SortedDeviations => field ??= Sort(_deviations);
+
     /// <summary>A fraction; null if it would divide by 0.</summary>
     public static double? Ratio(double? part, double? whole) => whole == 0 ? null : part / whole;
 
@@ -83,7 +88,14 @@ internal sealed class Sample
     public double? Covariance(Sample right) => Covariance(_deviations, right._deviations);
 
     /// <summary>Returns the maximum possible covariance, with both samples sorted.</summary>
-    public double? GreatestCovariance(Sample right) => Covariance(_sortedDeviations, right._sortedDeviations);
+    public double? GreatestCovariance(Sample right) => Covariance(SortedDeviations, right.SortedDeviations);
+
+    private static double[] Sort(double[] values)
+    {
+        double[] sorted = [.. values];
+        Array.Sort(sorted);
+        return sorted;
+    }
 
     private static double? Covariance(double[] left, double[] right)
     {

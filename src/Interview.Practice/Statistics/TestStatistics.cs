@@ -10,17 +10,18 @@ namespace Interview.Practice.Statistics;
 /// </remarks>
 public sealed record TestStatistics
 {
-    private TestStatistics(Sample totals, int count, ImmutableArray<ItemStatistics> items, double? consistency)
+    private TestStatistics(Sample totals, ImmutableArray<ItemStatistics> items, Reliability reliability)
     {
-        Count = count;
+        Reliability = reliability;
+        Count = reliability.Count;
         Items = items;
         Mean = totals.Mean;
         Median = totals.Median;
         StandardDeviation = totals.StandardDeviation;
         Skewness = totals.Skewness;
         Kurtosis = totals.Kurtosis;
-        InternalConsistency = 100 * consistency;
-        ErrorRatio = 100 * Sample.Root(1 - consistency);
+        InternalConsistency = reliability.InternalConsistency;
+        ErrorRatio = reliability.ErrorRatio;
     }
 
     /// <summary>The number of test takers.</summary>
@@ -51,7 +52,9 @@ public sealed record TestStatistics
     public double? ErrorRatio { get; }
 
     /// <summary>The standard error of measurement of a total, in points.</summary>
-    public double? StandardError => ErrorRatio * StandardDeviation / 100;
+    public double? StandardError => Reliability.StandardError;
+
+    internal Reliability Reliability { get; }
 
     /// <summary>Computes the statistics from each person's per-question scores.</summary>
     /// <param name="highest">The maximum score of each question, at least 0.</param>
@@ -66,20 +69,27 @@ public sealed record TestStatistics
         var total = new Sample(totals);
         var columns = highest.Select((_, item) => GetColumn(people, item)).ToArray();
         var samples = Array.ConvertAll(columns, column => new Sample(column));
+        var items = AnalyzeItems(highest, columns, totals);
+        return new TestStatistics(total, [.. items], Reliability.Of(people.Count, samples, total));
+    }
+
+    /// <summary>Analyzes each question when it's enumerated. A column has everyone's scores on one question.</summary>
+    internal static IEnumerable<ItemStatistics> AnalyzeItems(
+        IReadOnlyList<double> highest, double[][] columns, double[] totals)
+    {
+        var total = new Sample(totals);
+        var samples = Array.ConvertAll(columns, column => new Sample(column));
         var weights = Array.ConvertAll(samples, sample => Sample.Root(sample.Covariance(total)));
-        var items = new List<ItemStatistics>();
         foreach (var (item, sample) in samples.Index())
         {
             var restOfTest = new Sample([.. totals.Zip(columns[item], (all, mark) => all - mark)]);
-            items.Add(new ItemStatistics(
-                people.Count,
+            yield return new ItemStatistics(
+                totals.Length,
                 Facility: 100 * Sample.Ratio(sample.Mean, highest[item]),
                 sample.StandardDeviation,
                 EffectiveWeight: 100 * Sample.Ratio(weights[item], weights.Sum()),
-                Discriminate(sample, restOfTest)));
+                Discriminate(sample, restOfTest));
         }
-
-        return new TestStatistics(total, people.Count, [.. items], Alpha(samples, total));
     }
 
     private static double[] GetColumn(IReadOnlyList<IReadOnlyList<double>> people, int item) =>
@@ -88,17 +98,6 @@ public sealed record TestStatistics
     private static Discrimination Discriminate(Sample item, Sample rest) => new(
         100 * Sample.Ratio(item.Covariance(rest), item.StandardDeviation * rest.StandardDeviation),
         100 * Sample.Ratio(item.Covariance(rest), item.GreatestCovariance(rest)));
-
-    /// <summary>Returns Cronbach's alpha: 1 if the questions vary together, and 0 if they're independent.</summary>
-    /// <remarks>L. J. Cronbach, "Coefficient alpha and the internal structure of tests", Psychometrika, 1951.</remarks>
-    private static double? Alpha(Sample[] items, Sample total)
-    {
-        var alpha = Sample.Ratio(items.Length, items.Length - 1)
-            * (1 - Sample.Ratio(items.Sum(item => item.Variance), total.Variance));
-
-        // Rounding can push alpha above 1.
-        return alpha > 1 ? 1 : alpha;
-    }
 
     private static void Check(IReadOnlyList<double> highest, IReadOnlyList<IReadOnlyList<double>> people)
     {

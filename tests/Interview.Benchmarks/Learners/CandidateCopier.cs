@@ -31,6 +31,7 @@ internal static class CandidateCopier
             var values = columns.Split(',').Select(column => column switch
             {
                 "number" => $"number + n * {present}",
+                "email" => "n || email", // With the same address, the copies would all be one person.
                 _ when ids.Contains(column, StringComparer.Ordinal) => $"printf('F%03X', n) || substr({column}, 5)",
                 _ => $"[{column}]",
             });

@@ -31,6 +31,10 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
     private Guid _assessment;
     private int _invited;
 
+    public string RankingUrl => $"/teams/{_team}/assessments/{_assessment}";
+
+    public string CandidatesUrl => $"/teams/{_team}/candidates";
+
     public string ResultsUrl => $"/api/v1/assessments/{_assessment}/results";
 
     /// <summary>Simulates the round and returns the URL of its ranking.</summary>
@@ -51,7 +55,7 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
         }
 
         await AddCandidates(candidates);
-        return $"/teams/{_team}/assessments/{_assessment}";
+        return RankingUrl;
     }
 
     public async Task<string?> CreateApiKey() =>

@@ -1,88 +1,71 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Interview.Benchmarks.Apps;
-using Interview.Benchmarks.Circuits;
 using Interview.Benchmarks.Learners;
 using Interview.Questions;
 
 namespace Interview.Benchmarks.Measurements;
 
-/// <summary>Compares a page of the ranking and of the results API for 1,000 and 10,000 candidates.</summary>
+/// <summary>Compares a page of the candidates table and of the results API for 1,000 and 10,000 candidates.</summary>
 internal static class RankingSpeed
 {
-    private const int PlayedCandidates = 50;
     private const int Warmups = 5;
-    private const int Rounds = 7;
+    private const int Rounds = 15;
+
+    private static readonly (string Name, Func<LargeRanking, Task> Load)[] Requests =
+    [
+        ("the ranking", app => app.LoadRanking()),
+        ("the results API", app => app.LoadResults()),
+        ("all candidates", app => app.LoadCandidates()),
+    ];
 
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
     {
         var bank = QuestionBank.Load(PublishedApps.Content);
-        var small = await MeasurePages(apps, bank, 1000, cancel);
-        var large = await MeasurePages(apps, bank, 10_000, cancel);
-        foreach (var ((name, smallMs), (_, largeMs)) in small.Zip(large))
+        await using var small = await LargeRanking.Start(apps, bank, 1000, cancel);
+        await using var large = await LargeRanking.Start(apps, bank, 10_000, cancel);
+        await small.SignIn();
+        await large.SignIn();
+        foreach (var (name, load) in Requests)
         {
-            yield return new Figure(
-                $"{name}, with 1,000 and 10,000 candidates",
-                $"p50 {smallMs:0} and {largeMs:0} ms, {largeMs / smallMs:0.0} times",
-                Goal.AtMost(largeMs / smallMs, 1.5, "times"));
+            yield return await Compare($"a page of {name}", small, large, app => Time(app, load));
         }
-    }
 
-    private static async Task<List<(string Name, double MedianMs)>> MeasurePages(
-        PublishedApps apps, QuestionBank bank, int candidates, CancellationToken cancel)
-    {
-        var database = apps.NewDatabase();
-        await using var services = await AppServices.Create(database, bank, cancel);
-        var round = new HiringRound(services, cancel);
-        var ranking = await round.Play(bank, PlayedCandidates);
-        await CandidateCopier.Copy(database.ConnectionString, PlayedCandidates, candidates, cancel);
-        await using var app = await apps.Interview(cancel, database: database);
-        using var owner = new Visitor(app.Address);
-        await owner.Submit(
-            await owner.Load("/account/sign-in", cancel),
-            "/account/sign-in",
-            new() { ["_handler"] = "sign-in", ["email"] = HiringTeam.Owner, ["password"] = HiringTeam.Password },
-            cancel);
-        using var api = new HttpClient { BaseAddress = app.Address };
-        api.DefaultRequestHeaders.Authorization = new("Bearer", await round.CreateApiKey());
-        return
-        [
-            ("a page of the ranking", await Time(LoadRanking)),
-            ("a page of the results API", await Time(LoadResults)),
-            ("the ranking after one more result", await Time(LoadRanking, AddCandidate)),
-            ("the results API after one more result", await Time(LoadResults, AddCandidate)),
-        ];
-
-        Task LoadResults() => api.GetStringAsync(new Uri(round.ResultsUrl, UriKind.Relative), cancel);
-
-        async Task LoadRanking()
+        foreach (var (name, load) in Requests)
         {
-            var page = await owner.Client.GetStringAsync(new Uri(ranking, UriKind.Relative), cancel);
-            if (!page.Contains(FormattableString.Invariant($"{candidates:N0} finished"), StringComparison.Ordinal))
+            yield return await Compare($"{name} after one more result", small, large, async app =>
             {
-                throw new NotMeasuredException("The page isn't the ranking of all candidates.");
-            }
-        }
-
-        Task AddCandidate()
-        {
-            candidates++;
-            return round.AddCandidates(1);
+                await app.AddResult();
+                return await Time(app, load);
+            });
         }
     }
 
-    private static async Task<double> Time(Func<Task> load, Func<Task>? prepare = null)
+    /// <summary>Alternates between the two sizes, so that other load on the machine affects both alike.</summary>
+    private static async Task<Figure> Compare(
+        string name, LargeRanking small, LargeRanking large, Func<LargeRanking, Task<double>> measure)
     {
-        var times = new List<double>();
+        var smallTimes = new List<double>();
+        var largeTimes = new List<double>();
         for (var round = 0; round < Warmups + Rounds; round++)
         {
-            await (prepare?.Invoke() ?? Task.CompletedTask);
-            var start = Stopwatch.GetTimestamp();
-            await load();
-            times.Add(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
+            smallTimes.Add(await measure(small));
+            largeTimes.Add(await measure(large));
         }
 
-        return times.Skip(Warmups).Quantile(0.5);
+        var smallMs = smallTimes.Skip(Warmups).Quantile(0.5);
+        var largeMs = largeTimes.Skip(Warmups).Quantile(0.5);
+        return new Figure(
+            $"{name}, with 1,000 and 10,000 candidates",
+            $"p50 {smallMs:0} and {largeMs:0} ms, {largeMs / smallMs:0.0} times",
+            Goal.AtMost(largeMs / smallMs, 1.5, "times"));
+    }
+
+    private static async Task<double> Time(LargeRanking app, Func<LargeRanking, Task> load)
+    {
+        var start = Stopwatch.GetTimestamp();
+        await load(app);
+        return Stopwatch.GetElapsedTime(start).TotalMilliseconds;
     }
 }

@@ -219,8 +219,8 @@ public abstract class AssessedCodeTests(Database database)
 
     private async Task<(int Attempts, int Answers)> Counted(Team team, Guid assessment)
     {
-        var statistics = (await database.TeamReports.GetStatistics(team.Viewer, team.Id, assessment, Learner.Cancel))!;
-        return (statistics.Test.Count, statistics.Items[0].Statistics.Count);
+        var overview = (await database.TeamReports.GetOverview(team.Viewer, team.Id, assessment, Learner.Cancel))!;
+        return (overview.Scale.People, overview.Statistics.Items[0].Statistics.Count);
     }
 
     /// <summary>

@@ -76,7 +76,7 @@ public sealed class CutScoreTests
         double[] highest, double[][] marks, int[][] estimates)
     {
         var test = TestStatistics.Of(highest, marks);
-        var precision = Precision.Compute(highest, test, CutScore.Compute(highest, estimates));
+        var precision = Precision.Compute(highest, test.Reliability, CutScore.Compute(highest, estimates));
         return (test, precision, [.. marks.Select(person => precision.SideOf(person.Sum()))]);
     }
 }

@@ -1,33 +1,50 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
+using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.Reports;
 using Interview.Practice;
 
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>A finished attempt at an assessment.</summary>
-/// <param name="Metadata">The attempt's candidate, timing, and reviews.</param>
-/// <param name="Items">The questions and answers, in order.</param>
-internal sealed record GradedAttempt(AttemptMetadata Metadata, ImmutableArray<AttemptItem> Items)
+/// <remarks>It's immutable, so whatever depends on this attempt alone is computed once.</remarks>
+internal sealed class GradedAttempt(AttemptMetadata metadata, ImmutableArray<AttemptItem> items)
 {
+    /// <summary>The attempt's candidate, timing, and reviews.</summary>
+    public AttemptMetadata Metadata { get; } = metadata;
+
+    /// <summary>The questions and answers, in order.</summary>
+    public ImmutableArray<AttemptItem> Items { get; } = items;
+
     public Guid Session => Metadata.Session;
 
     /// <summary>The candidate, or null if deleted.</summary>
     public CandidateRow? Candidate => Metadata.Candidate;
 
     /// <summary>Whether this is a colleague's trial attempt.</summary>
-    public bool IsTrial => Candidate?.IsColleague == true;
+    public bool IsTrial { get; } = metadata.Candidate?.IsColleague == true;
 
     /// <summary>The total points earned on graded answers.</summary>
-    public double Points => Items.Sum(item => (item.Score ?? 0) * item.Points);
+    public double Points { get; } = items.Sum(item => (item.Score ?? 0) * item.Points);
 
     /// <summary>The maximum points available on graded answers.</summary>
-    public double MaxPoints => Items.Sum(item => item.Score is null ? 0 : item.Points);
+    public double MaxPoints { get; } = items.Sum(item => item.Score is null ? 0 : item.Points);
 
     /// <summary>Whether every answer has at least a provisional score.</summary>
-    public bool IsScored => Items.All(item => item.Score is not null);
+    public bool IsScored { get; } = items.All(item => item.Score is not null);
 
     /// <summary>Whether every answer has all of its required grades.</summary>
-    public bool IsFinal => Items.All(item => item is { Score: not null, MarksMissing: 0 });
+    public bool IsFinal { get; } = items.All(item => item is { Score: not null, MarksMissing: 0 });
+
+    /// <summary>Whether any answer needs another grade.</summary>
+    public bool AwaitsGrades { get; } = items.Any(item => item.MarksMissing > 0);
+
+    /// <summary>The candidate's result, before it's compared with others or anything is hidden.</summary>
+    public RankedCandidate Summary => field ??= AttemptScores.Summarize(this);
+
+    public SlotScores SlotScores => field ??= new SlotScores(this);
+
+    public IReadOnlyList<AnswerFigures> Answers => field ??= [.. Items.Select(item => new AnswerFigures(this, item))];
 
     /// <summary>The score scaled to the number of graded answers, used to estimate its margin of error.</summary>
     public Tally Tally
@@ -40,10 +57,8 @@ internal sealed record GradedAttempt(AttemptMetadata Metadata, ImmutableArray<At
     }
 
     /// <summary>A copy without reviewers' scores, for a member who still has to grade the answers.</summary>
-    public GradedAttempt Unreviewed => this with
-    {
-        Items = [.. Items.Select(item => item.TakesMarks ? item with { Score = null } : item)],
-    };
+    public GradedAttempt Unreviewed => field ??= new GradedAttempt(
+        Metadata, [.. Items.Select(item => item.TakesMarks ? item with { Score = null } : item)]);
 
     /// <summary>Returns the answers that need a grade and that the member can still grade.</summary>
     public IEnumerable<AttemptItem> ListAwaitingGrade(Guid member) => Items.Where(item => item.MarksMissing > 0

@@ -18,6 +18,13 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <summary>Returns the quiz slug for an assessment's sessions, which also finds anonymized attempts.</summary>
     public static string GetQuizSlug(Guid assessment) => $"{QuizSlugPrefix}{assessment:n}";
 
+    /// <summary>Queries an assessment's sessions. All have a deadline, which their partial indexes require.</summary>
+    public static IQueryable<SessionRow> QuerySessions(InterviewDb db, Guid assessment)
+    {
+        var quiz = GetQuizSlug(assessment);
+        return db.Sessions.Where(row => row.Quiz == quiz && row.Deadline != null);
+    }
+
     /// <summary>Queries an assessment's finished sessions.</summary>
     public static IQueryable<SessionRow> QueryFinished(InterviewDb db, Guid assessment, DateTimeOffset now)
     {
@@ -116,7 +123,8 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     public ValueTask<Question> LoadQuestion(InterviewDb db, FrozenItem item, CancellationToken cancel) =>
         questions.Load(db, item.Question, item.ContentHash, cancel);
 
-    private static IQueryable<SessionRow> QueryFinishedSessions(InterviewDb db, DateTimeOffset now) =>
+    /// <summary>Queries the sessions of any quiz that were submitted or have timed out.</summary>
+    public static IQueryable<SessionRow> QueryFinishedSessions(InterviewDb db, DateTimeOffset now) =>
         db.Sessions.Where(row => row.FinishedAt != null || row.Deadline <= now);
 
     private static Task<List<SavedAnswer>> LoadAnswers(

@@ -1,40 +1,55 @@
 using Interview.Data.Model;
+using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Data.Teams.Leaks;
 
-/// <summary>Caches how often a team has asked each question, until an attempt starts or is deleted.</summary>
+/// <summary>Caches how often a team has asked each question, and adds the attempts that start later.</summary>
 internal sealed class ExposureCounts : IDisposable
 {
     private const int MaxCachedQuestions = 50_000;
 
     private readonly MemoryCache _teams = new(new MemoryCacheOptions { SizeLimit = MaxCachedQuestions });
 
+    /// <summary>Returns the counts by question ID.</summary>
+    /// <param name="sessions">All of the team's sessions, which an index is enough to count.</param>
+    /// <param name="attempts">Those that aren't colleagues' trials.</param>
     public async Task<IReadOnlyDictionary<string, int>> Load(
-        TeamContext work, IQueryable<SessionRow> attempts, CancellationToken cancel)
+        TeamContext work, IQueryable<SessionRow> sessions, IQueryable<SessionRow> attempts, CancellationToken cancel)
     {
-        // Grouping by a constant computes both aggregates in one query.
-        var version = await attempts.GroupBy(_ => 1)
-            .Select(all => new SessionsVersion(all.Count(), all.Max(session => session.StartedAt)))
-            .SingleOrDefaultAsync(cancel);
-        if (_teams.Get<Entry>(work.Organization) is { } cached && cached.Version == version)
+        var cached = _teams.Get<Entry>(work.Organization);
+        var times = sessions.Select(session => (DateTimeOffset?)session.StartedAt);
+        var starts = await Watermark.Load(times, cached?.Starts, cancel);
+        var anonymousCopies = await sessions.CountAsync(session => session.Deadline == session.StartedAt, cancel);
+        var counts = new Dictionary<string, int>(StringComparer.Ordinal);
+        var uncounted = attempts.Where(session => session.StartedAt <= starts.Latest);
+        if (cached?.AnonymousCopies == anonymousCopies && starts.Continues(cached.Starts))
         {
-            return cached.Counts;
+            if (starts == cached.Starts)
+            {
+                return cached.Counts;
+            }
+
+            counts = new Dictionary<string, int>(cached.Counts, StringComparer.Ordinal);
+            uncounted = uncounted.Where(session => session.StartedAt > cached.Starts.Latest);
         }
 
-        var counts = await attempts
+        var added = await uncounted
             .Join(work.Db.SessionItems, session => session.Id, item => item.SessionId, (_, item) => item.QuestionId)
             .GroupBy(id => id, (id, asked) => new { Id = id, Count = asked.Count() })
-            .ToDictionaryAsync(entry => entry.Id, entry => entry.Count, StringComparer.Ordinal, cancel);
+            .ToListAsync(cancel);
+        foreach (var question in added)
+        {
+            counts[question.Id] = counts.GetValueOrDefault(question.Id) + question.Count;
+        }
+
         var options = new MemoryCacheEntryOptions { Size = counts.Count + 1 };
-        _teams.Set(work.Organization, new Entry(version, counts), options);
+        _teams.Set(work.Organization, new Entry(starts, anonymousCopies, counts), options);
         return counts;
     }
 
     public void Dispose() => _teams.Dispose();
 
-    private sealed record SessionsVersion(int Count, DateTimeOffset LastStartedAt);
-
-    private sealed record Entry(SessionsVersion? Version, Dictionary<string, int> Counts);
+    private sealed record Entry(Watermark Starts, int AnonymousCopies, Dictionary<string, int> Counts);
 }

@@ -43,10 +43,12 @@ public sealed class Exposures
                 .Select(assessmentRow => assessmentRow.Id)
                 .ToListAsync(cancel);
             var quizzes = assessmentIds.ConvertAll(GradedAttempts.GetQuizSlug);
-            var attempts = db.Sessions.Where(session => quizzes.Contains(session.Quiz)
-                && !db.Candidates.Any(
-                    candidateRow => candidateRow.SessionId == session.Id && candidateRow.IsColleague));
-            var askedCounts = await _counts.Load(work, attempts, cancel);
+
+            // Every attempt has a deadline, which the partial index requires.
+            var sessions = db.Sessions.Where(session => quizzes.Contains(session.Quiz) && session.Deadline != null);
+            var attempts = sessions.Where(session =>
+                !db.Candidates.Any(candidateRow => candidateRow.SessionId == session.Id && candidateRow.IsColleague));
+            var askedCounts = await _counts.Load(work, sessions, attempts, cancel);
             var set = await TeamQueries.LoadSet(db, row, cancel);
             var autoGraded = await _questions.ListAutoGraded(db, set.Items, cancel);
             var answers = await LoadAnswers(work, attempts, autoGraded.ConvertAll(item => item.Question), cancel);

@@ -50,8 +50,14 @@ public sealed class ModelAnswerMatches
 
             var sessions = work.Db.Candidates.Where(candidate => ids.Contains(candidate.Id))
                 .Select(candidate => candidate.SessionId);
-            var finishedIds = await GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now)
-                .Where(session => sessions.Contains(session)).ToListAsync(cancel);
+
+            // With the quiz in the query, SQLite would start from all of its attempts.
+            var quiz = GradedAttempts.GetQuizSlug(assessment);
+            var found = await GradedAttempts.QueryFinishedSessions(work.Db, work.Now)
+                .Where(session => sessions.Contains(session.Id))
+                .Select(session => new { session.Id, session.Quiz })
+                .ToListAsync(cancel);
+            var finishedIds = found.Where(session => session.Quiz == quiz).Select(session => session.Id).ToList();
             var finished = work.Db.Sessions.Select(session => session.Id).Where(id => finishedIds.Contains(id));
 
             // Older sets don't record question kinds, so a question without a kind may have a model answer.

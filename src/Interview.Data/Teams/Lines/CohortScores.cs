@@ -19,11 +19,13 @@ internal sealed class CohortScores
         var passingScore = TypedPassingScore is { } typed
             ? new CutScore(typed, Error: 0, [])
             : estimates.ComputePassingScore(slots);
-        var scored = attempts.FindAll(attempt => attempt is { IsTrial: false, IsScored: true });
+        var scored = attempts.FindAll(attempt => attempt is { IsTrial: false, IsScored: true })
+            .ConvertAll(attempt => attempt.SlotScores);
         MaxPoints = slots.Sum(slot => slot.Points);
-        Test = ComputeStatistics(slots, scored);
+        Test = ComputeReliability(slots, scored);
         Precision = Precision.Compute(slots.Select(slot => slot.Points), Test, passingScore);
-        _ease = DrawBalancing.ComputeEase([.. scored.SelectMany(ComputeScoreDeltas)]);
+        _ease = DrawBalancing.ComputeEase(
+            [.. scored.SelectMany(scores => scores.Drawn, (_, drawn) => (drawn.ContentHash, drawn.Lead))]);
     }
 
     /// <summary>The maximum possible points.</summary>
@@ -31,23 +33,15 @@ internal sealed class CohortScores
 
     public double? TypedPassingScore { get; }
 
-    public TestStatistics Test { get; }
+    public Reliability Test { get; }
 
     public Precision Precision { get; }
-
-    /// <summary>
-    /// Computes statistics per slot. A drawn slot is one column, regardless of which question filled it.
-    /// </summary>
-    public static TestStatistics ComputeStatistics(ImmutableArray<SetSlot> slots, List<GradedAttempt> attempts) =>
-        TestStatistics.Of(
-            [.. slots.Select(slot => slot.Points)],
-            attempts.ConvertAll<IReadOnlyList<double>>(attempt => ListPointsBySlot(slots, attempt)));
 
     /// <summary>
     /// Returns the points added for drawing harder questions than other candidates, or subtracted for easier ones.
     /// </summary>
     public double ComputeAdjustment(GradedAttempt attempt) =>
-        -attempt.Items.Sum(item => item.IsDrawn ? item.Points * _ease.GetValueOrDefault(item.ContentHash) : 0);
+        -attempt.SlotScores.Drawn.Sum(drawn => drawn.Points * _ease.GetValueOrDefault(drawn.ContentHash));
 
     /// <summary>Returns the score group, or null if there is no passing score or an answer is still unscored.</summary>
     public ScoreGroup? FindGroup(GradedAttempt attempt)
@@ -66,31 +60,22 @@ internal sealed class CohortScores
         };
     }
 
-    private static List<double> ListPointsBySlot(ImmutableArray<SetSlot> slots, GradedAttempt attempt)
+    private static Reliability ComputeReliability(ImmutableArray<SetSlot> slots, List<SlotScores> attempts)
     {
-        // An excluded drawn question is given the attempt's average score.
-        var maxPoints = attempt.MaxPoints;
-        var averageShare = maxPoints > 0 ? Math.Min(1, attempt.Points / maxPoints) : 0;
-        var shares = new double[slots.IsEmpty ? 0 : slots[^1].Number + 1];
-        Array.Fill(shares, averageShare);
-        foreach (var item in attempt.Items.Where(item => item is { IsLeftOut: false, Slot: not null }))
+        var columns = slots.Select(_ => new double[attempts.Count]).ToArray();
+        var totals = new double[attempts.Count];
+        for (var person = 0; person < attempts.Count; person++)
         {
-            shares[item.Slot!.Number] = item.Score ?? 0;
+            for (var slot = 0; slot < slots.Length; slot++)
+            {
+                var points = attempts[person].GetPoints(slots[slot]);
+                columns[slot][person] = points;
+                totals[person] += points;
+            }
         }
 
-        return [.. slots.Select(slot => shares[slot.Number] * slot.Points)];
-    }
-
-    /// <summary>
-    /// Returns how much higher each drawn answer scored than the answers to the questions that everyone got.
-    /// </summary>
-    private static IEnumerable<(string, double)> ComputeScoreDeltas(GradedAttempt attempt)
-    {
-        var commonMaxPoints = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Points);
-        var commonPoints = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Score!.Value * item.Points);
-        var commonShare = commonMaxPoints > 0 ? commonPoints / commonMaxPoints : 0;
-        return attempt.Items.Where(item => item is { IsDrawn: true, IsLeftOut: false })
-            .Select(item => (item.ContentHash, item.Score!.Value - commonShare));
+        var samples = Array.ConvertAll(columns, column => new Sample(column));
+        return Reliability.Of(attempts.Count, samples, new Sample(totals));
     }
 
     /// <summary>

@@ -56,7 +56,7 @@ public sealed record ScoreScale(double Highest, double Margin, double MinDiffere
         };
     }
 
-    private static double? GetReliability(TestStatistics test)
+    private static double? GetReliability(Reliability test)
     {
         if (test.Count < MinForReliability || test.InternalConsistency is not { } percent)
         {

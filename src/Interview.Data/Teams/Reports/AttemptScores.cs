@@ -7,7 +7,7 @@ namespace Interview.Data.Teams.Reports;
 /// <summary>Computes the scores for a candidate's attempt.</summary>
 internal static class AttemptScores
 {
-    public static RankedCandidate Summarize(GradedAttempt attempt, bool isNamed)
+    public static RankedCandidate Summarize(GradedAttempt attempt)
     {
         var row = attempt.Candidate!;
         var modules = TallyByTopic(attempt, GetModuleSlug)
@@ -17,7 +17,7 @@ internal static class AttemptScores
         return new RankedCandidate(
             row.Id,
             row.Number,
-            isNamed ? row.Name : null,
+            row.Name,
             attempt.Points,
             attempt.MaxPoints,
             EstimateRange(attempt),
@@ -27,7 +27,9 @@ internal static class AttemptScores
             !attempt.IsScored,
             row.Decision)
         {
-            Email = isNamed ? row.Email : null,
+            Email = row.Email,
+            SentDecision = row.SentDecision,
+            Answers = attempt.Items.Count(item => item.Response is not null),
             HasWithdrawn = row.Name is null,
             ReopenedMinutes = row.ReopenedMinutes,
             ReviewsMissing = attempt.Items.Max(item => item.MarksMissing),

@@ -27,14 +27,13 @@ internal sealed record AttemptVersion(
         };
     }
 
-    /// <summary>Lists the versions of all finished attempts, by session ID. It reads no answers.</summary>
+    /// <summary>Lists the versions of all finished attempts. It reads no answers.</summary>
     public static async Task<List<AttemptVersion>> List(
         InterviewDb db, Guid assessment, DateTimeOffset now, CancellationToken cancel)
     {
         var versions = await (
             from session in GradedAttempts.QueryFinished(db, assessment, now)
             from row in db.Candidates.Where(candidate => candidate.SessionId == session.Id).DefaultIfEmpty()
-            orderby session.Id
             select new AttemptVersion(session.Id, row.Name, row.Email, row.ExternalId, row.Decision, row.SentDecision)
             {
                 Deadline = session.Deadline,

@@ -11,34 +11,45 @@ internal sealed class Cohort
 {
     private const int MaxViews = 8;
     private const long BytesPerCohort = 10_000;
-    private const long BytesPerAttempt = 3000;
-    private const long BytesPerItem = 400;
+    private const long BytesPerAttempt = 3500;
+    private const long BytesPerItem = 500;
 
     private readonly ConcurrentDictionary<CohortViewKey, CohortView> _views = new();
-    private readonly Dictionary<Guid, GradedAttempt> _bySession;
+    private readonly ImmutableSortedDictionary<Guid, GradedAttempt> _bySession;
 
-    public Cohort(StoredAttempts stored, List<GradedAttempt> attempts, StoredEstimates estimates)
+    /// <summary>Creates the next snapshot, which shares all unchanged attempts with the previous one.</summary>
+    /// <param name="changed">The sessions that were added, changed, or removed.</param>
+    /// <param name="stored">Those of them that are finished now.</param>
+    public Cohort(Cohort? previous, IReadOnlySet<Guid> changed, StoredAttempts stored, StoredEstimates estimates)
     {
-        _bySession = attempts.ToDictionary(attempt => attempt.Session);
+        var before = previous?._bySession ?? ImmutableSortedDictionary<Guid, GradedAttempt>.Empty;
+        var removed = changed.Where(before.ContainsKey).Select(session => before[session]);
+        var added = stored.Grade(drawsVariants: false);
+        _bySession = before.RemoveRange(changed).AddRange(added.ToDictionary(attempt => attempt.Session));
+
+        // Summing in the same order gives every node the same figures, to the last bit.
+        var attempts = _bySession.Values.ToList();
         Attempts = attempts;
         Slots = stored.Slots;
         CohortScores = new CohortScores(stored, attempts, estimates);
         Scale = ScoreScale.Of(Slots, CohortScores, estimates);
         Trial = TrialGroup.Of(attempts, Scale.Line);
-        AwaitingGrades = attempts.FindAll(attempt => attempt.Items.Any(item => item.MarksMissing > 0));
+        AwaitingGrades = attempts.FindAll(attempt => attempt.AwaitsGrades);
         Contributors =
         [
-            .. attempts.SelectMany(attempt => attempt.Metadata.Reviews, (_, review) => review.Reviewer)
-                .Union(estimates.Judges.Select(judge => judge.Member)),
+            .. added.SelectMany(attempt => attempt.Metadata.Reviews, (_, review) => review.Reviewer)
+                .Union(estimates.Judges.Select(judge => judge.Member))
+                .Union(previous?.Contributors ?? []),
         ];
-        EstimatedBytes = BytesPerCohort + attempts.Sum(EstimateBytes);
+        EstimatedBytes =
+            (previous?.EstimatedBytes ?? BytesPerCohort) + added.Sum(EstimateBytes) - removed.Sum(EstimateBytes);
     }
 
     public IReadOnlyList<GradedAttempt> Attempts { get; }
 
     public IReadOnlyList<GradedAttempt> AwaitingGrades { get; }
 
-    /// <summary>The members who graded or estimated.</summary>
+    /// <summary>The members who graded or estimated, in this snapshot or an earlier one.</summary>
     public List<Guid> Contributors { get; }
 
     public ImmutableArray<SetSlot> Slots { get; }

@@ -19,7 +19,8 @@ internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
     public async Task<Cohort> Load(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {
         var cached = _entries.Get<Entry>(assessment.Id);
-        var version = await CohortVersion.Load(work, assessment, cached?.Cohort.Contributors ?? [], cancel);
+        var contributors = cached?.Cohort.Contributors ?? [];
+        var version = await CohortVersion.Load(work, assessment, cached?.Version, contributors, cancel);
         if (cached?.Version.Rules != version.Rules)
         {
             cached = null;
@@ -31,7 +32,14 @@ internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
         var entry = cached;
         if (entry?.Version != version || changed.Count > 0)
         {
+            changed.UnionWith(await ListChanges(work, assessment.Id, version, cached, cancel));
             entry = await Refresh(work, assessment, version, cached, changed, cancel);
+
+            // A correction may have been made since the version was read, and be undone before the next read.
+            if (await CohortVersion.LoadCorrections(work.Db, assessment.Id, cancel) != version.Rules.Corrections)
+            {
+                return entry.Cohort;
+            }
         }
 
         var stillWatched = entry.Watched.FindAll(answers =>
@@ -46,40 +54,41 @@ internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
 
     public void Dispose() => _entries.Dispose();
 
+    private static async Task<List<Guid>> ListChanges(
+        TeamContext work, Guid assessment, CohortVersion version, Entry? cached, CancellationToken cancel)
+    {
+        if (cached is null)
+        {
+            return await GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now).ToListAsync(cancel);
+        }
+
+        if (version.Continues(cached.Version)
+            && await CohortChanges.ListSince(work, assessment, cached.Version, cancel) is { } sessions)
+        {
+            return sessions;
+        }
+
+        return await CohortChanges.CompareAll(work, assessment, cached.Cohort.Attempts, cancel);
+    }
+
     private async Task<Entry> Refresh(
         TeamContext work,
         AssessmentRow assessment,
         CohortVersion version,
         Entry? cached,
-        HashSet<Guid> changedAnswers,
+        HashSet<Guid> changed,
         CancellationToken cancel)
     {
         var db = work.Db;
-        var finished = await AttemptVersion.List(db, assessment.Id, work.Now, cancel);
+        var ids = changed.ToList();
+        var watched = cached?.Watched.FindAll(answers => !changed.Contains(answers.Session)) ?? [];
+        watched.AddRange(await AnswersVersion.List(db, ids, cancel));
 
-        // Reuse the unchanged attempts from the cache, and load and score the others.
-        var versions = finished
-            .Where(attempt => cached?.Attempts.Contains(attempt) == true && !changedAnswers.Contains(attempt.Session))
-            .ToHashSet();
-        var scored = versions.ToDictionary(attempt => attempt.Session, attempt => cached!.Cohort.Find(attempt.Session));
-        var stale = finished.Select(attempt => attempt.Session).Where(id => !scored.ContainsKey(id)).ToList();
-        var watched = cached?.Watched.FindAll(answers => scored.ContainsKey(answers.Session)) ?? [];
-        watched.AddRange(await AnswersVersion.List(db, stale, cancel));
-
-        var sessions = db.Sessions.Select(row => row.Id).Where(id => EF.Parameter(stale).Contains(id));
-        var stored = await attempts.LoadStored(db, assessment, sessions, only: null, cancel);
-        foreach (var attempt in stored.Grade(drawsVariants: false))
-        {
-            scored[attempt.Session] = attempt;
-            versions.Add(AttemptVersion.Of(attempt));
-        }
-
-        var ordered = finished.Select(attempt => scored.GetValueOrDefault(attempt.Session)).OfType<GradedAttempt>();
-        var cohort = new Cohort(stored, [.. ordered], await StoredEstimates.Load(db, assessment.Id, cancel));
-
-        // A correction may have been made since the version was read, and be undone before the next read.
-        var hasSameRules = await CohortVersion.LoadCorrections(db, assessment.Id, cancel) == version.Rules.Corrections;
-        return new Entry(version, cohort, hasSameRules ? versions : [], watched);
+        var finished = GradedAttempts.QueryFinishedSessions(db, work.Now)
+            .Select(row => row.Id).Where(id => EF.Parameter(ids).Contains(id));
+        var stored = await attempts.LoadStored(db, assessment, finished, only: null, cancel);
+        var estimates = await StoredEstimates.Load(db, assessment.Id, cancel);
+        return new Entry(version, new Cohort(cached?.Cohort, changed, stored, estimates), watched);
     }
 
     private void Store(Guid assessment, Entry entry)
@@ -97,8 +106,6 @@ internal sealed class CohortCache(GradedAttempts attempts) : IDisposable
     }
 
     /// <summary>A cached cohort, and the versions that show whether it's still current.</summary>
-    /// <param name="Attempts">The versions of the attempts whose scores can be reused.</param>
     /// <param name="Watched">The attempts whose answers can still change, which every read checks.</param>
-    private sealed record Entry(
-        CohortVersion Version, Cohort Cohort, HashSet<AttemptVersion> Attempts, List<AnswersVersion> Watched);
+    private sealed record Entry(CohortVersion Version, Cohort Cohort, List<AnswersVersion> Watched);
 }

@@ -9,25 +9,35 @@ namespace Interview.Data.Teams.Reports;
 /// <remarks>It's derived from rows that every node and release writes. Read it before the data it guards.</remarks>
 /// <param name="Rules">What every attempt's score depends on.</param>
 /// <param name="AuditEntries">Covers what members do: grades, estimates, and decisions.</param>
-/// <param name="Candidates">Covers scheduled deletions, which share one audit entry.</param>
-/// <param name="NamedCandidates">Covers withdrawals.</param>
-/// <param name="FinishedAttempts">Covers submissions and timeouts.</param>
+/// <param name="AttemptEnds">Covers submissions and timeouts.</param>
+/// <param name="AnonymousCopies">Covers scheduled deletions, which share one audit entry.</param>
+/// <param name="UnnamedCandidates">Covers withdrawals.</param>
 /// <param name="RemovedAccounts">Covers account merges, which move grades and estimates.</param>
 /// <param name="PassingScore">The typed passing score, from a row that was read before the counts.</param>
 internal sealed record CohortVersion(
     (int SetVersion, bool HasOneReviewer, string Corrections, int UnrepairedQuestions) Rules,
-    int AuditEntries,
-    int Candidates,
-    int NamedCandidates,
-    int FinishedAttempts,
+    Watermark AuditEntries,
+    Watermark AttemptEnds,
+    int AnonymousCopies,
+    int UnnamedCandidates,
     string RemovedAccounts,
     double? PassingScore)
 {
     public static async Task<CohortVersion> Load(
-        TeamContext work, AssessmentRow assessment, List<Guid> contributors, CancellationToken cancel)
+        TeamContext work,
+        AssessmentRow assessment,
+        CohortVersion? previous,
+        List<Guid> contributors,
+        CancellationToken cancel)
     {
         var db = work.Db;
-        var candidates = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
+        var entries = db.AuditEntries.Where(row => row.AssessmentId == assessment.Id);
+        var sessions = GradedAttempts.QuerySessions(db, assessment.Id);
+        var timedOut = sessions.Where(row => row.FinishedAt == null && row.Deadline <= work.Now);
+        var ends = sessions.Select(row => row.FinishedAt).Concat(timedOut.Select(row => row.Deadline));
+
+        // A deleted candidate's anonymous copy is dated at the assessment's opening.
+        var copies = sessions.Where(row => row.FinishedAt == assessment.Terms.OpensAt);
 
         // Reader version 0 marks the questions whose answers from an earlier release haven't been rechecked.
         var unrepaired = await db.Set<ContentRow>().CountAsync(row => row.ReaderVersion == 0, cancel);
@@ -36,10 +46,10 @@ internal sealed record CohortVersion(
         var corrections = await LoadCorrections(db, assessment.Id, cancel);
         return new CohortVersion(
             (assessment.GetCurrentVersion(), assessment.HasOneReviewer, corrections, unrepaired),
-            await db.AuditEntries.CountAsync(row => row.AssessmentId == assessment.Id, cancel),
-            await candidates.CountAsync(cancel),
-            await candidates.CountAsync(row => row.Name != null, cancel),
-            await GradedAttempts.QueryFinishedIds(db, assessment.Id, work.Now).CountAsync(cancel),
+            await Watermark.Load(entries.Select(row => (DateTimeOffset?)row.At), previous?.AuditEntries, cancel),
+            await Watermark.Load(ends, previous?.AttemptEnds, cancel),
+            await copies.CountAsync(cancel),
+            await db.Candidates.CountAsync(row => row.AssessmentId == assessment.Id && row.Name == null, cancel),
             string.Concat(contributors.Except(accounts).Order()),
             assessment.PassingScore);
     }
@@ -47,4 +57,10 @@ internal sealed record CohortVersion(
     public static async Task<string> LoadCorrections(InterviewDb db, Guid assessment, CancellationToken cancel) =>
         JsonSerializer.Serialize(await db.Corrections.Where(row => row.AssessmentId == assessment)
             .OrderBy(row => row.ContentHash).ToListAsync(cancel));
+
+    /// <summary>Determines whether the only differences are rows after the previous version's watermarks.</summary>
+    public bool Continues(CohortVersion previous) =>
+        AuditEntries.Continues(previous.AuditEntries)
+        && AttemptEnds.Continues(previous.AttemptEnds)
+        && this == previous with { AuditEntries = AuditEntries, AttemptEnds = AttemptEnds };
 }

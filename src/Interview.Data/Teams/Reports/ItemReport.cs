@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using Interview.Data.Teams.Assessing;
 using Interview.Practice.Statistics;
 using Interview.Questions;
 using Interview.Questions.Kinds;
@@ -45,21 +43,19 @@ public sealed record ItemReport(
     /// <summary>Whether the team can override which options count as correct.</summary>
     public bool HasKey { get; init; }
 
-    internal static ItemReport Compute(List<(GradedAttempt Paper, AttemptItem Item)> asked)
+    internal static ItemReport Compute(List<AnswerFigures> asked)
     {
         var item = asked[0].Item;
         var original = item.Scoring.Saved.Question;
         var corrected = item.Correction?.Text;
         var question = asked.Select(answer => answer.Item.Question)
             .FirstOrDefault(variant => variant.ContentHash == corrected?.ContentHash, corrected ?? original);
-        var answers = asked.Select(answer => (answer.Item, Others: ComputeRestScore(answer.Paper, answer.Item)))
-            .OrderByDescending(answer => answer.Others).ToList();
+        var answers = asked.OrderByDescending(answer => answer.RestScore).ToList();
         var key = Correction.FindAnswerKey(question, item.Scoring.Corrections);
         ImmutableArray<OptionShare> options = [];
         if (question is ChoiceQuestion { Family: null } choice)
         {
-            var picks = answers.ConvertAll(answer => GetChosenOptions(answer.Item).ToList());
-            options = Reword(ComputeOptionShares(choice, key, picks), item.LatestWording);
+            options = Reword(ComputeOptionShares(choice, key, answers), item.LatestWording);
         }
 
         var canDiscriminate = answers.Count >= ItemStatistics.LeastForDiscrimination && !item.IsLeftOut;
@@ -69,10 +65,10 @@ public sealed record ItemReport(
             ComputeStatistics(answers),
             options,
             canDiscriminate ? FindCommonMistake(options) : null,
-            MedianTime: answers.Select(answer => answer.Item.Took).Order().ElementAt((answers.Count - 1) / 2))
+            MedianTime: answers.Select(answer => answer.Took).Order().ElementAt((answers.Count - 1) / 2))
         {
             Correction = item.Correction,
-            Misscored = answers.Count(answer => answer.Item.Scoring.IsMisscored),
+            Misscored = answers.Count(answer => answer.IsMisscored),
             HasKey = key is not null,
         };
     }
@@ -88,61 +84,32 @@ public sealed record ItemReport(
     /// <summary>
     /// Compares the question with all others combined, which works even if each candidate got different ones.
     /// </summary>
-    private static ItemStatistics ComputeStatistics(List<(AttemptItem Item, double Others)> answers)
+    private static ItemStatistics ComputeStatistics(List<AnswerFigures> answers)
     {
-        var scores = answers.Where(answer => answer.Item.Score is not null)
-            .Select(answer => new[] { answer.Item.Score!.Value, answer.Others });
-        return TestStatistics.Of(MaxScores, [.. scores]).Items[0];
+        var graded = answers.FindAll(answer => answer.Score is not null);
+        var scores = graded.Select(answer => answer.Score!.Value).ToArray();
+        var restScores = graded.Select(answer => answer.RestScore).ToArray();
+        var totals = graded.Select(answer => answer.Score!.Value + answer.RestScore).ToArray();
+        return TestStatistics.AnalyzeItems(MaxScores, [scores, restScores], totals).First();
     }
 
-    /// <summary>Returns the fraction of points that a candidate earned on all other graded questions.</summary>
-    private static double ComputeRestScore(GradedAttempt attempt, AttemptItem item)
-    {
-        var points = 0.0;
-        var maxPoints = 0.0;
-        foreach (var other in attempt.Items)
-        {
-            if (other.Place != item.Place && other.Score is { } score)
-            {
-                points += score * other.Points;
-                maxPoints += other.Points;
-            }
-        }
-
-        return maxPoints > 0 ? Math.Min(1, points / maxPoints) : 0;
-    }
-
-    /// <summary>Computes who chose each option from all candidates' choices, ordered strongest first.</summary>
+    /// <summary>Computes who chose each option from all candidates' answers, ordered strongest first.</summary>
     private static ImmutableArray<OptionShare> ComputeOptionShares(
-        ChoiceQuestion choice, IReadOnlyList<int>? key, List<List<RichText>> picks) =>
+        ChoiceQuestion choice, IReadOnlyList<int>? key, List<AnswerFigures> answers) =>
     [
         .. choice.Options.Select((option, place) =>
         {
-            var picked = picks.ConvertAll(chosenOptions => chosenOptions.Contains(option.Text) ? 1.0 : 0);
-            var topGroupSize = (int)Math.Ceiling(picked.Count * TopGroupFraction);
-            var bandSize = (picked.Count + MaxBands - 1) / MaxBands;
+            var picked = answers.Select(answer => answer.ChosenOptions.Contains(option.Text) ? 1.0 : 0).ToArray();
+            var topGroupSize = (int)Math.Ceiling(picked.Length * TopGroupFraction);
+            var bandSize = (picked.Length + MaxBands - 1) / MaxBands;
             return new OptionShare(option, picked.Average())
             {
                 IsRight = key?.Contains(place) ?? option.IsRight,
-                StrongShare = picked.Take(topGroupSize).Average(),
+                StrongShare = picked[..topGroupSize].Average(),
                 ByStrength = [.. picked.Chunk(bandSize).Select(band => band.Average())],
             };
         }),
     ];
-
-    /// <summary>
-    /// Identifies options by text, because an answer that a correction couldn't migrate has different indexes.
-    /// </summary>
-    private static IEnumerable<RichText> GetChosenOptions(AttemptItem item)
-    {
-        if (item.Scoring.Result is not { Question: ChoiceQuestion choice, Response: { } response })
-        {
-            return [];
-        }
-
-        return response.Split(',').Select(place => int.Parse(place, CultureInfo.InvariantCulture))
-            .Where(place => place < choice.Options.Length).Select(place => choice.Options[place].Text);
-    }
 }
 
 /// <summary>The fraction of candidates who chose an answer option.</summary>

@@ -59,7 +59,7 @@ internal sealed class Scoreboard
     ];
 
     public AssessmentStatistics Statistics => _view.Statistics ??= AssessmentStatistics.Compute(
-        Cohort.Slots, [.. Cohort.Attempts.Where(attempt => !attempt.IsTrial).Select(RedactIfBlind)]);
+        Cohort.Attempts.Where(attempt => !attempt.IsTrial).Select(RedactIfBlind));
 
     public AssessmentOverview Overview => new([.. Ranking], Statistics, Scale, Cohort.Trial)
     {
@@ -79,7 +79,8 @@ internal sealed class Scoreboard
     }
 
     /// <summary>Determines whether the current user must grade an attempt before seeing others' grades.</summary>
-    public bool IsBlind(GradedAttempt attempt) => _isBlindGrader && attempt.ListAwaitingGrade(_reader.User).Any();
+    public bool IsBlind(GradedAttempt attempt) =>
+        _isBlindGrader && attempt.AwaitsGrades && attempt.ListAwaitingGrade(_reader.User).Any();
 
     public GradedAttempt RedactIfBlind(GradedAttempt attempt) => IsBlind(attempt) ? attempt.Unreviewed : attempt;
 
@@ -96,21 +97,21 @@ internal sealed class Scoreboard
     {
         var visible = RedactIfBlind(attempt);
         var isBlind = IsBlind(attempt);
-        var answers = attempt.Items.Count(item => item.Response is not null);
         var isNamed = !isBlind || _reader.Role.Allows(TeamRight.Curate);
-        var ranked = Reports.AttemptScores.Summarize(visible, isNamed);
+        var ranked = visible.Summary;
         var total = ranked.Points + Cohort.CohortScores.ComputeAdjustment(visible);
         return ranked with
         {
+            Name = isNamed ? ranked.Name : null,
+            Email = isNamed ? ranked.Email : null,
             LikelyPoints = visible.IsScored ? ComputeLikelyPoints(ranked, total) : ranked.LikelyPoints,
             Adjustment = total - ranked.Points,
             Group = Cohort.CohortScores.FindGroup(visible),
             IsFinal = attempt.IsFinal,
             IsForReader = isBlind,
-            SentDecision = isBlind ? null : attempt.Candidate!.SentDecision,
-            Answers = answers,
+            SentDecision = isBlind ? null : ranked.SentDecision,
             IsHasty = !ranked.HasWithdrawn
-                && Haste.IsTooFast(answers, attempt.Items.Length, attempt.Metadata.Took, _limit),
+                && Haste.IsTooFast(ranked.Answers, attempt.Items.Length, ranked.Took, _limit),
         };
     }
 

@@ -116,7 +116,7 @@ public abstract class ReportTests
         Assert.All(ranking, candidate =>
             Assert.InRange(candidate.Points, candidate.LikelyPoints!.Value.Low, candidate.LikelyPoints.Value.High));
         Assert.Equal("DNS", statistics.Items.Single(item => item.Question.Id == bad).CommonMistake?.Text.Plain);
-        Assert.Equal(12, statistics.Test.Count);
+        Assert.All(statistics.Items, item => Assert.Equal(12, item.Statistics.Count));
         Assert.Equal([4 / 12.0, 8 / 12.0, 0], statistics.Items
             .Single(item => item.Question.Id == good).Options.Select(option => option.Share));
     }

@@ -3,6 +3,7 @@ using Interview.Data.Drafts;
 using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
@@ -130,6 +131,66 @@ public abstract class ResultCacheTests(Database database)
         }
     }
 
+    [Theory, InlineData(1), InlineData(2)]
+    public async Task Updated_results_equal_fresh_ones_after_random_changes_even_from_a_slow_clock(int seed)
+    {
+        var round = await CreateWithDraw();
+        var random = new Random(seed);
+        var changes = new RandomRound(round, random);
+        using var cohorts = new CohortCache(round.Service<GradedAttempts>());
+        using var counts = new ExposureCounts();
+        database.Clock.Advance(TimeSpan.FromHours(1));
+
+        for (var read = 0; read < 30; read++)
+        {
+            for (var left = random.Next(1, 4); left > 0; left--)
+            {
+                await changes.Change();
+            }
+
+            using var noCohorts = new CohortCache(round.Service<GradedAttempts>());
+            using var noCounts = new ExposureCounts();
+            Assert.Equal(await CountSeen(round, noCounts), await CountSeen(round, counts));
+            foreach (var reader in new[] { round.Team.Viewer, round.Team.Reviewer })
+            {
+                var fresh = await Load(round, noCohorts, reader);
+                Assert.Equal(Describe(fresh), Describe(await Load(round, cohorts, reader)));
+            }
+        }
+    }
+
+    [Fact]
+    public async Task A_new_result_and_a_grade_are_found_without_comparing_every_attempt()
+    {
+        var round = await CreateWithDraw();
+        var graded = await round.AddAttempt(["By votes.", "0", "0"]);
+        await round.AddAttempt(["By luck.", "1", "1"]);
+        var before = await ReadCohortVersion(round, previous: null);
+
+        await round.Marks(round.Team.Curator, graded, 0, 0);
+        var added = await round.AddAttempt(["By terms.", "0", "1"]);
+
+        Assert.True((await ReadCohortVersion(round, before)).Continues(before));
+        var changed = await Read(round, work => CohortChanges.ListSince(work, round.Id, before, Cancel));
+        Assert.Equal([added.Seat.Session, graded.Seat.Session], changed);
+    }
+
+    [Fact]
+    public async Task A_scheduled_deletion_shows_even_without_an_audit_entry_of_its_own()
+    {
+        var round = await CreateWithDraw();
+        var attempt = await round.AddAttempt(["By votes.", "0", "0"]);
+        database.Clock.Advance(TimeSpan.FromHours(1));
+        Assert.Single((await round.Overview()).Ranking);
+
+        await database.CandidateData.Delete(round.Team.Owner, round.Team.Id, attempt.Candidate, Cancel);
+        await using var db = database.Context();
+        await db.AuditEntries.Where(row => row.AssessmentId == round.Id && row.Act == TeamAction.DeletedCandidate)
+            .ExecuteDeleteAsync(Cancel);
+
+        Assert.Empty((await round.Overview()).Ranking);
+    }
+
     [Fact]
     public async Task A_grade_rescores_only_its_attempt_and_stays_hidden_from_the_next_grader()
     {
@@ -165,6 +226,40 @@ public abstract class ResultCacheTests(Database database)
         Assert.Distinct([running, timedOut, await ReadVersion(round)]);
     }
 
+    private async Task<ScriptedRound> CreateWithDraw()
+    {
+        var team = await Team.Create(database);
+        var written = new FixedPart((await ScriptedRound.Written(team, 4)).Id);
+        var choice = new FixedPart((await ScriptedRound.Choice(team)).Id);
+        await ScriptedRound.Choice(team);
+        await ScriptedRound.Choice(team);
+        var drawn = new DrawnPart(1, "consensus", 3, 3);
+        var round = await ScriptedRound.Create(team, (written, 3), (choice, 1), (drawn, 2));
+        foreach (var member in new[] { team.Owner, team.Curator, team.Reviewer })
+        {
+            await round.Estimates(member, 3, 3, 3);
+        }
+
+        return round;
+    }
+
+    private static async Task<string[]> CountSeen(ScriptedRound round, ExposureCounts counts)
+    {
+        var exposures = new Exposures(round.Service<TeamAuthorizer>(), counts, round.Service<QuestionSnapshots>());
+        var found = await exposures.GetForAssessment(round.Team.Owner, round.Team.Id, round.Id, Cancel);
+        return [.. found!.Select(entry => $"{entry.Key} {entry.Value.Seen}").Order(StringComparer.Ordinal)];
+    }
+
+    private static Task<CohortVersion> ReadCohortVersion(ScriptedRound round, CohortVersion? previous) =>
+        Read(round, async work =>
+        {
+            var assessment = await work.QueryAssessment(round.Id).SingleAsync(Cancel);
+            return await CohortVersion.Load(work, assessment, previous, contributors: [], Cancel);
+        });
+
+    private static async Task<T> Read<T>(ScriptedRound round, Func<TeamContext, Task<T>> read) =>
+        (await round.Service<TeamAuthorizer>().Read(round.Team.Owner, round.Team.Id, TeamRight.Read, read, Cancel))!;
+
     private static async Task<Scoreboard> Load(ScriptedRound round, CohortCache cache, Guid reader) =>
         (await round.Service<TeamAuthorizer>().Read(reader, round.Team.Id, TeamRight.Read, async work =>
         {
@@ -178,6 +273,8 @@ public abstract class ResultCacheTests(Database database)
         JsonSerializer.Serialize(board.Scale),
         .. board.Ranking.Select(candidate => candidate.ToString()),
         .. board.Statistics.Items.Select(item => $"{item.ContentHash} {item.Statistics} {item.MedianTime}"),
+        .. board.Statistics.Items.Select(item => JsonSerializer.Serialize(item.Options)),
+        $"{board.Cohort.EstimatedBytes}",
     ];
 
     private static async Task<object?> ReadVersion(ScriptedRound round) => await round.Service<TeamAuthorizer>().Read(

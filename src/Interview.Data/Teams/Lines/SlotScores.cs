@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Sets;
+
+namespace Interview.Data.Teams.Lines;
+
+/// <summary>What one attempt contributes to <see cref="CohortScores"/>.</summary>
+internal sealed class SlotScores
+{
+    private readonly double[] _shares;
+    private readonly double _averageShare;
+
+    public SlotScores(GradedAttempt attempt)
+    {
+        var counted = attempt.Items.RemoveAll(item => item.IsLeftOut || item.Slot is null);
+
+        // An excluded drawn question is given the attempt's average score.
+        _averageShare = attempt.MaxPoints > 0 ? Math.Min(1, attempt.Points / attempt.MaxPoints) : 0;
+        _shares = new double[counted.IsEmpty ? 0 : counted.Max(item => item.Slot!.Number) + 1];
+        Array.Fill(_shares, _averageShare);
+        foreach (var item in counted)
+        {
+            _shares[item.Slot!.Number] = item.Score ?? 0;
+        }
+
+        var commonMaxPoints = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Points);
+        var commonPoints = attempt.Items.Sum(item => item.IsDrawn ? 0 : (item.Score ?? 0) * item.Points);
+        var commonShare = commonMaxPoints > 0 ? commonPoints / commonMaxPoints : 0;
+        Drawn =
+        [
+            .. counted.Where(item => item.IsDrawn)
+                .Select(item => (item.ContentHash, item.Points, (item.Score ?? 0) - commonShare)),
+        ];
+    }
+
+    /// <summary>The drawn questions, with how much higher each scored than the questions that everyone got.</summary>
+    public ImmutableArray<(string ContentHash, double Points, double Lead)> Drawn { get; }
+
+    /// <summary>Returns the points earned in a slot, regardless of which question filled it.</summary>
+    public double GetPoints(SetSlot slot) =>
+        (slot.Number < _shares.Length ? _shares[slot.Number] : _averageShare) * slot.Points;
+}

@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Interview.Data.Teams.Assessing;
+using Interview.Questions;
+using Interview.Questions.Kinds;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>What one answer contributes to its question's <see cref="ItemReport"/>.</summary>
+internal sealed class AnswerFigures(GradedAttempt attempt, AttemptItem item)
+{
+    public AttemptItem Item { get; } = item;
+
+    public string ContentHash { get; } = item.ContentHash;
+
+    public double? Score { get; } = item.Score;
+
+    public TimeSpan Took { get; } = item.Took;
+
+    public bool IsMisscored { get; } = item.Scoring.IsMisscored;
+
+    /// <summary>The fraction of points that the candidate earned on all other graded questions.</summary>
+    public double RestScore { get; } = ComputeRestScore(attempt, item);
+
+    /// <summary>The options by text, because an answer that a correction couldn't migrate has other indexes.</summary>
+    public ImmutableArray<RichText> ChosenOptions { get; } = [.. GetChosenOptions(item)];
+
+    private static double ComputeRestScore(GradedAttempt attempt, AttemptItem item)
+    {
+        var points = 0.0;
+        var maxPoints = 0.0;
+        foreach (var other in attempt.Items)
+        {
+            if (other.Place != item.Place && other.Score is { } score)
+            {
+                points += score * other.Points;
+                maxPoints += other.Points;
+            }
+        }
+
+        return maxPoints > 0 ? Math.Min(1, points / maxPoints) : 0;
+    }
+
+    private static IEnumerable<RichText> GetChosenOptions(AttemptItem item)
+    {
+        if (item.Scoring.Result is not { Question: ChoiceQuestion choice, Response: { } response })
+        {
+            return [];
+        }
+
+        return response.Split(',').Select(place => int.Parse(place, CultureInfo.InvariantCulture))
+            .Where(place => place < choice.Options.Length).Select(place => choice.Options[place].Text);
+    }
+}
