@@ -233,6 +233,12 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         sessions.HasIndex(session => new { session.Quiz, session.UserId, session.StartedAt });
         sessions.HasIndex(session => new { session.UserId, session.Mode });
         sessions.HasIndex(session => new { session.UserId, session.FinishedAt });
+
+        // These find a test's latest attempts. The filter spares untimed practice the writes.
+        sessions.HasIndex(session => new { session.Quiz, session.StartedAt, session.Deadline })
+            .HasFilter("deadline IS NOT NULL");
+        sessions.HasIndex(session => new { session.Quiz, session.FinishedAt, session.Deadline })
+            .HasFilter("deadline IS NOT NULL");
     }
 
     private static void ConfigureKeys(EntityTypeBuilder<SessionItemRow> items)

@@ -8,6 +8,7 @@ internal static class RecordTables
     public static void Configure(ModelBuilder model)
     {
         model.Entity<AuditEntryRow>().HasIndex(entry => new { entry.AssessmentId, entry.CandidateNumber });
+        model.Entity<AuditEntryRow>().HasIndex(entry => new { entry.AssessmentId, entry.At });
         model.Entity<GroupCountRow>(counts =>
         {
             counts.HasKey(count => new { count.AssessmentId, count.IsAdvanced, count.Name });

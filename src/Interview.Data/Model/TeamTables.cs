@@ -121,6 +121,7 @@ internal static class TeamTables
             candidates.HasIndex(candidate => candidate.BrowserId);
             candidates.HasIndex(candidate => candidate.SessionId);
             candidates.HasIndex(candidate => new { candidate.PublishedStatus, candidate.AssessmentId });
+            candidates.HasIndex(candidate => new { candidate.AssessmentId, candidate.Name }).HasFilter("name IS NULL");
         });
         model.Entity<EvidenceRow>(evidence =>
         {
@@ -132,6 +133,7 @@ internal static class TeamTables
         model.Entity<ReviewRow>(reviews =>
         {
             reviews.HasKey(review => new { review.CandidateId, review.ReviewerId });
+            reviews.HasIndex(review => review.At);
             reviews.HasOne<CandidateRow>().WithMany().HasForeignKey(review => review.CandidateId)
                 .OnDelete(DeleteBehavior.Cascade);
         });

@@ -497,6 +497,9 @@ namespace Interview.Data.Migrations.Sqlite
                     b.HasKey("OrganizationId", "Id")
                         .HasName("pk_audit_entries");
 
+                    b.HasIndex("AssessmentId", "At")
+                        .HasDatabaseName("ix_audit_entries_assessment_id_at");
+
                     b.HasIndex("AssessmentId", "CandidateNumber")
                         .HasDatabaseName("ix_audit_entries_assessment_id_candidate_number");
 
@@ -707,6 +710,10 @@ namespace Interview.Data.Migrations.Sqlite
 
                     b.HasIndex("SessionId")
                         .HasDatabaseName("ix_candidates_session_id");
+
+                    b.HasIndex("AssessmentId", "Name")
+                        .HasDatabaseName("ix_candidates_assessment_id_name")
+                        .HasFilter("name IS NULL");
 
                     b.HasIndex("AssessmentId", "Number")
                         .IsUnique()
@@ -2339,6 +2346,9 @@ namespace Interview.Data.Migrations.Sqlite
                     b.HasKey("CandidateId", "ReviewerId")
                         .HasName("pk_reviews");
 
+                    b.HasIndex("At")
+                        .HasDatabaseName("ix_reviews_at");
+
                     b.ToTable("reviews");
                 });
 
@@ -2524,6 +2534,14 @@ namespace Interview.Data.Migrations.Sqlite
 
                     b.HasIndex("UserId", "Mode")
                         .HasDatabaseName("ix_sessions_user_id_mode");
+
+                    b.HasIndex("Quiz", "FinishedAt", "Deadline")
+                        .HasDatabaseName("ix_sessions_quiz_finished_at_deadline")
+                        .HasFilter("deadline IS NOT NULL");
+
+                    b.HasIndex("Quiz", "StartedAt", "Deadline")
+                        .HasDatabaseName("ix_sessions_quiz_started_at_deadline")
+                        .HasFilter("deadline IS NOT NULL");
 
                     b.HasIndex("Quiz", "UserId", "StartedAt")
                         .HasDatabaseName("ix_sessions_quiz_user_id_started_at");

@@ -20,6 +20,8 @@ internal static class CohortChanges
         TeamAction.AddedInterview,
         TeamAction.EndedInterview,
         TeamAction.SubmittedScorecard,
+        TeamAction.DecidedInterview,
+        TeamAction.SentInterviewDecision,
     ];
 
     /// <summary>Reads only the rows after a version. Returns null if they don't say which attempts changed.</summary>

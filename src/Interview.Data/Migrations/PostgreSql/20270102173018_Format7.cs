@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
 
-namespace Interview.Data.Migrations.Sqlite
+namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
     public partial class Format7 : Migration
@@ -14,126 +14,126 @@ namespace Interview.Data.Migrations.Sqlite
             migrationBuilder.AddColumn<int>(
                 name: "set_row",
                 table: "session_items",
-                type: "INTEGER",
+                type: "integer",
                 nullable: true);
 
             migrationBuilder.AddColumn<string>(
                 name: "advance_message",
                 table: "question_sets",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.AddColumn<string>(
                 name: "decline_message",
                 table: "question_sets",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.AddColumn<bool>(
                 name: "is_archived",
                 table: "question_sets",
-                type: "INTEGER",
+                type: "boolean",
                 nullable: false,
                 defaultValue: false);
 
             migrationBuilder.AddColumn<string>(
                 name: "requested_update",
                 table: "question_sets",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.AddColumn<string>(
                 name: "incomplete_source",
                 table: "own_questions",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.AddColumn<string>(
                 name: "decision",
                 table: "live_interviews",
-                type: "TEXT",
+                type: "text",
                 nullable: false,
                 defaultValue: "Open");
 
             migrationBuilder.AddColumn<string>(
                 name: "decision_email_state",
                 table: "live_interviews",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.AddColumn<string>(
                 name: "decision_message",
                 table: "live_interviews",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
-            migrationBuilder.AddColumn<long>(
+            migrationBuilder.AddColumn<DateTimeOffset>(
                 name: "decision_sent_at",
                 table: "live_interviews",
-                type: "INTEGER",
+                type: "timestamp with time zone",
                 nullable: true);
 
             migrationBuilder.AddColumn<bool>(
                 name: "has_legacy_decision",
                 table: "live_interviews",
-                type: "INTEGER",
+                type: "boolean",
                 nullable: false,
                 defaultValue: false);
 
             migrationBuilder.AddColumn<string>(
                 name: "sent_decision",
                 table: "live_interviews",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.AddColumn<Guid>(
                 name: "interview_id",
                 table: "emails",
-                type: "TEXT",
+                type: "uuid",
                 nullable: true);
 
             migrationBuilder.AddColumn<bool>(
                 name: "is_round_known",
                 table: "decisions",
-                type: "INTEGER",
+                type: "boolean",
                 nullable: false,
                 defaultValue: false);
 
             migrationBuilder.AddColumn<bool>(
                 name: "has_shared_email",
                 table: "candidates",
-                type: "INTEGER",
+                type: "boolean",
                 nullable: false,
                 defaultValue: false);
 
             migrationBuilder.AddColumn<Guid>(
                 name: "replaced_by",
                 table: "assessments",
-                type: "TEXT",
+                type: "uuid",
                 nullable: true);
 
             migrationBuilder.AddColumn<int>(
                 name: "updated_version",
                 table: "assessments",
-                type: "INTEGER",
+                type: "integer",
                 nullable: true);
 
             migrationBuilder.AddColumn<string>(
                 name: "version_map",
                 table: "assessments",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.CreateTable(
                 name: "interview_decisions",
                 columns: table => new
                 {
-                    interview_id = table.Column<Guid>(type: "TEXT", nullable: false),
-                    id = table.Column<Guid>(type: "TEXT", nullable: false),
-                    by = table.Column<Guid>(type: "TEXT", nullable: false),
-                    decision = table.Column<string>(type: "TEXT", nullable: false),
-                    reason = table.Column<string>(type: "TEXT", nullable: false),
-                    at = table.Column<long>(type: "INTEGER", nullable: false)
+                    interview_id = table.Column<Guid>(type: "uuid", nullable: false),
+                    id = table.Column<Guid>(type: "uuid", nullable: false),
+                    by = table.Column<Guid>(type: "uuid", nullable: false),
+                    decision = table.Column<string>(type: "text", nullable: false),
+                    reason = table.Column<string>(type: "text", nullable: false),
+                    at = table.Column<DateTimeOffset>(type: "timestamp with time zone", nullable: false)
                 },
                 constraints: table =>
                 {
@@ -147,9 +147,37 @@ namespace Interview.Data.Migrations.Sqlite
                 });
 
             migrationBuilder.CreateIndex(
+                name: "ix_sessions_quiz_finished_at_deadline",
+                table: "sessions",
+                columns: new[] { "quiz", "finished_at", "deadline" },
+                filter: "deadline IS NOT NULL");
+
+            migrationBuilder.CreateIndex(
+                name: "ix_sessions_quiz_started_at_deadline",
+                table: "sessions",
+                columns: new[] { "quiz", "started_at", "deadline" },
+                filter: "deadline IS NOT NULL");
+
+            migrationBuilder.CreateIndex(
+                name: "ix_reviews_at",
+                table: "reviews",
+                column: "at");
+
+            migrationBuilder.CreateIndex(
                 name: "ix_live_interviews_set_id",
                 table: "live_interviews",
                 column: "set_id");
+
+            migrationBuilder.CreateIndex(
+                name: "ix_candidates_assessment_id_name",
+                table: "candidates",
+                columns: new[] { "assessment_id", "name" },
+                filter: "name IS NULL");
+
+            migrationBuilder.CreateIndex(
+                name: "ix_audit_entries_assessment_id_at",
+                table: "audit_entries",
+                columns: new[] { "assessment_id", "at" });
         }
 
         /// <inheritdoc />
@@ -159,8 +187,28 @@ namespace Interview.Data.Migrations.Sqlite
                 name: "interview_decisions");
 
             migrationBuilder.DropIndex(
+                name: "ix_sessions_quiz_finished_at_deadline",
+                table: "sessions");
+
+            migrationBuilder.DropIndex(
+                name: "ix_sessions_quiz_started_at_deadline",
+                table: "sessions");
+
+            migrationBuilder.DropIndex(
+                name: "ix_reviews_at",
+                table: "reviews");
+
+            migrationBuilder.DropIndex(
                 name: "ix_live_interviews_set_id",
                 table: "live_interviews");
+
+            migrationBuilder.DropIndex(
+                name: "ix_candidates_assessment_id_name",
+                table: "candidates");
+
+            migrationBuilder.DropIndex(
+                name: "ix_audit_entries_assessment_id_at",
+                table: "audit_entries");
 
             migrationBuilder.DropColumn(
                 name: "set_row",
