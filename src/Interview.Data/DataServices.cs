@@ -211,6 +211,7 @@ public static class DataServices
         .AddService<InvitationCopies>()
         .AddService<CandidateReminders>()
         .AddService<DecisionMessages>()
+        .AddService<InterviewDecisionMessages>()
         .AddService<NotificationPreferences>()
         .AddService<NotificationDigests>()
         .AddService<OpenReviews>()

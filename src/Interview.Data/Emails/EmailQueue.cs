@@ -96,8 +96,10 @@ public sealed class EmailQueue
         var emailQuery = db.Emails.Where(row => row.Id == email);
         var invited = QueryRecipient(db, emailQuery.Where(row => row.Later == null));
         await InvitationStore.Apply(db, invited, _time.GetNow(), invitation => invitation.RecordEmail(state));
-        await InvitationStore.SetDecisionEmailState(
-            QueryRecipient(db, emailQuery.Where(row => row.Later == FollowUpEmailKind.Decision)), state);
+        var aboutTest = emailQuery.Where(row => row.Later == FollowUpEmailKind.Decision && row.InterviewId == null);
+        await InvitationStore.SetDecisionEmailState(QueryRecipient(db, aboutTest), state);
+        await db.LiveInterviews.Where(interview => emailQuery.Select(row => row.InterviewId).Contains(interview.Id))
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DecisionEmailState, state));
         if (state != EmailState.Delayed)
         {
             return await emailQuery.ExecuteDeleteAsync();

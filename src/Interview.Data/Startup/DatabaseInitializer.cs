@@ -25,6 +25,7 @@ internal abstract class DatabaseInitializer(
                 await NumericAnswerRepair.Repair(db, questions, cancel);
                 await ShortInterviewDrafts.Move(db, cancel);
                 await LegacyLiveInterviewPanels.Create(db, cancel);
+                await LegacyInterviewDecisions.Assign(db, cancel);
                 await EraseDeletedData(db, cancel);
             }
             finally

@@ -39,6 +39,7 @@ internal static class TeamServices
             .AddPerBank<ExportTables>()
             .AddSingleton<ActionItems>()
             .AddSingleton<ResultActionItems>()
+            .AddSingleton<InterviewActionItems>()
             .AddSingleton<TeamEmails>()
             .AddHostedService<TeamEmailService>()
             .AddWebhooks();

@@ -171,6 +171,10 @@ public abstract class AccountMergeTests(Database database)
             CreatedAt = Now, CreatedBy = user,
         },
         new PanelMemberRow { InterviewId = team, MemberId = user, AddedAt = Now },
+        new InterviewDecisionRow
+        {
+            InterviewId = team, Id = user, By = user, Decision = Decision.Advance, Reason = "", At = Now,
+        },
         new ScorecardRow { InterviewId = team, MemberId = user, At = Now },
         new NoticeRow { OrganizationId = team, UserId = user, Id = user, Kind = default, Subject = team, DueAt = Now },
         new ItemEventRow

@@ -42,6 +42,7 @@ public abstract class LeakTests(Database database)
         CandidateData.Delete: Curator
         CandidateDecisions.Decide: Curator
         CandidateDecisions.DecideMany: Curator
+        CandidateDecisions.DecideRounds: Curator
         CandidateDecisions.ListForCandidate: Viewer
         CandidateFiles.Export: Curator
         CandidateMocks.Annotate: Reviewer
@@ -90,6 +91,12 @@ public abstract class LeakTests(Database database)
         GradingTeams.SetOneReviewer: Curator
         IdempotentInvitations.Invite: Curator
         IdempotentInvitations.InviteFirst: Curator
+        InterviewDecisionMessages.CountUnsent: Curator
+        InterviewDecisionMessages.ListForSet: Curator
+        InterviewDecisionMessages.Send: Curator
+        InterviewDecisions.CountUndecided: Curator
+        InterviewDecisions.Decide: Curator
+        InterviewDecisions.ListForInterview: Viewer
         InvitationCopies.InviteMember: Owner
         InvitationCopies.Renew: Curator
         InvitationCopies.SendSample: Curator

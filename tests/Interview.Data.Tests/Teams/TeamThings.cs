@@ -103,7 +103,7 @@ internal sealed class TeamThings
     /// <summary>Determines whether a method takes the ID of an entity that the organization owns.</summary>
     public bool AreNamedBy(MethodInfo method) => method.GetParameters().Any(parameter =>
         _ids.ContainsKey(parameter.Name!) || parameter.Name is "id" or "question" or "questions" or "subject"
-            or "import" or "applied" or "discarded");
+            or "import" or "applied" or "discarded" or "interviewIds");
 
     /// <summary>Calls a method. Returns a command's outcome, a query's result, or null for "not found".</summary>
     public async Task<object?> Call(object service, MethodInfo method, Guid user, Guid organization)
@@ -233,7 +233,7 @@ internal sealed class TeamThings
         "page" or "size" or "number" or "version" or "from" or "maxCandidates" or "days" or "count" => 1,
         "company" => CompanyOf(Team),
         "after" => Activator.CreateInstance(parameter.ParameterType),
-        "isWanted" or "isShown" or "isArchived" or "changesMeaning" => true,
+        "isWanted" or "isShown" or "isArchived" or "changesMeaning" or "canEmail" => true,
         "to" => null,
         "role" => TeamRole.Reviewer,
         "step" => ItemStep.Commented,
@@ -256,7 +256,9 @@ internal sealed class TeamThings
         "imported" => new ImportedSet(null, "Some words", SetDefinition.Empty, [_item]),
         "people" => new List<NewCandidate> { new("Some Name", "name@example.org") },
         "inviting" => new InvitationRequest([new("Other Name", "other@example.org")]) { Name = "Some words" },
-        "candidates" or "candidateIds" => new List<Guid> { _ids["candidate"] },
+        "candidates" or "candidateIds" or "testRecordIds" => new List<Guid> { _ids["candidate"] },
+        "interviewIds" when method.Name == nameof(CandidateDecisions.DecideRounds) => new List<Guid>(),
+        "interviewIds" => new List<Guid> { _ids["interview"] },
         "points" => 1.0,
         "slot" or "estimate" => 0,
         "mark" when method.DeclaringType == typeof(Openers) => OpenerGrade.Explained,

@@ -111,6 +111,7 @@ internal sealed class Company(IServiceProvider services)
         var kit = (await GetService<LiveInterviewKits>().GetForInterview(owner, team, id, Cancel))!;
         var card = new Scorecard([.. kit.Questions.Select(_ => new ScorecardAnswer([0]))], Recommendation.Yes, "Clear");
         Assert.Equal(TeamOutcome.Succeeded, await GetService<Scorecards>().Submit(owner, team, id, card, Cancel));
+        await GetService<InterviewDecisions>().Decide(owner, team, [id], Decision.Advance, "Clear", Cancel);
         await GetService<CandidateProfiles>().Merge(owner, team, candidate, interview.Candidate.Id, Cancel);
     }
 

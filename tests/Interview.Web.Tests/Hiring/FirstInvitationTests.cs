@@ -3,9 +3,11 @@ using Interview.Data.Emails;
 using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Visitors;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -139,6 +141,25 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         });
 
         Email To(string member) => news.Single(email => email.Address == member);
+    }
+
+    [Theory, InlineData("ines@example.org", "Send the decision"), InlineData("", "Ines has no email address.")]
+    public async Task The_decision_on_an_interview_is_emailed_if_there_is_an_address(string address, string status)
+    {
+        var (owner, _, team) = await Team();
+        var set = await owner.Publishes(team, "messaging/idempotent-methods");
+        var request = new NewLiveInterview([owner.Id]) { Name = "Ines", Email = address };
+        var id = (await GetService<LiveInterviews>().Start(owner.Id, IdOf(team), IdOf(set), request, Cancel)).Value;
+        using var scored = await owner.Sends($"{team}/interviews/{id}", "scorecard", ("Form.Recommendation", "No"));
+        var page = scored.Target()!.Split('#')[0];
+        using var decided = await owner.Sends(page, "decide", ("decision", "Decline"), ("reason", "Vague"));
+        Assert.Contains(status, Words(await owner.Browser.Page(page)), StringComparison.Ordinal);
+
+        using var told = await owner.Sends($"{set}/decisions", "send", ("Decline", $"{id}"), ("DeclineMessage", "No."));
+
+        Assert.Equal(
+            address == "" ? [] : [(address, "Your interview with Payments: Senior", "Hi Ines,\n\nNo.\n")],
+            (await app.Emails()).Select(email => (email.Address, email.Subject, email.Text)));
     }
 
     [Fact]

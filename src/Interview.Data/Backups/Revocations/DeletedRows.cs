@@ -6,6 +6,7 @@ using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
@@ -140,6 +141,7 @@ internal static class DeletedRows
 
         await db.Emails.Where(row => row.CandidateId == deletion.Subject).ExecuteDeleteAsync();
         await InvitationStore.Apply(db, candidate, deletion.At, invitation => invitation.Anonymize());
+        await InterviewDecisionMessages.Redact(db, [deletion.Subject]);
         return true;
     }
 

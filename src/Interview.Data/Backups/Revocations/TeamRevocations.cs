@@ -13,7 +13,7 @@ namespace Interview.Data.Backups.Revocations;
 internal sealed class TeamRevocations(
     Dictionary<(Guid Team, Guid User), MemberRow> members,
     Dictionary<Guid, string?> linkHashes,
-    List<(LiveInterviewRow Row, List<PanelMemberRow> Panel)> interviews)
+    List<(TeamRevocations.InterviewState Row, List<PanelMemberRow> Panel)> interviews)
 {
     /// <summary>The first data format in which an interview has a panel, and can be canceled.</summary>
     private const int PanelDataFormat = 6;
@@ -54,7 +54,7 @@ internal sealed class TeamRevocations(
     private static bool IsAboutInterview(AuditEntryRow entry) =>
         entry.Act is TeamAction.CanceledInterview or TeamAction.ChangedPanel;
 
-    private static async Task<List<(LiveInterviewRow, List<PanelMemberRow>)>> ReadInterviews(
+    private static async Task<List<(InterviewState, List<PanelMemberRow>)>> ReadInterviews(
         InterviewDb old, List<AuditEntryRow> entries)
     {
         var candidates = entries.Where(IsAboutInterview).Select(entry => entry.Subject).ToList();
@@ -63,7 +63,10 @@ internal sealed class TeamRevocations(
             return [];
         }
 
-        var rows = await old.LiveInterviews.Where(row => candidates.Contains(row.CandidateId)).ToListAsync();
+        // Read only the columns that every data format with panels has.
+        var rows = await old.LiveInterviews.Where(row => candidates.Contains(row.CandidateId))
+            .Select(row => new InterviewState(row.Id, row.CandidateId, row.CanceledAt))
+            .ToListAsync();
         var panels = (await old.PanelMembers.ToListAsync()).ToLookup(member => member.InterviewId);
         return rows.ConvertAll(row => (row, panels[row.Id].ToList()));
     }
@@ -163,4 +166,6 @@ internal sealed class TeamRevocations(
             throw new InvalidOperationException("In the backup, they're the team's only owner.");
         }
     }
+
+    internal sealed record InterviewState(Guid Id, Guid CandidateId, DateTimeOffset? CanceledAt);
 }

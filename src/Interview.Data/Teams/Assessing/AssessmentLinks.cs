@@ -61,6 +61,7 @@ public sealed class AssessmentLinks
             ReopenedMinutes = candidate?.ReopenedMinutes,
             Kinds = set.ListKinds(),
             DeletionAskedAt = candidate?.DeletionAskedAt,
+            InterviewDecisions = await DecisionNotice.LoadForInterviews(db, candidate, cancel),
             Decision = candidate is { DecisionMessage: { } message, DecisionSentAt: { } sentAt }
                 ? new DecisionNotice(message, sentAt)
                 : null,

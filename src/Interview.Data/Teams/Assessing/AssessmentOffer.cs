@@ -27,10 +27,10 @@ public sealed record AssessmentOffer(
 
     /// <summary>The decision message sent to the candidate, if any.</summary>
     public DecisionNotice? Decision { get; init; }
-}
 
-/// <summary>A team's decision message, as sent to the candidate.</summary>
-public sealed record DecisionNotice(string Message, DateTimeOffset SentAt);
+    /// <summary>The messages about the interviews that followed the test, newest first.</summary>
+    public IReadOnlyList<DecisionNotice> InterviewDecisions { get; init; } = [];
+}
 
 /// <summary>The status of an assessment attempt, as seen from one browser.</summary>
 public enum AttemptState

@@ -1,6 +1,7 @@
 using Interview.Data.Deletions;
 using Interview.Data.Emails;
 using Interview.Data.Model;
+using Interview.Data.Teams.Messages;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
@@ -31,6 +32,7 @@ public sealed class CandidateApplications
         var candidates = await rows.Select(row => row.Id).ToListAsync();
         await DeletionLog.AddRange(db, DeletionKind.CandidateIdentity, candidates, now);
         await InvitationStore.Apply(db, rows, now, invitation => invitation.Anonymize());
+        await InterviewDecisionMessages.Redact(db, candidates);
     }
 
     private static IQueryable<CandidateApplication> Query(InterviewDb db, Guid user) =>

@@ -69,6 +69,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
         {
             By = interviewer.Email,
             Version = card.AmendmentCount + 1,
+            SubmittedAt = card.At,
             AmendedAt = card.AmendedAt,
             FirstRecommendation = card.FirstRecommendation,
             HasJoinedLate = interviewer.AddedAt > firstSubmission,

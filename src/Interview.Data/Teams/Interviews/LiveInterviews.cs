@@ -116,7 +116,7 @@ public sealed class LiveInterviews
             && MailAddress.TryCreate(email, out var parsed)
             && parsed.Address == email.Trim());
 
-    /// <summary>Finds the record that a new interview joins, so that it shares that test's decision.</summary>
+    /// <summary>Finds the record that a new interview joins, so that it shares that test's deletion date.</summary>
     private static async Task<Guid?> FindRecord(TeamContext work, NewLiveInterview request, List<Guid> records)
     {
         var minDate = work.Now.AddDays(MinRemainingDays);

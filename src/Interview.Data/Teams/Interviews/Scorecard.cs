@@ -14,6 +14,10 @@ public sealed record Scorecard(ImmutableArray<ScorecardAnswer> Answers, Recommen
     [JsonIgnore]
     public int Version { get; init; }
 
+    /// <summary>When it was first submitted.</summary>
+    [JsonIgnore]
+    public DateTimeOffset SubmittedAt { get; init; }
+
     /// <summary>When it was last amended, if it was.</summary>
     [JsonIgnore]
     public DateTimeOffset? AmendedAt { get; init; }

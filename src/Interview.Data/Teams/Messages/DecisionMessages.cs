@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>
-/// Sends decisions to candidates at the team's request, with its message but not its internal reason.
+/// Sends a test's decisions to candidates at the team's request, with its message but not its internal reason.
 /// </summary>
 public sealed class DecisionMessages
 {
@@ -48,7 +48,10 @@ public sealed class DecisionMessages
             var rows = await decided.OrderBy(row => row.Number).ToListAsync(cancel);
             rows.RemoveAll(row => hidden.Contains(row.Id));
             return new DecisionList(
-                [.. rows.Select(ToDecidedCandidate)], assessmentRow.AdvanceMessage, assessmentRow.DeclineMessage)
+                assessmentRow.Terms.Title,
+                [.. rows.Select(ToDecidedCandidate)],
+                assessmentRow.AdvanceMessage,
+                assessmentRow.DeclineMessage)
             {
                 UnscoredCount = await QueryReachable(work.Db, assessment)
                     .CountAsync(row => unscored.Contains(row.Id), cancel),
@@ -112,6 +115,21 @@ public sealed class DecisionMessages
         }, cancel);
     }
 
+    /// <summary>Queues the email about a test or an interview, if there is one. The caller saves it.</summary>
+    internal static async Task ReplaceQueuedEmail(TeamContext work, Guid candidate, Guid? interview, byte[]? email)
+    {
+        // Cancel the round's queued follow-up emails, because an earlier decision must not arrive after this one.
+        await work.Db.Emails
+            .Where(row => row.CandidateId == candidate && row.InterviewId == interview && row.Later != null)
+            .ExecuteDeleteAsync();
+        if (email is not null)
+        {
+            var queued = EmailQueue.CreateRow(
+                email, work.Now, EmailQueue.MaxLifetime, candidate: candidate, later: FollowUpEmailKind.Decision);
+            work.Db.Emails.Add(queued with { InterviewId = interview });
+        }
+    }
+
     private static IQueryable<CandidateRow> QueryReachable(InterviewDb db, Guid assessment) =>
         db.Candidates.Where(row => row.AssessmentId == assessment && !row.IsColleague && row.Name != null);
 
@@ -142,15 +160,7 @@ public sealed class DecisionMessages
     {
         var state = email is null ? EmailState.NoServer : EmailState.Waiting;
         await InvitationStore.SetSentDecision(work.QueryCandidate(candidate), letter, state, work.Now);
-
-        // Cancel queued follow-up emails, because an earlier decision must not arrive after this one.
-        await work.Db.Emails.Where(row => row.CandidateId == candidate && row.Later != null).ExecuteDeleteAsync();
-        if (email is not null)
-        {
-            work.Db.Emails.Add(EmailQueue.CreateRow(
-                email, work.Now, EmailQueue.MaxLifetime, candidate: candidate, later: FollowUpEmailKind.Decision));
-        }
-
+        await ReplaceQueuedEmail(work, candidate, interview: null, email);
         await work.WriteAuditEntry(
             TeamAction.SentDecision, candidate, new AuditDetails { After = $"{letter.Decision}" });
     }

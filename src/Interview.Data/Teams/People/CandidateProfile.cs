@@ -60,11 +60,14 @@ public sealed record CandidateRecord(Guid Id, Guid Assessment, int Number, strin
     /// <summary>The number of interviews, without canceled ones.</summary>
     public int InterviewCount { get; init; }
 
-    /// <summary>The decision. It's open while it's hidden.</summary>
+    /// <summary>The decision on the test. It's open while it's hidden.</summary>
     public Decision Decision { get; init; }
 
     /// <summary>Whether the member can't see the decision.</summary>
     public bool IsDecisionHidden { get; init; }
+
+    /// <summary>Whether the member can see any decision on the test, even one that was reopened.</summary>
+    public bool HasDecisions => DecidedAt is not null;
 
     internal DateTimeOffset? DecidedAt { get; init; }
 }

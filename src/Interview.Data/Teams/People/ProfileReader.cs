@@ -67,7 +67,7 @@ internal sealed class ProfileReader(
             Status = invitation.Status,
             HasResult = invitation.Session!.FinishedAt != null || invitation.Session.Deadline <= work.Now,
             IsFromPublicLink = invitation.Row.IsFromOpenLink,
-            Decision = invitation.Row.Decision,
+            Decision = assessment.IsInterviewOnly ? Decision.Open : invitation.Row.Decision,
             DecidedAt = work.Db.Decisions.Where(decision => decision.CandidateId == invitation.Row.Id)
                 .Max(decision => (DateTimeOffset?)decision.At),
         });

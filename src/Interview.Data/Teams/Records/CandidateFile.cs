@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Teams.Records;
@@ -36,8 +35,8 @@ public sealed record CandidateFile(
     /// <summary>The notes on each live interview, the oldest first; may be empty.</summary>
     public ImmutableArray<string> Interviews { get; init; } = [];
 
-    /// <summary>The interviews with a question set, and their scorecards.</summary>
-    public IReadOnlyList<LiveInterview> LiveInterviews { get; init; } = [];
+    /// <summary>The interviews with a question set, and their scorecards and decisions.</summary>
+    public IReadOnlyList<CandidateFileInterview> LiveInterviews { get; init; } = [];
 
     /// <summary>What the candidate drew in those interviews, by interview ID.</summary>
     public IReadOnlyDictionary<Guid, string> Boards { get; init; } = ImmutableDictionary<Guid, string>.Empty;

@@ -14,6 +14,9 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
     /// <summary>Whether to include reserved questions' text and answer keys, as only the team's copy does.</summary>
     public bool HasReserved { get; init; }
 
+    /// <summary>Whether the candidate downloads the file themselves.</summary>
+    public bool IsSelfService { get; private init; }
+
     /// <summary>Whether to include the total score.</summary>
     public bool HasScore { get; private init; } = true;
 
@@ -29,6 +32,7 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
     /// </summary>
     public CandidateFileView ToSelfService(CandidateRow row, AssessmentTerms terms, bool isScoreShown) => this with
     {
+        IsSelfService = true,
         HasScore = isScoreShown || row.DecisionSentAt is not null,
         HasQuestions = terms.Shows == CandidateView.Answers,
         JudgedUntil = row.DecisionSentAt,

@@ -106,29 +106,6 @@ public sealed class CandidateFiles
         return files;
     }
 
-    /// <summary>The candidate's copy names neither interviewers nor questions, and waits for the decision.</summary>
-    private static async Task<IReadOnlyList<LiveInterview>> LoadInterviews(
-        TeamContext work, CandidateRow row, CandidateFileView view, CancellationToken cancel)
-    {
-        var interviews = work.Db.LiveInterviews.Where(interview => interview.CandidateId == row.Id);
-        var until = view.JudgedUntil;
-        var reader = new LiveInterviewReader(work, ungraded: [], unscored: []);
-
-        // Until the decision is sent, the cutoff is null, so the comparison excludes every interview.
-        var loaded = (await reader.Load(interviews, cancel)).FindAll(interview => interview.At <= until);
-        if (view.NamesMembers)
-        {
-            return loaded;
-        }
-
-        return loaded.ConvertAll(interview => interview with
-        {
-            Items = [.. interview.Items.Select((item, place) => item with { Title = $"Question {place + 1}" })],
-            Scorecards = [.. interview.Scorecards.Select(scorecard => scorecard with { By = null })],
-            Panel = [],
-        });
-    }
-
     private static Task<Dictionary<Guid, string>> LoadBoards(
         InterviewDb db, CandidateRow row, CancellationToken cancel) => db.InterviewBoards
         .Where(board => db.LiveInterviews.Any(live => live.Id == board.InterviewId && live.CandidateId == row.Id))
@@ -233,7 +210,7 @@ public sealed class CandidateFiles
             Answers = [.. (attempt?.Items ?? []).Select(item => view.ToFiledAnswer(item, saveTimes[item.Place].Max()))],
             Evidence = [.. evidence],
             IsInterviewOnly = assessment.IsInterviewOnly,
-            LiveInterviews = await LoadInterviews(work, row, view, cancel),
+            LiveInterviews = await CandidateFileInterview.Load(work, row, view, cancel),
             Boards = await LoadBoards(db, row, cancel),
             DeletionAskedAt = row.DeletionAskedAt,
             Recipients = await FileRecipients.Load(work, row, endedAt, view.NamesMembers, cancel),

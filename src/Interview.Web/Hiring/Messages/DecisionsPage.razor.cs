@@ -9,17 +9,19 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Messages;
 
-/// <summary>Tells candidates what the team has decided.</summary>
+/// <summary>Tells candidates what the team has decided after a test, or after a set's interviews.</summary>
 public sealed partial class DecisionsPage
 {
-    private const string DefaultAdvanceMessage =
-        "Thank you for taking our test. We'd like to move forward and will be in touch about next steps.";
-
-    private const string DefaultDeclineMessage =
-        "Thank you for the time you spent on our test. We've decided not to move forward with your application.";
-
     private DecisionList? _list;
     private string? _error;
+
+    /// <summary>The test's ID, if the page is about a test.</summary>
+    [Parameter]
+    public Guid AssessmentId { get; set; }
+
+    /// <summary>The set's ID, if the page is about its interviews.</summary>
+    [Parameter]
+    public Guid Set { get; set; }
 
     /// <summary>The only candidate who is checked at first; null for all.</summary>
     [SupplyParameterFromQuery(Name = "only")]
@@ -36,6 +38,9 @@ public sealed partial class DecisionsPage
     private DecisionMessages Messages { get; set; } = null!;
 
     [Inject]
+    private InterviewDecisionMessages InterviewMessages { get; set; } = null!;
+
+    [Inject]
     private InvitationSender Invitations { get; set; } = null!;
 
     [Inject]
@@ -44,17 +49,47 @@ public sealed partial class DecisionsPage
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;
 
-    private string DeliveryText =>
-        Outbox.IsConfigured ? "by email, and on their own page" : "on their own page, as this site doesn't send emails";
+    private bool IsAboutInterviews => Set != Guid.Empty;
+
+    private string BaseUrl => IsAboutInterviews ? $"{TeamUrl}/sets/{Set}" : $"{TeamUrl}/assessments/{AssessmentId}";
+
+    private string CandidatesUrl => IsAboutInterviews ? $"{BaseUrl}/interviews" : BaseUrl;
+
+    private string DeliveryText
+    {
+        get
+        {
+            var page = IsAboutInterviews ? "on their test page if they have one" : "on their own page";
+            return Outbox.IsConfigured ? $"by email, and {page}" : $"{page}, as this site doesn't send emails";
+        }
+    }
+
+    private string DefaultAdvanceMessage =>
+        $"Thank you for {(IsAboutInterviews ? "interviewing with us" : "taking our test")}. "
+        + "We'd like to move forward and will be in touch about next steps.";
+
+    private string DefaultDeclineMessage =>
+        $"Thank you for the time you spent {(IsAboutInterviews ? "interviewing with us" : "on our test")}. "
+        + "We've decided not to move forward with your application.";
 
     private string FormName => Input?.LegacyForm?.ToString() ?? "send";
 
     /// <inheritdoc/>
-    protected override async Task LoadResults() => _list = await Messages.ListForAssessment(User, Id, AssessmentId);
+    protected override async Task LoadData() => _list = IsAboutInterviews
+        ? await InterviewMessages.ListForSet(User, Id, Set)
+        : await Messages.ListForAssessment(User, Id, AssessmentId);
 
-    private static List<IGrouping<Decision, DecidedCandidate>> GroupUnsentByDecision(DecisionList list) =>
+    private List<string> ListObstacles(DecisionList list) =>
     [
-        .. list.Candidates.Where(candidate => candidate.NeedsNotification)
+        .. list.Candidates.Where(candidate => candidate.NeedsNotification && !candidate.MayAlreadyKnow)
+            .Select(candidate => SentDecisionText.FindObstacle(candidate, Outbox))
+            .OfType<string>(),
+    ];
+
+    private List<IGrouping<Decision, DecidedCandidate>> GroupUnsentByDecision(DecisionList list) =>
+    [
+        .. list.Candidates
+            .Where(candidate => candidate.NeedsNotification && SentDecisionText.FindObstacle(candidate, Outbox) is null)
             .GroupBy(candidate => candidate.Decision)
             .OrderBy(group => group.Key),
     ];
@@ -66,7 +101,7 @@ public sealed partial class DecisionsPage
             return Input.IsSelected(candidate.Decision, candidate.Id);
         }
 
-        return Only is null || Only == $"{candidate.Id}";
+        return Only is null ? !candidate.MayAlreadyKnow : Only == $"{candidate.Id}";
     }
 
     private string GetMessage(Decision decision) => Input?.FindMessage(decision) ?? GetDefaultMessage(decision);
@@ -99,12 +134,14 @@ public sealed partial class DecisionsPage
         var sentCount = 0;
         foreach (var mailing in mailings)
         {
-            var sent = await Messages.Send(User, Id, AssessmentId, mailing);
+            var sent = IsAboutInterviews
+                ? await InterviewMessages.Send(User, Id, Set, mailing)
+                : await Messages.Send(User, Id, AssessmentId, mailing);
             if (!sent.Succeeded)
             {
                 var amount = sentCount == 0 ? "nothing" : $"only {Numbers.FormatCount(sentCount)}";
                 _error = $"We sent {amount}. {TeamRefusals.DescribeForTeam(sent.Outcome)}";
-                await LoadResults();
+                await LoadData();
                 return;
             }
 
@@ -112,7 +149,7 @@ public sealed partial class DecisionsPage
             Outbox.Signal();
         }
 
-        Navigation.NavigateTo($"{Address}/decisions?told={sentCount}");
+        Navigation.NavigateTo($"{BaseUrl}/decisions?told={sentCount}");
     }
 
     private DecisionMailing BuildMailing(Decision decision, IEnumerable<Guid> candidates) =>
@@ -122,6 +159,14 @@ public sealed partial class DecisionsPage
             Write = Outbox.IsConfigured ? to => BuildEmail(to, GetMessage(decision)) : null,
         };
 
-    private Email BuildEmail(Addressee to, string message) => CandidateEmails.BuildDecision(
-        to, message, to.Key is { } key ? Invitations.GetUrl(key, Context.Request) : null);
+    private Email BuildEmail(Addressee to, string message)
+    {
+        if (IsAboutInterviews)
+        {
+            return InterviewDecisionEmail.Build(to, message);
+        }
+
+        var link = to.Key is { } key ? Invitations.GetUrl(key, Context.Request) : null;
+        return CandidateEmails.BuildDecision(to, message, link);
+    }
 }

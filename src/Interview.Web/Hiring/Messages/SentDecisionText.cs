@@ -1,6 +1,7 @@
 using Interview.Data.Emails;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
+using Interview.Web.Accounts.Emails;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Shared.Controls;
 
@@ -19,4 +20,20 @@ internal static class SentDecisionText
         sent.Email == EmailState.NoServer
             ? "Only on their page, without an email"
             : EmailStatusLabels.DescribeState(sent.Email);
+
+    /// <summary>Says why a message can't reach a candidate, or returns null if it can.</summary>
+    public static string? FindObstacle(DecidedCandidate candidate, EmailOutbox outbox)
+    {
+        if (candidate.HasPage)
+        {
+            return null;
+        }
+
+        if (!outbox.IsConfigured)
+        {
+            return $"This site doesn't send emails, so tell {candidate.Name} yourself.";
+        }
+
+        return candidate.HasEmail ? null : $"{candidate.Name} has no email address. Add one, or tell them yourself.";
+    }
 }

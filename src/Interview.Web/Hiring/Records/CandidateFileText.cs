@@ -3,6 +3,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Records;
+using Interview.Data.Teams.Reports;
 using Interview.Mocks.Whiteboards;
 using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Assessing;
@@ -35,12 +36,16 @@ internal static class CandidateFileText
         }
 
         AddSection("Recorded events", DescribeEvidence(file));
-        foreach (var interview in file.LiveInterviews)
+        foreach (var (interview, decisions, message) in file.LiveInterviews)
         {
-            AddSection($"Interview on {TimeText.FormatDateTime(interview.At)}", DescribeInterview(file, interview));
+            AddSection(
+                $"Interview on {TimeText.FormatDateTime(interview.At)}",
+                DescribeInterview(file, interview).Concat(DescribeDecisions(decisions, message)));
         }
 
-        AddSection("Comments and decisions", DescribeEvaluations(file));
+        AddSection(
+            "Comments and decisions",
+            DescribeEvaluations(file).Concat(DescribeDecisions(file.Decisions, file.Message)));
         AddSection("Who got the data", DescribeRecipients(file));
         return entries;
 
@@ -192,14 +197,18 @@ internal static class CandidateFileText
         {
             yield return ("Live interview", notes == "" ? "No notes" : notes);
         }
+    }
 
-        foreach (var entry in file.Decisions)
+    private static IEnumerable<Line> DescribeDecisions(
+        IEnumerable<DecisionEntry> decisions, (DateTimeOffset At, string? Text)? sent)
+    {
+        foreach (var entry in decisions)
         {
             var text = $"{DecisionLabels.GetLabel(entry.Decision)}{FormatByline(entry.By)}. Reason: {entry.Reason}";
             yield return (TimeText.FormatDateTime(entry.At), text);
         }
 
-        if (file.Message is { } message)
+        if (sent is { } message)
         {
             yield return ($"Sent on {TimeText.FormatDateTime(message.At)}", message.Text);
         }

@@ -16,14 +16,12 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Reports;
 
-/// <summary>A candidate's page, with their tests, interviews, and decision. It shows one test in detail.</summary>
+/// <summary>A candidate's page, with their tests, interviews, and decisions. It shows one test in detail.</summary>
 public sealed partial class CandidatePage
 {
     private const int MinQuestionsPerRow = 2;
 
     private readonly List<ReportedMock> _mockInterviews = [];
-    private readonly List<DecisionEntry> _otherDecisions = [];
-    private IReadOnlyList<DecisionEntry> _decisions = [];
     private CandidateProfile? _profile;
     private CandidateRecord? _record;
     private Assessment? _assessment;
@@ -45,8 +43,6 @@ public sealed partial class CandidatePage
     [Inject] private AssessmentReports Reports { get; set; } = null!;
 
     [Inject] private CandidateResults Results { get; set; } = null!;
-
-    [Inject] private CandidateDecisions Decisions { get; set; } = null!;
 
     [Inject] private CandidateMocks Rooms { get; set; } = null!;
 
@@ -95,31 +91,27 @@ public sealed partial class CandidatePage
 
     private bool OwesScorecard => _liveInterviews.Any(interview => interview.IsOwed);
 
-    private IEnumerable<DecisionEntry> OtherDecisionsNewestFirst =>
-        _otherDecisions.OrderByDescending(decision => decision.At);
+    /// <summary>The interview for which the record was created, if it has no test.</summary>
+    private Guid? MainInterviewId => _record!.TestTitle is null
+        ? _liveInterviews.LastOrDefault(interview => interview.Candidate.Id == CandidateId)?.Id
+        : null;
 
     private ImmutableArray<Evidence> ClockChanges =>
         _report!.Evidence.RemoveAll(evidence => !Evidence.ClockChanges.Contains(evidence.Kind));
 
     private bool IsLastClockChangeOutage => ClockChanges is [.., { Kind: EvidenceKind.Outage }];
 
-    /// <summary>
-    /// The results that a decision is based on. The points include each scorecard's version, so that the decision form
-    /// notices a scorecard that arrives later.
-    /// </summary>
-    private RankedCandidate DecisionBasis => new(
-        CandidateId,
-        _record!.Number,
-        _profile!.Name,
-        Points: (_report?.Candidate.Points ?? 0)
-            + _liveInterviews.SelectMany(interview => interview.Scorecards).Sum(card => card.Version),
-        Highest: 0,
-        LikelyPoints: null,
-        Strongest: null,
-        Weakest: null,
-        Reviews: 0,
-        NeedsReview: false,
-        _record.Decision);
+    internal static string DescribeScore(CandidateReport report)
+    {
+        var candidate = report.Candidate;
+        var score = $"{ScoreScaleText.FormatScore(candidate.Points)} of {Numbers.Format(candidate.Highest)} points";
+        if (candidate.NeedsReview || candidate.LikelyPoints is not { } likely)
+        {
+            return $"{score} so far.";
+        }
+
+        return $"{score}, likely {report.Scale.FormatPoints(likely.Low)} to {report.Scale.FormatPoints(likely.High)}.";
+    }
 
     /// <inheritdoc/>
     protected override async Task LoadData()
@@ -131,7 +123,7 @@ public sealed partial class CandidatePage
             return;
         }
 
-        // A decision belongs with a test, where it's sent to the candidate and to the team's systems.
+        // The page of a finished test has everything that this one would, and the answers too.
         if (!_record.HasResult && _profile.Main.HasResult && HttpMethods.IsGet(Context.Request.Method))
         {
             Navigation.NavigateTo(CandidateUrls.GetPage(Id, _profile.Main));
@@ -142,24 +134,12 @@ public sealed partial class CandidatePage
             await LoadTest();
         }
 
-        await LoadEvaluations([.. _profile.Records.Select(other => other.Id)]);
+        await LoadInterviews([.. _profile.Records.Select(other => other.Id)]);
         if (CanEditCandidate)
         {
             var similar = await Profiles.ListSimilar(User, Id, _profile.Name) ?? [];
             _similar = [.. similar.Where(MayBeSamePerson)];
         }
-    }
-
-    private static string DescribeScore(CandidateReport report)
-    {
-        var candidate = report.Candidate;
-        var score = $"{ScoreScaleText.FormatScore(candidate.Points)} of {Numbers.Format(candidate.Highest)} points";
-        if (candidate.NeedsReview || candidate.LikelyPoints is not { } likely)
-        {
-            return $"{score} so far.";
-        }
-
-        return $"{score}, likely {report.Scale.FormatPoints(likely.Low)} to {report.Scale.FormatPoints(likely.High)}.";
     }
 
     private string GetLead()
@@ -173,22 +153,6 @@ public sealed partial class CandidatePage
         return _record!.Status == InvitationStatus.Started
             ? "This attempt is running. You can read the report and make a decision once it ends."
             : string.Join(", ", _profile!.Emails);
-    }
-
-    private bool ShouldShowDecision()
-    {
-        if (_record!.IsDecisionHidden || _record.Status == InvitationStatus.Started)
-        {
-            return false;
-        }
-
-        if (_report is null)
-        {
-            return _liveInterviews.Count > 0 || _decisions.Count > 0;
-        }
-
-        var needsDecision = !_report.Candidate.HasWithdrawn || _decisions.Count > 0;
-        return needsDecision && !_report.Items.Any(item => item.IsBeingJudged);
     }
 
     private bool IsShownInDetail(CandidateRecord record) => record == _record && _report is not null;
@@ -213,14 +177,8 @@ public sealed partial class CandidatePage
         }
     }
 
-    private async Task LoadEvaluations(List<Guid> records)
+    private async Task LoadInterviews(List<Guid> records)
     {
-        _decisions = await Decisions.ListForCandidate(User, Id, CandidateId) ?? [];
-        foreach (var record in records.Where(record => record != CandidateId))
-        {
-            _otherDecisions.AddRange(await Decisions.ListForCandidate(User, Id, record) ?? []);
-        }
-
         // An interview's date could tell a grader whose answers these are.
         var interviews = await Scorecards.List(User, Id, new(Candidates: records)) ?? [];
         _liveInterviews = [.. interviews.Where(interview => interview.IsOnPanel || _report?.CanMark != true)];

@@ -45,9 +45,9 @@ public abstract class LiveInterviewTests(Database database)
         await Get<CandidateDecisions>().Decide(_team.Owner, _team.Id, candidate, Decision.Decline, "Weak", Cancel);
 
         var hidden = await Read(_team.Curator);
-        Assert.Equal((1, null, null), (hidden.Submitted, hidden.Share, hidden.Candidate.Decision));
+        Assert.Equal((1, null, null), (hidden.Submitted, hidden.Share, hidden.Decision));
         Assert.Equal([_team.Curator], hidden.Missing.Select(member => member.Id));
-        Assert.Empty((await Get<CandidateDecisions>().ListForCandidate(_team.Curator, _team.Id, candidate, Cancel))!);
+        Assert.Empty((await Get<InterviewDecisions>().ListForInterview(_team.Curator, _team.Id, hidden.Id, Cancel))!);
         Assert.Null(await Get<CandidateFiles>().Export(_team.Curator, _team.Id, candidate, FileCopy.Team, Cancel));
         Assert.Equal(0.5, (await Read(_team.Reviewer)).Share);
         Assert.Equal(TeamOutcome.NotOnPanel, await Submit(_team.Reviewer, Full));
@@ -55,7 +55,7 @@ public abstract class LiveInterviewTests(Database database)
         Assert.Equal(TeamOutcome.Succeeded, await Submit(_team.Curator, Full));
         Assert.Equal(0.5, (await Read(_team.Curator)).Share); // the questions average 1 and 0
         var copy = await Get<CandidateFiles>().Export(_team.Curator, _team.Id, candidate, FileCopy.Candidate, Cancel);
-        Assert.Equal([null, null], copy!.LiveInterviews[0].Scorecards.Select(scorecard => scorecard.By));
+        Assert.Equal([null, null], copy!.LiveInterviews[0].Interview.Scorecards.Select(scorecard => scorecard.By));
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public abstract class LiveInterviewTests(Database database)
     }
 
     [Fact]
-    public async Task A_merged_person_has_one_decision_in_the_ranking_and_in_the_comparison()
+    public async Task A_merge_leaves_each_round_with_its_own_decision()
     {
         await Start();
         var (assessment, candidate) = await TakeTest();
@@ -102,8 +102,8 @@ public abstract class LiveInterviewTests(Database database)
         var ranking = await Get<AssessmentReports>().GetRanking(_team.Owner, _team.Id, assessment, Cancel);
         await Get<CandidateDecisions>().Decide(_team.Owner, _team.Id, candidate, Decision.Advance, "Better", Cancel);
 
-        Assert.Equal(Decision.Decline, ranking![0].Decision);
-        Assert.Equal(Decision.Advance, (await Read(_team.Owner)).Candidate.Decision);
+        Assert.Equal(Decision.Open, ranking![0].Decision);
+        Assert.Equal(Decision.Decline, (await Read(_team.Owner)).Decision);
     }
 
     [Fact]
@@ -118,7 +118,7 @@ public abstract class LiveInterviewTests(Database database)
 
         Assert.NotNull(await Get<LiveInterviewKits>().GetForInterview(_team.Viewer, _team.Id, _interview.Id, Cancel));
         Assert.Equal(TeamOutcome.Succeeded, await Submit(_team.Viewer, Half));
-        Assert.Null((await Read(_team.Viewer)).Candidate.Decision);
+        Assert.Null((await Read(_team.Viewer)).Decision);
         var profile = Assert.Single((await Get<CandidateProfiles>().ListForTeam(_team.Viewer, _team.Id, Cancel))!);
         Assert.Null(Assert.Single(profile.Records).TestTitle);
         Assert.Null(await Get<AssessmentReports>().GetRanking(_team.Viewer, _team.Id, assessment, Cancel));

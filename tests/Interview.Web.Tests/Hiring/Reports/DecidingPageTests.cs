@@ -49,7 +49,7 @@ public sealed class DecidingPageTests(TeamApp app)
         Assert.Equal(["No answer is waiting for you"], Texts(await Mark(reviewer, assessment, "0"), "h1"));
 
         Assert.Equal(
-            ["Some Name", "Something in parts: 2 of 3 points", "Something in parts: 1 of 3 points"],
+            ["Some Name", "Something in parts: 0.67 of 1", "Something in parts: 0.33 of 1"],
             Texts(await reviewer.Page(report), "h1, section[aria-labelledby=reviews] li"));
         Assert.Equal(
             ["Your reviewers agree on 4 of 6 points."],
@@ -82,7 +82,7 @@ public sealed class DecidingPageTests(TeamApp app)
 
         Assert.Equal(["Weighs speed.", "Weighs safety.", "Names a quorum."], Texts(before, ".point span"));
         Assert.Equal(
-            ["Follow-ups: Walk me through a lost read: 2 of 3 points"],
+            ["Follow-ups: Walk me through a lost read: 0.67 of 1"],
             Texts(await team.Browser.Page(report), "section[aria-labelledby=reviews] li"));
         Assert.Equal(["Decide"], Texts(await team.Browser.Page(assessment), ".ranking tbody td:last-child"));
     }
@@ -133,7 +133,7 @@ public sealed class DecidingPageTests(TeamApp app)
         await Mark(team.Browser, assessment, "0", "1", "2");
 
         Assert.Equal(["1"], Texts(await team.Browser.Page(assessment), ".points strong"));
-        Assert.Equal(["Answers", "Decision"], Texts(await team.Browser.Page(report), "main h2")[..2]);
+        Assert.Equal(["Test answers", "Decision on the test"], Texts(await team.Browser.Page(report), "main h2")[..2]);
     }
 
     [Fact]

@@ -67,7 +67,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
             ("found-0", "1"));
 
         Assert.Equal(
-            ["Something in parts: 1 of 3 points"],
+            ["Something in parts: 0.33 of 1"],
             Texts(await team.Browser.Page(marked.Target()!), "section[aria-labelledby=reviews] li"));
     }
 

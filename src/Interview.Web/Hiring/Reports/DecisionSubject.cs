@@ -1,0 +1,62 @@
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.People;
+using Interview.Data.Teams.Reports;
+
+namespace Interview.Web.Hiring.Reports;
+
+/// <summary>The test or the interview that a <see cref="DecisionCard"/> is about.</summary>
+/// <param name="ParentId">The ID of the test, or of the interview's set.</param>
+/// <param name="Basis">The results that the form shows, so that it notices if they change before it's posted.</param>
+/// <param name="IsDue">Whether it's finished, and so needs a decision.</param>
+/// <param name="IsClosed">Whether its decision can no longer change.</param>
+public sealed record DecisionSubject(bool IsInterview, Guid ParentId, RankedCandidate Basis, bool IsDue, bool IsClosed)
+{
+    /// <summary>The ID of the candidate's record for a test, or of the interview.</summary>
+    public Guid Id => Basis.Id;
+
+    /// <summary>Returns null if the decision is hidden, or if there's nothing to decide or show.</summary>
+    internal static DecisionSubject? ForTest(CandidateRecord record, CandidateReport? report)
+    {
+        var isClosed = record.Name is null;
+        var isReady = report is not null && !isClosed && !report.Items.Any(item => item.IsBeingJudged);
+        var hasHistory = record.HasDecisions && record.Status != InvitationStatus.Started;
+        if (record.TestTitle is null || record.IsDecisionHidden || !(isReady || hasHistory))
+        {
+            return null;
+        }
+
+        var basis = CreateBasis(record.Id, record.Number, record.Name, report?.Candidate.Points ?? 0, record.Decision);
+        return new DecisionSubject(IsInterview: false, record.Assessment, basis, isReady, isClosed);
+    }
+
+    /// <inheritdoc cref="ForTest"/>
+    internal static DecisionSubject? ForInterview(LiveInterview interview)
+    {
+        var candidate = interview.Candidate;
+        var isClosed = candidate.HasWithdrawn || interview.Status == LiveInterviewStatus.Canceled;
+        if (interview.Decision is not { } decision || (isClosed && decision == Decision.Open))
+        {
+            return null;
+        }
+
+        // The scorecards' versions stand in for the points, so that any new or amended scorecard counts as a change.
+        var versions = interview.Scorecards.Sum(card => card.Version);
+        var basis = CreateBasis(interview.Id, candidate.Number, candidate.Name, versions, decision);
+        return new DecisionSubject(IsInterview: true, interview.Set, basis, interview.IsFinished, isClosed);
+    }
+
+    private static RankedCandidate CreateBasis(Guid id, int number, string? name, double points, Decision decision) =>
+        new(
+            id,
+            number,
+            name,
+            points,
+            Highest: 0,
+            LikelyPoints: null,
+            Strongest: null,
+            Weakest: null,
+            Reviews: 0,
+            NeedsReview: false,
+            decision);
+}

@@ -1,0 +1,298 @@
+using Interview.Data.Emails;
+using Interview.Data.Startup;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People;
+using Interview.Data.Teams.Records;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.Records;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Tests.Teams.Interviews;
+
+public abstract class InterviewDecisionTests(Database database)
+{
+    private Round _test = null!;
+    private Attempt _attempt = null!;
+    private string _key = "";
+
+    private Team Team => _test.Team;
+
+    private CancellationToken Later => _test.Later;
+
+    private InterviewDecisions Decisions => _test.Service<InterviewDecisions>();
+
+    private InterviewDecisionMessages Messages => _test.Service<InterviewDecisionMessages>();
+
+    [Fact]
+    public async Task An_interview_after_a_passed_test_needs_its_own_decision()
+    {
+        await TakeTest();
+        await _test.Decides(Decision.Advance, _attempt.Candidate);
+
+        var interview = await Hold(_attempt.Candidate);
+        Assert.Equal((true, Decision.Open), (interview.IsFinished, interview.Decision));
+        Assert.Equal([new(interview.Set, "Senior", 1)], await CountUndecided(Team.Owner));
+
+        await Decide(Team.Owner, interview, Decision.Decline);
+        Assert.Equal((Decision.Advance, Decision.Decline), (await ReadTest(), (await Read(interview.Id)).Decision));
+        Assert.Empty(await CountUndecided(Team.Owner));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task Declining_someone_for_one_role_leaves_the_other_role_alone(bool hasTest)
+    {
+        await TakeTest();
+        var first = await Hold(hasTest ? _attempt.Candidate : null);
+        await Decide(Team.Owner, first, Decision.Advance);
+
+        var second = await Hold(first.Candidate.Id);
+        await Decide(Team.Owner, second, Decision.Decline);
+
+        Assert.Equal(Decision.Advance, (await Read(first.Id)).Decision);
+        Assert.Equal(Decision.Decline, (await Read(second.Id)).Decision);
+        Assert.Equal(Decision.Open, await ReadTest());
+    }
+
+    [Fact]
+    public async Task Tests_and_interviews_are_decided_together_or_not_at_all()
+    {
+        await TakeTest();
+        var finished = await Hold(_attempt.Candidate);
+        var waiting = await Hold(null, Team.Reviewer);
+
+        Assert.Equal(TeamOutcome.InterviewUnfinished, await DecideWithTest(finished.Id, waiting.Id));
+        await _test.Service<LiveInterviewControls>().Cancel(Team.Owner, Team.Id, waiting.Id, Later);
+        Assert.Equal(TeamOutcome.InterviewCanceled, await DecideWithTest(finished.Id, waiting.Id));
+        Assert.Equal(TeamOutcome.NotFound, await DecideWithTest(finished.Id, Guid.NewGuid()));
+        Assert.Equal((Decision.Open, Decision.Open), (await ReadTest(), (await Read(finished.Id)).Decision));
+
+        Assert.Equal(TeamOutcome.Succeeded, await DecideWithTest(finished.Id));
+        Assert.Equal(TeamOutcome.Succeeded, await DecideWithTest(finished.Id));
+        Assert.Equal(Decision.Advance, await ReadTest());
+        Assert.Single((await Decisions.ListForInterview(Team.Viewer, Team.Id, finished.Id, Later))!);
+
+        Task<TeamOutcome> DecideWithTest(params Guid[] interviews) => _test.Service<CandidateDecisions>()
+            .DecideRounds(Team.Owner, Team.Id, [_attempt.Candidate], interviews, Decision.Advance, "Why", Later);
+    }
+
+    [Fact]
+    public async Task An_interviewer_who_owes_a_scorecard_learns_nothing_about_an_earlier_interview()
+    {
+        await TakeTest();
+        var earlier = await Hold(_attempt.Candidate);
+        await Hold(_attempt.Candidate, Team.Owner);
+
+        await AssertOwnerIsBlind(earlier, TeamOutcome.ScorecardRequired);
+
+        var entry = (await _test.Log()).First(other => other.Act == TeamAction.DecidedInterview);
+        Assert.Equal((null, null), (entry.After, entry.Reason));
+    }
+
+    [Fact]
+    public async Task A_blind_grader_learns_nothing_about_an_interview()
+    {
+        var team = await Team.Create(database);
+        var question = await ScriptedRound.Written(team, points: 2);
+        _test = new Round(team, await team.Assesses(await team.Publishes(new FixedPart(question.Id))), question);
+        (_attempt, _key) = await _test.AddAttempt("\nBy votes");
+        await _test.Service<GradingTeams>().SetGrader(team.Owner, team.Id, _test.Assessment, team.Owner, true, Later);
+
+        await AssertOwnerIsBlind(await Hold(_attempt.Candidate), TeamOutcome.GradesRequired);
+    }
+
+    [Fact]
+    public async Task A_viewer_who_only_interviews_cannot_read_the_decision()
+    {
+        await TakeTest();
+        await _test.Service<ViewerAccess>().SetAssessments(Team.Owner, Team.Id, Team.Viewer, [], Later);
+        var interview = await Hold(_attempt.Candidate, Team.Viewer);
+        await Submit(Team.Viewer, interview.Id);
+
+        await Decide(Team.Owner, interview, Decision.Decline);
+
+        Assert.Empty((await Decisions.ListForInterview(Team.Viewer, Team.Id, interview.Id, Later))!);
+    }
+
+    [Fact]
+    public async Task Sending_needs_an_address_and_happens_once()
+    {
+        await TakeTest();
+        var interview = await Hold(null);
+        await Decide(Team.Owner, interview, Decision.Decline);
+        Assert.Equal(TeamOutcome.Unreachable, (await SendRejection(interview)).Outcome);
+        Assert.Empty((await Messages.CountUnsent(Team.Owner, Team.Id, canEmail: true, Later))!);
+
+        await _test.Service<CandidateProfiles>()
+            .Merge(Team.Owner, Team.Id, _attempt.Candidate, interview.Candidate.Id, Later);
+
+        Assert.Single((await Messages.CountUnsent(Team.Owner, Team.Id, canEmail: true, Later))!);
+        Assert.Equal((1, 0), ((await SendRejection(interview)).Value, (await SendRejection(interview)).Value));
+        Assert.False((await Read(interview.Id)).HasUnsentDecision);
+    }
+
+    [Fact]
+    public async Task The_email_about_an_interview_is_independent_of_the_one_about_the_test()
+    {
+        await TakeTest();
+        var interview = await Hold(_attempt.Candidate);
+        await Decide(Team.Owner, interview, Decision.Decline);
+        await SendRejection(interview);
+        await _test.Sends(Decision.Advance, _attempt.Candidate);
+
+        await using var db = database.Context();
+        var email = await db.Emails.SingleAsync(row => row.InterviewId == interview.Id, Later);
+        await database.Emails.RecordOutcome(email.Id, EmailState.Delayed, Later);
+
+        var list = await Messages.ListForSet(Team.Owner, Team.Id, interview.Set, Later);
+        var record = await db.Candidates.SingleAsync(row => row.Id == _attempt.Candidate, Later);
+        Assert.Equal(EmailState.Delayed, list!.Candidates[0].Sent!.Email);
+        Assert.Equal(EmailState.NoServer, record.DecisionEmailState);
+    }
+
+    [Fact]
+    public async Task A_webhook_names_the_interview_that_was_decided()
+    {
+        await TakeTest();
+        var interview = await Hold(_attempt.Candidate);
+        var webhook = (await database.Webhooks.Add(Team.Owner, Team.Id, "https://hooks.example.org/", Later)).Value!;
+
+        await Decide(Team.Owner, interview, Decision.Decline);
+
+        await using var db = database.Context();
+        var delivery = await db.Deliveries.SingleAsync(row => row.WebhookId == webhook.Id, Later);
+        Assert.Matches($"candidate.decided.*{_attempt.Candidate}.*decline.*interviewId.*{interview.Id}", delivery.Body);
+    }
+
+    [Fact]
+    public async Task The_candidates_own_file_has_only_what_was_written_before_the_decision_was_sent()
+    {
+        await TakeTest();
+        var interview = await Hold(_attempt.Candidate, Team.Reviewer);
+        await Decide(Team.Owner, interview, Decision.Decline);
+        await _test.Sends(Decision.Advance, _attempt.Candidate);
+        var files = _test.Service<CandidateFiles>();
+        Assert.Empty((await files.FindOwn(_attempt.Browser, _key, Later))!.LiveInterviews);
+
+        await SendRejection(interview);
+        await Submit(Team.Reviewer, interview.Id);
+        await Decide(Team.Owner, interview, Decision.Advance);
+
+        var entry = Assert.Single((await files.FindOwn(_attempt.Browser, _key, Later))!.LiveInterviews);
+        var decision = Assert.Single(entry.Decisions);
+        Assert.Single(entry.Interview.Scorecards);
+        Assert.Equal((Decision.Decline, null, "Sorry, Ann"), (decision.Decision, decision.By, entry.Message?.Text));
+    }
+
+    [Fact]
+    public async Task Withdrawing_removes_the_message_and_retention_removes_the_reasons()
+    {
+        await TakeTest();
+        var interview = await Hold(_attempt.Candidate);
+        await Decide(Team.Owner, interview, Decision.Decline);
+        await SendRejection(interview);
+        await using var db = database.Context();
+
+        await CandidateApplications.Withdraw(db, _attempt.Browser, database.Clock.GetUtcNow());
+        Assert.Null((await db.LiveInterviews.SingleAsync(row => row.Id == interview.Id, Later)).DecisionMessage);
+        Assert.Equal(TeamOutcome.DataDeleted, await Decide(Team.Owner, interview, Decision.Advance));
+
+        database.Clock.Advance(TimeSpan.FromDays(800));
+        await _test.Service<CandidateData>().DeleteDue(Later);
+        Assert.False(await db.InterviewDecisions.AnyAsync(row => row.InterviewId == interview.Id, Later));
+        Assert.False(await db.AuditEntries.AnyAsync(row => row.OrganizationId == Team.Id && row.Reason != null, Later));
+    }
+
+    [Fact]
+    public async Task A_restart_gives_each_interview_only_what_an_old_node_decided_right_after_it()
+    {
+        await TakeTest();
+        var first = await Hold(_attempt.Candidate);
+        await _test.Decides(Decision.Advance, _attempt.Candidate);
+        var second = await Hold(_attempt.Candidate);
+        await _test.Sends(Decision.Decline, _attempt.Candidate);
+        await using var db = database.Context();
+        await db.Decisions.Where(row => row.CandidateId == _attempt.Candidate)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsRoundKnown, false), Later);
+        var third = await Hold(_attempt.Candidate);
+        await _test.Decides(Decision.Advance, _attempt.Candidate);
+
+        await LegacyInterviewDecisions.Assign(db, Later);
+
+        LiveInterview[] after = [await Read(first.Id), await Read(second.Id), await Read(third.Id)];
+        Assert.Equal([Decision.Advance, Decision.Decline, Decision.Open], after.Select(held => held.Decision));
+        Assert.Equal([null, Decision.Decline, null], after.Select(held => held.SentDecision));
+        Assert.Empty((await Messages.CountUnsent(Team.Owner, Team.Id, canEmail: true, Later))!);
+    }
+
+    private async Task AssertOwnerIsBlind(LiveInterview interview, TeamOutcome refusal)
+    {
+        Assert.Empty(await CountUndecided(Team.Owner));
+        Assert.Equal(TeamOutcome.Succeeded, await Decide(Team.Curator, interview, Decision.Decline));
+
+        var seen = await Read(interview.Id);
+        Assert.Equal((null, false), (seen.Decision, seen.HasUnsentDecision));
+        Assert.Empty((await Decisions.ListForInterview(Team.Owner, Team.Id, interview.Id, Later))!);
+        Assert.Empty((await Messages.ListForSet(Team.Owner, Team.Id, interview.Set, Later))!.Candidates);
+        Assert.Empty((await Messages.CountUnsent(Team.Owner, Team.Id, canEmail: true, Later))!);
+        Assert.Equal(0, (await SendRejection(interview)).Value);
+        Assert.Equal(refusal, await Decide(Team.Owner, interview, Decision.Advance));
+        Assert.Equal(refusal, await _test.Service<CandidateDecisions>()
+            .DecideRounds(Team.Owner, Team.Id, [], [interview.Id], Decision.Advance, "Why", Later));
+    }
+
+    private async Task TakeTest()
+    {
+        _test = await Round.Create(database);
+        (_attempt, _key) = await _test.AddAttempt("0");
+    }
+
+    /// <summary>Holds an interview with a new set. The curator submits a scorecard, and the others owe one.</summary>
+    private async Task<LiveInterview> Hold(Guid? candidate, params Guid[] others)
+    {
+        var set = await Team.Publishes(new FixedPart(_test.Question.Id));
+        var request = new NewLiveInterview([Team.Curator, .. others]) { Candidate = candidate, Name = "Bo" };
+        var started = await _test.Service<LiveInterviews>().Start(Team.Curator, Team.Id, set, request, Later);
+        await Submit(Team.Curator, started.Value);
+        return await Read(started.Value);
+    }
+
+    private async Task Submit(Guid user, Guid interview) => Assert.Equal(
+        TeamOutcome.Succeeded,
+        await _test.Service<Scorecards>()
+            .Submit(user, Team.Id, interview, new([new([])], Recommendation.StrongNo, ""), Later));
+
+    private Task<TeamOutcome> Decide(Guid user, LiveInterview interview, Decision decision) =>
+        Decisions.Decide(user, Team.Id, [interview.Id], decision, "Ann was vague", Later);
+
+    private Task<TeamResult<int>> SendRejection(LiveInterview interview)
+    {
+        var letter = new DecisionMailing(Decision.Decline, "Sorry, Ann", [interview.Id])
+        {
+            Write = to => new Email(to.Person.Email, "Your interview", "Sorry, Ann"),
+        };
+        return Messages.Send(Team.Owner, Team.Id, interview.Set, letter, Later);
+    }
+
+    private async Task<IReadOnlyList<InterviewCount>> CountUndecided(Guid user) =>
+        (await Decisions.CountUndecided(user, Team.Id, Later))!;
+
+    private async Task<LiveInterview> Read(Guid interview) =>
+        (await _test.Service<Scorecards>().List(Team.Owner, Team.Id, new(interview), Later))![0];
+
+    private async Task<Decision> ReadTest() =>
+        (await _test.Service<CandidateProfiles>().Find(Team.Owner, Team.Id, _attempt.Candidate, Later))!.Main.Decision;
+}
+
+public sealed class InterviewDecisionsOnSqlite(SqliteDatabase database)
+    : InterviewDecisionTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class InterviewDecisionsOnPostgreSql(PostgreSqlDatabase database)
+    : InterviewDecisionTests(database), IClassFixture<PostgreSqlDatabase>;
