@@ -32,6 +32,7 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Teams.Updates;
@@ -196,6 +197,7 @@ public static class DataServices
         .AddService<LiveInterviewControls>()
         .AddService<CandidateScreens>()
         .AddService<CandidateProfiles>()
+        .AddService<CandidateLists>()
         .AddService<Scorecards>()
         .AddService<Openers>()
         .AddService<Corrections>()

@@ -46,22 +46,6 @@ public sealed record Candidate(
         new(Name ?? "", Email ?? "", ExtraMinutes) { Deadline = terms.RenewDeadline(Deadline, now) };
 }
 
-/// <summary>A page of the invitations that aren't in an assessment's ranking.</summary>
-/// <param name="Page">The one-based page number.</param>
-/// <param name="Found">The number of search results across all pages.</param>
-/// <param name="Invited">The total number, ignoring the search.</param>
-/// <param name="Missed">
-/// The number of candidates who haven't started and whose invitation email wasn't delivered.
-/// </param>
-/// <param name="FirstMissed">The first few email addresses with an undelivered invitation.</param>
-public sealed record CandidateList(
-    IReadOnlyList<Candidate> Candidates,
-    int Page,
-    int Found,
-    int Invited,
-    int Missed,
-    IReadOnlyList<string> FirstMissed);
-
 /// <summary>A person to invite to an assessment.</summary>
 /// <param name="ExtraMinutes">The extra time added to the time limit.</param>
 public sealed record NewCandidate(string Name, string Email, int ExtraMinutes = 0)

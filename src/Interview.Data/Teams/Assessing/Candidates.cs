@@ -14,13 +14,12 @@ public sealed class Candidates
     /// <summary>The maximum extra time, in minutes.</summary>
     public const int MaxExtraMinutes = 24 * 60;
 
-    /// <summary>The number of candidates per page of <see cref="List"/>.</summary>
+    /// <summary>The number of candidates on a page.</summary>
     public const int PageSize = 50;
 
     internal const int MaxEmailLength = 254;
 
     private const int MaxNameLength = 200;
-    private const int MaxUndeliveredListed = 10;
 
     private readonly TeamAuthorizer _authorizer;
 
@@ -54,39 +53,6 @@ public sealed class Candidates
                 .OrderBy(row => row.Number)
                 .Take(size);
             return await LoadCandidates(work, rows, cancel);
-        }, cancel);
-
-    /// <summary>Returns a page of colleagues, and of candidates whose attempt is unfinished or reopened.</summary>
-    /// <param name="search">A substring of the name or email address, or empty for all.</param>
-    /// <param name="page">The one-based page number, clamped to the last page.</param>
-    public Task<CandidateList?> List(
-        Guid user, Guid organization, Guid assessment, string search, int page, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Curate, async work =>
-        {
-            if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
-            {
-                return null;
-            }
-
-            var ended = work.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= work.Now);
-            var all = QueryInvited(work, assessment).Where(row =>
-                row.IsColleague || row.ReopenedMinutes != null || !ended.Any(session => session.Id == row.SessionId));
-            var found = search.Length == 0 ? all : await FilterBySearch(all, search, cancel);
-            var count = await found.CountAsync(cancel);
-            var pageCount = Math.Max(1, (count + PageSize - 1) / PageSize);
-            var shownPage = Math.Clamp(page, 1, pageCount);
-            var undeliveredQuery = InvitationRecord.Query(work.Db, all, work.Now)
-                .Where(invitation => invitation.Status == InvitationStatus.Undelivered)
-                .Select(invitation => invitation.Row.Email!);
-            var total = search.Length == 0 ? count : await all.CountAsync(cancel);
-            var undelivered = await undeliveredQuery.ToListAsync(cancel);
-            return new CandidateList(
-                await LoadCandidates(work, found.Skip((shownPage - 1) * PageSize).Take(PageSize), cancel),
-                shownPage,
-                count,
-                total,
-                undelivered.Count,
-                [.. undelivered.Take(MaxUndeliveredListed)]);
         }, cancel);
 
     /// <summary>Returns an assessment's candidate, or null if not found or the user lacks access.</summary>
@@ -203,21 +169,6 @@ public sealed class Candidates
         var result = await _authorizer.Write(
             user, organization, TeamRight.Curate, work => InvitationStore.Apply(work, candidate, command), cancel);
         return result.Outcome;
-    }
-
-    private static IQueryable<CandidateRow> QueryInvited(TeamContext work, Guid assessment) =>
-        work.Db.Candidates.Where(row => row.AssessmentId == assessment).OrderBy(row => row.Number);
-
-    /// <summary>Compares in memory because SQLite folds case only for English letters.</summary>
-    private static async Task<IQueryable<CandidateRow>> FilterBySearch(
-        IQueryable<CandidateRow> rows, string search, CancellationToken cancel)
-    {
-        var people = await rows.Select(row => new { row.Number, row.Name, row.Email }).ToListAsync(cancel);
-        var numbers = people
-            .Where(item => $"{item.Name} {item.Email}".Contains(search, StringComparison.OrdinalIgnoreCase))
-            .Select(item => item.Number)
-            .ToList();
-        return rows.Where(row => numbers.Contains(row.Number));
     }
 
     private static async Task<List<Candidate>> LoadCandidates(

@@ -16,6 +16,12 @@ internal static partial class InvitationStore
         .Where(row => row.BrowserId == visitor)
         .ExecuteUpdateAsync(set => set.SetProperty(row => row.BrowserId, account));
 
+    /// <summary>Corrects an address, unless the candidate has deleted it.</summary>
+    public static Task<int> SetEmail(IQueryable<CandidateRow> rows, string email, bool isShared) =>
+        rows.Where(row => row.Name != null).ExecuteUpdateAsync(set => set
+            .SetProperty(row => row.Email, email)
+            .SetProperty(row => row.HasSharedEmail, isShared));
+
     /// <summary>Corrects a name, unless the candidate has deleted it.</summary>
     public static Task<int> SetName(IQueryable<CandidateRow> rows, string name) =>
         rows.Where(row => row.Name != null).ExecuteUpdateAsync(set => set.SetProperty(row => row.Name, name));

@@ -2,6 +2,7 @@ using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
@@ -15,7 +16,7 @@ internal static partial class InvitationStore
 {
     public static async Task Add(InterviewDb db, IReadOnlyList<CandidateRow> rows)
     {
-        db.Candidates.AddRange(rows);
+        db.Candidates.AddRange(await CandidateAddresses.MarkShared(db, rows));
         await db.SaveChangesAsync();
         Detach(db);
     }

@@ -52,11 +52,12 @@ public sealed class LiveInterviews
                 return refusal;
             }
 
-            var records = await CandidateIdentity.ListRecords(work, request.Email);
-            if (request.Candidate is { } candidate && !records.Contains(candidate))
+            var records = await CandidateIdentity.ListRecords(work, request.Email, request.Name);
+            if (request.Candidate is { } candidate)
             {
-                // The address belongs to another person, and only an explicit merge may combine two people.
-                if (records.Count > 0)
+                // The address may be another person's, and only an explicit merge may combine two people.
+                var withAddress = await CandidateIdentity.ListRecords(work, request.Email);
+                if (withAddress.Count > 0 && !withAddress.Contains(candidate))
                 {
                     return TeamOutcome.InvalidPerson;
                 }
@@ -109,14 +110,7 @@ public sealed class LiveInterviews
     private static IQueryable<AssessmentRow> QueryInterviewOnly(TeamContext work) =>
         work.QueryAllAssessments().Where(row => row.IsInterviewOnly);
 
-    // Records with the same address count as one person, so a placeholder such as "n/a" would merge different people.
-    private static bool IsEmailOrEmpty(string email) =>
-        string.IsNullOrWhiteSpace(email)
-        || (email.Length <= Candidates.MaxEmailLength
-            && MailAddress.TryCreate(email, out var parsed)
-            && parsed.Address == email.Trim());
-
-    /// <summary>Finds the record that a new interview joins, so that it shares that test's deletion date.</summary>
+    /// <summary>Finds the record that a new interview joins, so that it's kept and deleted with that test.</summary>
     private static async Task<Guid?> FindRecord(TeamContext work, NewLiveInterview request, List<Guid> records)
     {
         var minDate = work.Now.AddDays(MinRemainingDays);
@@ -215,7 +209,7 @@ public sealed class LiveInterviews
             return TeamOutcome.InvalidCandidateName;
         }
 
-        if (!IsEmailOrEmpty(request.Email))
+        if (!string.IsNullOrWhiteSpace(request.Email) && !CandidateAddresses.IsValid(request.Email))
         {
             return TeamOutcome.InvalidPerson;
         }

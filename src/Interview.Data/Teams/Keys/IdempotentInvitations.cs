@@ -3,6 +3,7 @@ using System.Text.Json;
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.People;
 using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
@@ -119,10 +120,10 @@ public sealed class IdempotentInvitations
         var inviting = batch.Request;
         if (!inviting.InvitesAgain)
         {
-            var known = await ListAlreadyInvited(work, assessment, inviting.People);
+            var known = await ListAlreadyInvited(work, assessment, inviting);
             if (known.Count > 0)
             {
-                return new InvitationAnswer(Links: null, IsRepeated: false) { Known = known, Assessment = assessment };
+                return new(Links: null, IsRepeated: false) { Repeated = known, Assessment = assessment };
             }
         }
 
@@ -139,28 +140,30 @@ public sealed class IdempotentInvitations
         return new InvitationAnswer(links, IsRepeated: false, state) { Assessment = assessment };
     }
 
-    /// <summary>
-    /// Lists the addresses that are duplicated or already invited, ignoring case. Withdrawn invitations don't count.
-    /// </summary>
-    private static async Task<List<string>> ListAlreadyInvited(
-        TeamContext work, Guid assessment, IReadOnlyList<NewCandidate> people)
+    /// <summary>Lists the people who are duplicated or already invited. Withdrawn invitations don't count.</summary>
+    private static async Task<List<NewCandidate>> ListAlreadyInvited(
+        TeamContext work, Guid assessment, InvitationRequest request)
     {
         var invited = await work.Db.QuerySeriesCandidates(assessment)
             .Where(row => row.KeyHash != null && row.Email != null)
-            .Select(row => row.Email!)
+            .Select(row => new NewCandidate(row.Name!, row.Email!, 0))
             .ToListAsync();
-        var seen = invited.ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var repeated = new List<string>();
-        foreach (var address in people.Select(person => person.Email.Trim()).Where(address => address.Length > 0))
+        var seen = invited.Select(GetKey).ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var repeated = new List<NewCandidate>();
+        foreach (var person in request.People.Where(person => !string.IsNullOrWhiteSpace(person.Email)))
         {
-            var isNew = seen.Add(address);
+            var isNew = seen.Add(GetKey(person));
             if (!isNew)
             {
-                repeated.Add(address);
+                repeated.Add(person);
             }
         }
 
-        return [.. repeated.Distinct(StringComparer.OrdinalIgnoreCase)];
+        return repeated;
+
+        string GetKey(NewCandidate person) => request.AllowsSharedEmails
+            ? CandidateAddresses.ToPersonKey(person.Name, person.Email)
+            : person.Email.Trim();
     }
 
     private static async Task<StoredResponse?> FindStoredResponse(TeamContext work, string? idempotencyKey)

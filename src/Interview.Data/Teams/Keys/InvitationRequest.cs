@@ -9,6 +9,9 @@ public sealed record InvitationRequest(IReadOnlyList<NewCandidate> People)
     /// <summary>Whether people who are already invited get another attempt.</summary>
     public bool InvitesAgain { get; init; }
 
+    /// <summary>Whether another name at an invited address is another person, and so not a repeat.</summary>
+    public bool AllowsSharedEmails { get; init; }
+
     /// <summary>Whether the invitees are colleagues trying out the questions, excluded from the ranking.</summary>
     public bool AreColleagues { get; init; }
 
@@ -31,8 +34,12 @@ public sealed record InvitationRequest(IReadOnlyList<NewCandidate> People)
 /// <param name="Emails">The emails' initial delivery status, or null if no emails were requested.</param>
 public sealed record InvitationAnswer(IReadOnlyList<CandidateLink>? Links, bool IsRepeated, EmailState? Emails = null)
 {
-    /// <summary>The email addresses that are already invited or duplicated, as written in the request.</summary>
-    public IReadOnlyList<string> Known { get; init; } = [];
+    /// <summary>The people who are already invited or duplicated, as written in the request.</summary>
+    public IReadOnlyList<NewCandidate> Repeated { get; init; } = [];
+
+    /// <summary>Their email addresses.</summary>
+    public IReadOnlyList<string> Known =>
+        [.. Repeated.Select(person => person.Email.Trim()).Distinct(StringComparer.OrdinalIgnoreCase)];
 
     /// <summary>The assessment's ID.</summary>
     public Guid Assessment { get; init; }

@@ -7,7 +7,8 @@ namespace Interview.Data.Teams.People;
 /// <summary>Finds the records that belong to one person: those with the same email address, and merged ones.</summary>
 /// <remarks>
 /// A team has a record for each invitation, and for each interview without one. A colleague's trial, and the record of
-/// someone who withdrew by deleting their data, belong to no one.
+/// someone who withdrew by deleting their data, belong to no one. A record that came with a known address and another
+/// name connects only to records with both the same address and the same name.
 /// </remarks>
 internal static class CandidateIdentity
 {
@@ -24,11 +25,12 @@ internal static class CandidateIdentity
         while (found.Count > previousCount)
         {
             previousCount = found.Count;
-            var emails = found.Select(record => record.Email).OfType<string>().ToList();
+            var keys = found.Select(record => record.Key).OfType<string>().ToHashSet(StringComparer.Ordinal);
             var people = found.Select(record => record.PersonId).OfType<Guid>().ToList();
             var linked = work.Db.CandidateLinks.Where(link => people.Contains(link.PersonId));
             var merged = QueryNamed(work).Where(row => linked.Any(link => link.CandidateId == row.Id));
-            var foundByEmail = await LoadByEmail(work, emails);
+            var foundByEmail = await LoadByEmail(work, found.Select(record => record.Email));
+            foundByEmail.RemoveAll(record => !keys.Contains(record.Key!));
             var foundByMerge = await Load(work, merged);
             found = [.. found.Union(foundByEmail).Union(foundByMerge)];
         }
@@ -36,16 +38,16 @@ internal static class CandidateIdentity
         return [.. candidates.Union(found.Select(record => record.Id))];
     }
 
-    /// <summary>Lists the IDs of all records of the person who has an email address.</summary>
-    public static async Task<List<Guid>> ListRecords(TeamContext work, string email)
+    /// <summary>Lists the IDs of all records of the people who have an address, and the name if it's given.</summary>
+    public static async Task<List<Guid>> ListRecords(TeamContext work, string email, string? name = null)
     {
-        var key = ToKey(email);
-        if (key is null)
+        var records = await LoadByEmail(work, [email]);
+        records.RemoveAll(record => record.Email != CandidateAddresses.ToKey(email));
+        if (name is not null)
         {
-            return [];
+            records.RemoveAll(record => SimilarNames.Normalize(record.Name) != SimilarNames.Normalize(name));
         }
 
-        var records = await LoadByEmail(work, [key]);
         return await ListRecords(work, records.ConvertAll(record => record.Id));
     }
 
@@ -54,7 +56,7 @@ internal static class CandidateIdentity
     {
         var records = await Load(work, rows.Where(row => row.Name != null && !row.IsColleague));
         var byEmail = records.Where(record => record.Email is not null)
-            .GroupBy(record => record.Email!, StringComparer.Ordinal)
+            .GroupBy(record => record.Key!, StringComparer.Ordinal)
             .ToDictionary(group => group.Key, StringComparer.Ordinal);
         var byPerson = records.Where(record => record.PersonId is not null)
             .GroupBy(record => record.PersonId!.Value)
@@ -72,7 +74,7 @@ internal static class CandidateIdentity
             List<Identity> person = [first];
             for (var index = 0; index < person.Count; index++)
             {
-                if (person[index].Email is { } email && byEmail.Remove(email, out var sameEmail))
+                if (person[index].Key is { } key && byEmail.Remove(key, out var sameEmail))
                 {
                     AddUnseen(person, sameEmail, seen);
                 }
@@ -125,37 +127,23 @@ internal static class CandidateIdentity
     private static IQueryable<CandidateRow> QueryNamed(TeamContext work) =>
         work.QueryTeamCandidates().Where(row => row.Name != null && !row.IsColleague);
 
-    [SuppressMessage("Globalization", "CA1304", Justification = "The database runs ToLower.")]
-    [SuppressMessage("Globalization", "CA1311", Justification = "The database runs ToLower.")]
-    [SuppressMessage("Usage", "MA0011", Justification = "The database runs ToLower.")]
-    private static async Task<List<Identity>> LoadByEmail(TeamContext work, List<string> keys)
-    {
-        // PostgreSQL also lowers the letters outside ASCII.
-        var lowered = keys.Union(keys.Select(key => key.ToLowerInvariant()), StringComparer.Ordinal).ToList();
-        var records = await Load(work, QueryNamed(work).Where(row => lowered.Contains(row.Email!.ToLower())));
-        return records.FindAll(record => keys.Contains(record.Email!, StringComparer.Ordinal));
-    }
+    private static Task<List<Identity>> LoadByEmail(TeamContext work, IEnumerable<string?> emails) =>
+        Load(work, CandidateAddresses.Query(work.QueryTeamCandidates(), emails));
 
     private static async Task<List<Identity>> Load(TeamContext work, IQueryable<CandidateRow> rows)
     {
         var found = await (
             from row in rows
             from link in work.Db.CandidateLinks.Where(link => link.CandidateId == row.Id).DefaultIfEmpty()
-            select new { row.Id, row.Email, PersonId = (Guid?)link.PersonId }).ToListAsync();
-        return found.ConvertAll(row => new Identity(row.Id, ToKey(row.Email), row.PersonId));
+            select new { row.Id, row.Name, row.Email, row.HasSharedEmail, PersonId = (Guid?)link.PersonId })
+            .ToListAsync();
+        return found.ConvertAll(row =>
+            new Identity(row.Id, row.Name!, CandidateAddresses.ToKey(row.Email), row.HasSharedEmail, row.PersonId));
     }
 
-    /// <summary>Lowers only ASCII letters, as SQLite does, so that both databases find the same people.</summary>
-    private static string? ToKey(string? email)
+    private sealed record Identity(Guid Id, string Name, string? Email, bool HasSharedEmail, Guid? PersonId)
     {
-        if (string.IsNullOrWhiteSpace(email))
-        {
-            return null;
-        }
-
-        return string.Concat(email.Trim().Select(
-            letter => char.IsAsciiLetterUpper(letter) ? char.ToLowerInvariant(letter) : letter));
+        /// <summary>Records with the same key are one person's.</summary>
+        public string? Key => HasSharedEmail && Email is not null ? CandidateAddresses.ToPersonKey(Name, Email) : Email;
     }
-
-    private sealed record Identity(Guid Id, string? Email, Guid? PersonId);
 }

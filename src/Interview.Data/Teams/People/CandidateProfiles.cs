@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.People;
 
-/// <summary>Lists a team's candidates as people, each with all of their tests and interviews.</summary>
+/// <summary>Finds, corrects, and merges a team's candidates as people.</summary>
 public sealed class CandidateProfiles
 {
     private const int MaxSimilarRecords = 20;
@@ -18,17 +18,6 @@ public sealed class CandidateProfiles
         _authorizer = authorizer;
         _written = written;
     }
-
-    /// <summary>Lists the people whom the member can see, newest first.</summary>
-    public Task<IReadOnlyList<CandidateProfile>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, organization, TeamRight.Read, async work =>
-        {
-            var rows = work.QueryTeamCandidates();
-            var reader = await ProfileReader.Load(work, rows, _written, cancel);
-            var profiles = (await CandidateIdentity.ListPeople(work, rows)).SelectMany(reader.ListProfiles);
-            return [.. profiles.OrderByDescending(profile => profile.Records[0].Id)];
-        }, cancel);
 
     /// <summary>Returns the person who has a record, or null if the member can't see that record.</summary>
     public Task<CandidateProfile?> Find(
@@ -58,6 +47,45 @@ public sealed class CandidateProfiles
             var profiles = (await CandidateIdentity.ListPeople(work, rows)).SelectMany(reader.ListProfiles)
                 .Where(profile => profile.Main.Name is not null);
             return [.. profiles.OrderByDescending(profile => profile.Records[0].Id)];
+        }, cancel);
+
+    /// <summary>Lists those whose address has only other names, in the team or earlier in the list.</summary>
+    public Task<IReadOnlyList<NameConflict>?> ListNameConflicts(
+        Guid user, Guid organization, IReadOnlyList<NewCandidate> people, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<NameConflict>>(user, organization, TeamRight.Curate, async work =>
+        {
+            var emails = people.Select(person => person.Email);
+            var known = await CandidateAddresses.Query(work.QueryTeamCandidates(), emails)
+                .OrderBy(row => row.HasSharedEmail).ThenBy(row => row.Id)
+                .Select(row => new NewCandidate(row.Name!, row.Email!, 0))
+                .ToListAsync(cancel);
+            return [.. NameConflict.List(known, people)];
+        }, cancel);
+
+    /// <summary>Corrects a record's address, also in the records with the same name and address.</summary>
+    public Task<TeamOutcome> CorrectEmail(
+        Guid user, Guid organization, Guid candidate, string email, CancellationToken cancel = default) =>
+        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (!await HasName(work, candidate))
+            {
+                return TeamOutcome.NotFound;
+            }
+
+            if (!CandidateAddresses.IsValid(email))
+            {
+                return TeamOutcome.InvalidPerson;
+            }
+
+            // Splitting a person would show an interviewer the decisions in the other records.
+            if ((await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Contains(candidate))
+            {
+                return TeamOutcome.ScorecardRequired;
+            }
+
+            await SetEmail(work, candidate, email.Trim());
+            return TeamOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Corrects a person's name in all of their records.</summary>
@@ -99,7 +127,7 @@ public sealed class CandidateProfiles
 
             var ids = await CandidateIdentity.ListRecords(work, [candidate, duplicate]);
 
-            // A merge can copy a decision, which an interviewer must not see yet.
+            // An interviewer can't change whose decisions are hidden from them.
             if ((await LiveInterviewPanels.ListUnscoredCandidates(work, CancellationToken.None)).Overlaps(ids))
             {
                 return TeamOutcome.ScorecardRequired;
@@ -120,6 +148,21 @@ public sealed class CandidateProfiles
             .Select(row => new { row.Id, row.Name })
             .ToListAsync(cancel);
         return [.. rows.Where(row => similar.Matches(row.Name!)).Take(MaxSimilarRecords).Select(row => row.Id)];
+    }
+
+    private static async Task SetEmail(TeamContext work, Guid candidate, string email)
+    {
+        var ids = await CandidateIdentity.ListRecords(work, candidate);
+        var records = await work.Db.Candidates.Where(row => ids.Contains(row.Id)).ToListAsync();
+        var chosen = records.Single(row => row.Id == candidate);
+        var key = CandidateAddresses.ToPersonKey(chosen.Name!, chosen.Email!);
+        var corrected = await CandidateAddresses.MarkShared(work.Db, [chosen with { Email = email }]);
+        records.RemoveAll(row => row.Email == email || CandidateAddresses.ToPersonKey(row.Name!, row.Email!) != key);
+        foreach (var record in records)
+        {
+            await InvitationStore.SetEmail(work.QueryCandidate(record.Id), email, corrected[0].HasSharedEmail);
+            await work.WriteAuditEntry(TeamAction.CorrectedEmail, record.Id);
+        }
     }
 
     private static Task<bool> HasName(TeamContext work, Guid candidate) =>

@@ -11,6 +11,9 @@ internal sealed class SimilarNames(string name)
 
     private readonly List<string> _words = ListWords(name);
 
+    /// <summary>Returns a key that ignores only case, accents, punctuation, and word order.</summary>
+    public static string Normalize(string name) => string.Join(' ', ListWords(name).Order(StringComparer.Ordinal));
+
     /// <summary>Ignores case, accents, word order, a missing word, initials, and one typo in each word.</summary>
     public bool Matches(string other)
     {

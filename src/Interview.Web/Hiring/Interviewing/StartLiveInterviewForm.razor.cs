@@ -46,11 +46,15 @@ public sealed partial class StartLiveInterviewForm(
 
     [SupplyParameterFromForm(Name = "panel", FormName = FormName)] private Guid[]? Panel { get; set; }
 
+    [SupplyParameterFromQuery] private string? Add { get; set; }
+
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     private Guid User => Context.GetMemberId();
+
+    private bool IsRequested => Add == "interview";
 
     private bool IsPosted => Name is not null || ChosenSet is not null;
 
@@ -64,6 +68,9 @@ public sealed partial class StartLiveInterviewForm(
         .Select(mock => new SelectOption(mock.Slug, mock.Title))
         .Prepend(new SelectOption("", "None"));
 
+    /// <summary>Returns the URL that opens the form on a page that has it.</summary>
+    internal static string GetUrl(string page) => $"{page}?add=interview#{FormName}";
+
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
@@ -76,14 +83,10 @@ public sealed partial class StartLiveInterviewForm(
 
     private async Task Start()
     {
-        if (Candidate is null && SamePerson is null && !await IsEmailKnown())
+        if (Candidate is null && SamePerson is null && await FindPossibleMatches() is { } doubt)
         {
-            _similar = await profiles.ListSimilar(User, Team.Id, Name ?? "") ?? [];
-            if (_similar.Count > 0)
-            {
-                _error = "Nothing is saved yet: your team has a candidate with a similar name.";
-                return;
-            }
+            _error = $"Nothing is saved yet: {doubt}";
+            return;
         }
 
         var request = new NewLiveInterview(PostedPanel)
@@ -104,14 +107,24 @@ public sealed partial class StartLiveInterviewForm(
         Navigation.NavigateTo(LiveInterviewText.GetUrl(Team.Id, started.Value));
     }
 
-    private async Task<bool> IsEmailKnown()
+    /// <summary>Loads the people whom the member may mean. Returns why, or null if there's no doubt.</summary>
+    private async Task<string?> FindPossibleMatches()
     {
-        if (string.IsNullOrWhiteSpace(Email))
+        var withAddress = string.IsNullOrWhiteSpace(Email) ? null : await profiles.ListSimilar(User, Team.Id, Email);
+        if (withAddress is not { Count: > 0 })
         {
-            return false;
+            _similar = await profiles.ListSimilar(User, Team.Id, Name ?? "") ?? [];
+            return _similar.Count > 0 ? "your team has a candidate with a similar name." : null;
         }
 
-        var matches = await profiles.ListSimilar(User, Team.Id, Email);
-        return matches is { Count: > 0 };
+        var knownKeys = withAddress.SelectMany(profile => profile.Records)
+            .Select(record => CandidateAddresses.ToPersonKey(record.Name ?? "", record.Email ?? ""));
+        if (knownKeys.Contains(CandidateAddresses.ToPersonKey(Name ?? "", Email!), StringComparer.Ordinal))
+        {
+            return null;
+        }
+
+        _similar = withAddress;
+        return "your team has this address under another name.";
     }
 }

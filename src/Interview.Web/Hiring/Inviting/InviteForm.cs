@@ -40,6 +40,9 @@ public sealed class InviteForm
     /// <summary>How to handle people who are already invited, or null if the user hasn't been asked.</summary>
     public string? Known { get; set; }
 
+    /// <summary>The answer to <see cref="NameConflictQuestion"/>, if any.</summary>
+    public string? Same { get; set; }
+
     /// <summary>"on" for a trial group.</summary>
     public string? Colleagues { get; set; }
 
@@ -189,6 +192,11 @@ public sealed class InviteForm
     }
 
     /// <summary>Builds the request to invite these people with the form's settings.</summary>
-    public InvitationRequest ToRequest(IReadOnlyList<NewCandidate> people) =>
-        new(people) { WantsEmails = WantsEmails, InvitesAgain = InvitesAgain, AreColleagues = AreColleagues };
+    public InvitationRequest ToRequest(IReadOnlyList<NewCandidate> people) => new(people)
+    {
+        WantsEmails = WantsEmails,
+        InvitesAgain = InvitesAgain,
+        AreColleagues = AreColleagues,
+        AllowsSharedEmails = !AreColleagues,
+    };
 }

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.People;
 using Interview.Data.Teams.Sets;
 using Interview.Web.Shared.Drafts;
 using Microsoft.AspNetCore.Components;
@@ -16,6 +17,7 @@ public sealed partial class InvitePage
     private string _idempotencyKey = RandomNumberGenerator.GetHexString(IdempotencyKeyLength);
     private IReadOnlyList<string> _alreadyInvited = [];
     private IReadOnlyList<Candidate> _candidates = [];
+    private IReadOnlyList<NameConflict> _nameConflicts = [];
     private SentInvitations? _sent;
     private string? _error;
     private string? _status;
@@ -26,6 +28,7 @@ public sealed partial class InvitePage
 
     [Inject] private Candidates Candidates { get; set; } = null!;
 
+    [Inject] private CandidateProfiles Profiles { get; set; } = null!;
     [Inject] private SetImports Imports { get; set; } = null!;
 
     [Inject] private NavigationManager Navigation { get; set; } = null!;
@@ -96,7 +99,7 @@ public sealed partial class InvitePage
             return problem;
         }
 
-        return await Invite(_people.People);
+        return await CheckNamesAndInvite(_people.People);
     }
 
     private string? ApplyTerms()
@@ -135,6 +138,23 @@ public sealed partial class InvitePage
         return RedirectOrDescribe(assessment.Outcome, $"{TeamUrl}/assessments/{assessment.Value}/invite");
     }
 
+    private async Task<string?> CheckNamesAndInvite(IReadOnlyList<NewCandidate> people)
+    {
+        _nameConflicts = _form.AreColleagues ? [] : await Profiles.ListNameConflicts(User, Id, people) ?? [];
+        if (_nameConflicts.Count == 0 || _form.Same == NameConflictQuestion.GetValue(_nameConflicts, isSame: false))
+        {
+            return await Invite(people);
+        }
+
+        if (_form.Same != NameConflictQuestion.GetValue(_nameConflicts, isSame: true))
+        {
+            return "Nothing sent yet: an address has two names. Answer below, and send again.";
+        }
+
+        var renamed = _nameConflicts.ToDictionary(one => one.Person, one => one.Person with { Name = one.KnownName });
+        return await Invite([.. people.Select(person => renamed.GetValueOrDefault(person, person))]);
+    }
+
     private async Task<string?> Invite(IReadOnlyList<NewCandidate> people)
     {
         var result = await SendInvitations(people);
@@ -145,7 +165,7 @@ public sealed partial class InvitePage
 
         if (answer.Known.Count > 0)
         {
-            return await HandleAlreadyInvited(people, answer.Known);
+            return await HandleAlreadyInvited(people, answer);
         }
 
         if (answer.Links is null)
@@ -175,11 +195,12 @@ public sealed partial class InvitePage
         return Invitations.Invite(User, Team!, _assessment, request, Context.Request);
     }
 
-    private async Task<string?> HandleAlreadyInvited(IReadOnlyList<NewCandidate> people, IReadOnlyList<string> known)
+    private async Task<string?> HandleAlreadyInvited(IReadOnlyList<NewCandidate> people, InvitationAnswer answer)
     {
         if (_form.SkipsKnown)
         {
-            var others = people.ExceptBy(known, person => person.Email, StringComparer.OrdinalIgnoreCase).ToList();
+            // Someone who's twice in the list is still invited once.
+            var others = people.Except<NewCandidate>(answer.Repeated, ReferenceEqualityComparer.Instance).ToList();
             if (others.Count == 0)
             {
                 return "Everyone on this list is already invited.";
@@ -189,7 +210,7 @@ public sealed partial class InvitePage
         }
 
         _candidates = await Candidates.ListForAssessment(User, Id, (_assessment ?? _openTest)!.Id) ?? [];
-        _alreadyInvited = known;
+        _alreadyInvited = answer.Known;
         return null;
     }
 

@@ -1,6 +1,7 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Updates;
 using Interview.Web.Hiring.Reports;
 
@@ -45,7 +46,7 @@ internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates up
         Assessment assessment, AssessmentOverview overview, string address)
     {
         var undecidedCount = overview.Ranking
-            .Count(candidate => CandidateNextStep.Choose(candidate).View == RankingView.Decide);
+            .Count(candidate => TestRound.GetStage(candidate) == RoundStage.ToDecide);
         if (undecidedCount == 0)
         {
             yield break;

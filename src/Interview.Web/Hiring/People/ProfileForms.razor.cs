@@ -1,12 +1,14 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.People;
+using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.People;
 
-/// <summary>Corrects a candidate's name, or merges a duplicate into them.</summary>
+/// <summary>Corrects a candidate's name or address, or merges a duplicate into them.</summary>
 public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationManager navigation)
 {
+    private readonly List<(string Email, string Name)> _sharing = [];
     private List<CandidateProfile> _matches = [];
     private string? _error;
 
@@ -28,16 +30,44 @@ public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationM
 
     [SupplyParameterFromForm(Name = "duplicate", FormName = "merge")] private string? Duplicate { get; set; }
 
+    [SupplyParameterFromForm(Name = "record", FormName = "correct-email")] private string? Record { get; set; }
+
+    [SupplyParameterFromForm(Name = "address", FormName = "correct-email")] private string? Email { get; set; }
+
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
+
+    private List<SelectOption> Addresses =>
+    [
+        .. Profile.Records.DistinctBy(GetKey, StringComparer.Ordinal)
+            .Select(record => new SelectOption($"{record.Id}", $"{record.Name}, {record.Email ?? "no address"}")),
+    ];
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
+        foreach (var email in Profile.Emails)
+        {
+            var people = await profiles.ListSimilar(Context.GetMemberId(), TeamId, email) ?? [];
+            if (people.LastOrDefault(person => person.Main.Id != Profile.Main.Id) is { } other)
+            {
+                _sharing.Add((email, other.Name));
+            }
+        }
+
         if (Search is not null)
         {
             var similar = await profiles.ListSimilar(Context.GetMemberId(), TeamId, Search) ?? [];
             _matches = [.. similar.Where(other => other.Main.Id != Profile.Main.Id)];
         }
+    }
+
+    private static string GetKey(CandidateRecord record) =>
+        CandidateAddresses.ToPersonKey(record.Name ?? "", record.Email ?? "");
+
+    private async Task CorrectEmail()
+    {
+        var record = Guid.TryParse(Record, out var chosen) ? chosen : CandidateId;
+        RedirectOrShowError(await profiles.CorrectEmail(Context.GetMemberId(), TeamId, record, Email ?? ""));
     }
 
     private async Task Rename() =>

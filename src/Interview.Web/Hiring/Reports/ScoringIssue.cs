@@ -12,7 +12,7 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
     /// <summary>How many questions get an issue of their own. The rest are combined into one issue.</summary>
     private const int MaxSeparateQuestions = 3;
 
-    /// <summary>Lists all of an assessment's issues, starting with the viewer's own work.</summary>
+    /// <summary>Lists all of an assessment's issues, starting with grading.</summary>
     internal static IEnumerable<ScoringIssue> List(
         AssessmentOverview overview, IReadOnlyDictionary<string, Exposure> exposures)
     {
@@ -65,18 +65,14 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
 
     private static IEnumerable<ScoringIssue> ListGradingIssues(AssessmentOverview overview)
     {
-        var hasOwnGradingToDo = overview.Waiting > 0 && (overview.Marks || overview.HasSingleGrader);
-        var ungraded = overview.Unfinished - overview.Disputed;
-        if (hasOwnGradingToDo)
+        // The member's own grading comes first, and has a button beside the page's heading.
+        if (overview.Waiting > 0 && (overview.Marks || overview.HasSingleGrader))
         {
-            yield return new(
-                $"Grade {PluralText.Format(overview.Waiting, "answer", "answers")}",
-                overview.Marks
-                    ? "Until then, you don't see what others gave these candidates."
-                    : "Those candidates' scores aren't final yet.",
-                "/mark");
+            yield break;
         }
-        else if (ungraded > 0)
+
+        var ungraded = overview.Unfinished - overview.Disputed;
+        if (ungraded > 0)
         {
             yield return new(
                 $"{PluralText.Format(ungraded, "answer needs", "answers need")} grading",
@@ -84,7 +80,7 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
                 "/marking");
         }
 
-        if (overview.Disputed > 0 && !hasOwnGradingToDo)
+        if (overview.Disputed > 0)
         {
             yield return new(
                 $"Ask a third reviewer about {PluralText.Format(overview.Disputed, "answer", "answers")}",

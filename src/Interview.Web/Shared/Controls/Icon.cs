@@ -35,6 +35,7 @@ internal static class Icon
             ["people"] = """<circle cx="6" cy="5" r="2.4"/><path d="M2 13a4 4 0 0 1 8 0M11 3q3 2 0 4m1 3q2 1 2 3"/>""",
             ["left"] = """<path d="M10 3.5 5.5 8l4.5 4.5"/>""",
             ["right"] = """<path d="M6 3.5 10.5 8 6 12.5"/>""",
+            ["more"] = """<path d="M3 8h.01M8 8h.01M13 8h.01" stroke-width="2.6"/>""",
             ["down"] = """<path d="m3.5 6 4.5 4.5L12.5 6"/>""",
             ["first"] = """<path d="M4 3.5v9m8-9L7.5 8l4.5 4.5"/>""",
             ["last"] = """<path d="M12 3.5v9m-8-9L8.5 8 4 12.5"/>""",

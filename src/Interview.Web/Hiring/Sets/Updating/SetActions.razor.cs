@@ -5,6 +5,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
 using Interview.Playback.Drawing;
 using Interview.Questions;
+using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Shared.Controls;
 using Interview.Web.Study.Quizzes;
 using Microsoft.AspNetCore.Components;
@@ -48,6 +49,8 @@ public sealed partial class SetActions
     private bool CanInvite => !HasFaults && !Context.Set.IsArchived && !IsNeverApproved;
 
     private string InterviewsUrl => $"{Context.Url}/interviews";
+
+    private string NewInterviewUrl => StartLiveInterviewForm.GetUrl(InterviewsUrl);
 
     private string InviteUrl => _status.OpenTests is [var test, ..]
         ? $"{GetUrl(test)}/invite"

@@ -1,0 +1,45 @@
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
+
+namespace Interview.Data.Teams.Rounds;
+
+/// <summary>A page of a team's candidates. Its counts cover all pages.</summary>
+/// <param name="Page">The one-based page number.</param>
+public sealed record CandidateList(IReadOnlyList<ListedCandidate> Rows, int Page, int PageCount)
+{
+    /// <summary>The number of candidates who match the search, in any stage.</summary>
+    public required int Total { get; init; }
+
+    /// <summary>How many of those have a round in each stage.</summary>
+    public required IReadOnlyDictionary<RoundStage, int> StageCounts { get; init; }
+
+    /// <summary>The sizes of the groups around the passing score. It's empty if the rows aren't grouped.</summary>
+    public required IReadOnlyDictionary<RankingGroup, int> GroupCounts { get; init; }
+
+    /// <summary>Everything that the member could rank, newest tests first.</summary>
+    public required IReadOnlyList<RoundSource> Sources { get; init; }
+
+    /// <summary>The number of unsent decisions, for each listed source that has any decision.</summary>
+    public required IReadOnlyDictionary<Guid, int> UnsentDecisions { get; init; }
+
+    /// <summary>The number of answers that the member has to grade, for each listed test that has any.</summary>
+    public required IReadOnlyDictionary<Guid, int> UngradedAnswers { get; init; }
+
+    /// <summary>The addresses of those who haven't started, and whose invitation wasn't delivered.</summary>
+    public required IReadOnlyList<string> Undelivered { get; init; }
+
+    /// <summary>The results of the ranked test, if any.</summary>
+    public AssessmentOverview? Overview { get; init; }
+}
+
+/// <summary>A person with their tests and interviews.</summary>
+/// <param name="Main">The round that put them in this place of the list.</param>
+/// <param name="Rounds">All rounds that the member may connect with it, oldest first.</param>
+public sealed record ListedCandidate(CandidateRound Main, IReadOnlyList<CandidateRound> Rounds)
+{
+    /// <summary>The invitations of the unfinished and reopened tests, if the member can invite.</summary>
+    public IReadOnlyList<Candidate> Invitations { get; init; } = [];
+
+    /// <summary>Whether someone with another name has their address. Only members who can invite are told.</summary>
+    public bool HasSharedEmail { get; init; }
+}

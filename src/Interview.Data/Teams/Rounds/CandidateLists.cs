@@ -1,0 +1,118 @@
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Reports;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Rounds;
+
+/// <summary>Lists a team's candidates with their tests and interviews.</summary>
+/// <remarks>Rounds are redacted first, so that no filter, count, or order can depend on a hidden value.</remarks>
+public sealed class CandidateLists
+{
+    private readonly TeamAuthorizer _authorizer;
+    private readonly AssessmentReports _reports;
+    private readonly WrittenAnswers _written;
+
+    internal CandidateLists(TeamAuthorizer authorizer, AssessmentReports reports, WrittenAnswers written)
+    {
+        _authorizer = authorizer;
+        _reports = reports;
+        _written = written;
+    }
+
+    /// <summary>Returns a page of candidates, or null if the member can't see the query's test or set.</summary>
+    public Task<CandidateList?> ListPage(
+        Guid user, Guid organization, CandidateQuery query, CancellationToken cancel = default) =>
+        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        {
+            var reader = await CreateReader(work, cancel);
+            var rounds = await ListRounds(work, reader, query, cancel);
+            return rounds is null ? null : await BuildPage(work, reader, query, rounds, cancel);
+        }, cancel);
+
+    /// <summary>Lists those of the given rounds that the member can see.</summary>
+    public Task<IReadOnlyList<CandidateRound>?> FindRounds(
+        Guid user, Guid organization, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<CandidateRound>>(user, organization, TeamRight.Read, async work =>
+        {
+            var interviewed = await work.QueryInterviews().Where(row => roundIds.Contains(row.Id))
+                .Select(row => row.CandidateId)
+                .ToListAsync(cancel);
+            var reader = await CreateReader(work, cancel);
+            var rounds = await reader.ListForRecords([.. roundIds, .. interviewed]);
+            return [.. rounds.IntersectBy(roundIds, round => round.Id)];
+        }, cancel);
+
+    private static async Task<List<CandidateRound>?> ListRounds(
+        TeamContext work, RoundReader reader, CandidateQuery query, CancellationToken cancel)
+    {
+        if (query.Test is { } test)
+        {
+            return reader.TestIds.Contains(test) ? await reader.ListForTest(test) : null;
+        }
+
+        if (query.Set is { } set)
+        {
+            return await work.QuerySets().AnyAsync(row => row.Id == set, cancel) ? await reader.ListForSet(set) : null;
+        }
+
+        return await reader.ListForTeam();
+    }
+
+    private static async Task<CandidateList> BuildPage(
+        TeamContext work,
+        RoundReader reader,
+        CandidateQuery query,
+        List<CandidateRound> rounds,
+        CancellationToken cancel)
+    {
+        var loader = new ListedCandidateLoader(work, reader, cancel);
+        var selection = new CandidateSelection(query, query.IsRanking
+            ? rounds.ConvertAll<CandidateRound[]>(round => [round])
+            : await loader.GroupByPerson(rounds, work.QueryTeamCandidates()));
+        var hasSingleGrader = await Graders.HasSingleGrader(work);
+        var overview = query.Test is { } test
+            ? (await reader.LoadScoreboard(test)).Overview with { HasSingleGrader = hasSingleGrader }
+            : null;
+        var isGrouped = overview?.Scale.Line is not null && query.Order == CandidateOrder.Default;
+        var undelivered = rounds.Where(round => round is InvitedRound { Status: InvitationStatus.Undelivered });
+        return new CandidateList(await loader.Load(selection.ListPage()), selection.Page, selection.PageCount)
+        {
+            Total = selection.Total,
+            StageCounts = selection.CountStages(),
+            GroupCounts = isGrouped ? selection.CountGroups() : [],
+            Sources = await reader.ListSources(),
+            UnsentDecisions = CountUnsentDecisions(rounds),
+            UngradedAnswers = await CountUngradedAnswers(work, reader, rounds, hasSingleGrader),
+            Undelivered = [.. undelivered.Select(round => round.Email!)],
+            Overview = overview,
+        };
+    }
+
+    private static Dictionary<Guid, int> CountUnsentDecisions(List<CandidateRound> rounds) => rounds
+        .Where(round => round.HasUnsentDecision || round.SentDecision is not null)
+        .AggregateBy(round => round.Source.Id, 0, (count, round) => round.HasUnsentDecision ? count + 1 : count)
+        .ToDictionary();
+
+    private static async Task<Dictionary<Guid, int>> CountUngradedAnswers(
+        TeamContext work, RoundReader reader, List<CandidateRound> rounds, bool hasSingleGrader)
+    {
+        var gradesAlone = hasSingleGrader && work.Role.Allows(TeamRight.Review);
+        var tests = rounds.OfType<TestRound>()
+            .Where(round => round.Result.IsForReader || (gradesAlone && round.Result.ReviewsMissing > 0))
+            .Select(round => round.Assessment);
+        var counts = new Dictionary<Guid, int>();
+        foreach (var test in tests.Distinct())
+        {
+            if ((await reader.LoadScoreboard(test)).Cohort.CountAwaitingGrade(work.User) is > 0 and var count)
+            {
+                counts.Add(test, count);
+            }
+        }
+
+        return counts;
+    }
+
+    private async Task<RoundReader> CreateReader(TeamContext work, CancellationToken cancel) =>
+        new(work, await work.QueryAssessments().ToListAsync(cancel), _reports, _written, cancel);
+}

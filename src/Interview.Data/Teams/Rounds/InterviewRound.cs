@@ -1,0 +1,40 @@
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Reports;
+
+namespace Interview.Data.Teams.Rounds;
+
+/// <summary>A live interview that wasn't canceled.</summary>
+public sealed record InterviewRound(RoundSource Source, LiveInterview Interview)
+    : CandidateRound(Interview.Candidate.Id, Interview.Candidate.Assessment, Source)
+{
+    /// <inheritdoc/>
+    public override Guid Id => Interview.Id;
+
+    /// <inheritdoc/>
+    public override string Name => Interview.Candidate.Name;
+
+    /// <inheritdoc/>
+    public override string? Email => Interview.Candidate.Email;
+
+    /// <inheritdoc/>
+    public override RoundStage Stage => Interview switch
+    {
+        { Candidate.HasWithdrawn: true } => RoundStage.Closed,
+        { Decision: Reports.Decision.Advance or Reports.Decision.Decline } => RoundStage.Decided,
+        { IsFinished: false } => RoundStage.Waiting,
+        { Decision: null } => RoundStage.Closed,
+        _ => RoundStage.ToDecide,
+    };
+
+    /// <inheritdoc/>
+    public override Decision? Decision => Stage == RoundStage.Waiting ? null : Interview.Decision;
+
+    /// <inheritdoc/>
+    public override Decision? SentDecision => Interview.SentDecision;
+
+    /// <inheritdoc/>
+    public override bool HasUnsentDecision => Interview.HasUnsentDecision;
+
+    /// <inheritdoc/>
+    public override bool HasWithdrawn => Interview.Candidate.HasWithdrawn;
+}

@@ -1,0 +1,41 @@
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
+
+namespace Interview.Data.Teams.Rounds;
+
+/// <summary>An invitation without a result, or a colleague's. Only members who can invite see it.</summary>
+/// <param name="StoredName">The name, or null if the candidate deleted their data.</param>
+public sealed record InvitedRound(
+    Guid Record, RoundSource Source, int Number, string? StoredName, string? Email, InvitationStatus Status)
+    : CandidateRound(Record, Source.Id, Source)
+{
+    /// <summary>Whether a colleague is trying out the questions.</summary>
+    public bool IsColleague { get; init; }
+
+    /// <inheritdoc/>
+    public override Guid Id => Record;
+
+    /// <inheritdoc/>
+    public override string Name => StoredName ?? $"Candidate {Number}";
+
+    /// <inheritdoc/>
+    public override string? Email { get; } = Email;
+
+    /// <inheritdoc/>
+    public override RoundStage Stage =>
+        Status is InvitationStatus.Invited or InvitationStatus.Undelivered or InvitationStatus.Started
+            ? RoundStage.Waiting
+            : RoundStage.Closed;
+
+    /// <inheritdoc/>
+    public override Decision? Decision => null;
+
+    /// <inheritdoc/>
+    public override Decision? SentDecision => null;
+
+    /// <inheritdoc/>
+    public override bool HasUnsentDecision => false;
+
+    /// <inheritdoc/>
+    public override bool HasWithdrawn => StoredName is null;
+}

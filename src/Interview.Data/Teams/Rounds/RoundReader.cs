@@ -1,0 +1,135 @@
+using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Reports;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Rounds;
+
+/// <summary>Loads the rounds that one member may see, during one request.</summary>
+internal sealed class RoundReader(
+    TeamContext work,
+    List<AssessmentRow> tests,
+    AssessmentReports reports,
+    WrittenAnswers written,
+    CancellationToken cancel)
+{
+    private readonly Dictionary<Guid, Scoreboard> _boards = [];
+
+    private readonly Dictionary<Guid, RoundSource> _tests = tests.ToDictionary(test => test.Id, test =>
+        new RoundSource(test.Id, test.Terms.Title, test.Terms.OpensAt) { IsClosed = test.Terms.ClosesAt <= work.Now });
+
+    public IEnumerable<Guid> TestIds => _tests.Keys;
+
+    public async Task<List<RoundSource>> ListSources()
+    {
+        var interviews = work.QueryInterviews().Where(row => row.CanceledAt == null);
+        var sets = await work.QuerySets().Where(set => interviews.Any(row => row.SetId == set.Id))
+            .OrderByDescending(set => set.Id)
+            .Select(set => new RoundSource(set.Id, set.Title, null))
+            .ToListAsync(cancel);
+        return [.. _tests.Values.OrderByDescending(test => test.Id), .. sets];
+    }
+
+    public async Task<Scoreboard> LoadScoreboard(Guid test)
+    {
+        if (!_boards.TryGetValue(test, out var board))
+        {
+            board = await reports.LoadScoreboard(work, tests.Single(row => row.Id == test), cancel);
+            _boards.Add(test, board);
+        }
+
+        return board;
+    }
+
+    /// <summary>Lists a test's results, best first, and then its other invitations.</summary>
+    public async Task<List<CandidateRound>> ListForTest(Guid test) =>
+        [.. await ListResults(test), .. await ListInvited(work.Db.Candidates.Where(row => row.AssessmentId == test))];
+
+    /// <summary>Lists a set's interviews, best recommendation first.</summary>
+    public async Task<List<CandidateRound>> ListForSet(Guid set) =>
+    [
+        .. (await ListInterviews(new(Set: set)))
+            .OrderByDescending(round => round.Interview.AverageRecommendation)
+            .ThenByDescending(round => round.Interview.Share),
+    ];
+
+    /// <summary>Lists the rounds of everyone but colleagues and those who withdrew.</summary>
+    public async Task<List<CandidateRound>> ListForTeam()
+    {
+        var rounds = new List<CandidateRound>();
+        foreach (var test in tests)
+        {
+            rounds.AddRange(await ListResults(test.Id));
+        }
+
+        rounds.AddRange(await ListInvited(work.Db.Candidates.Where(row => !row.IsColleague)));
+        rounds.AddRange(await ListInterviews(new()));
+        rounds.RemoveAll(round => round.HasWithdrawn);
+        return rounds;
+    }
+
+    public async Task<List<CandidateRound>> ListForRecords(List<Guid> records)
+    {
+        var rows = work.Db.Candidates.Where(row => records.Contains(row.Id));
+        var started = await rows.Where(row => row.SessionId != null && !row.IsColleague)
+            .Select(row => new { Test = row.AssessmentId, Session = row.SessionId!.Value })
+            .ToListAsync(cancel);
+        var rounds = new List<CandidateRound>();
+        foreach (var row in started.Where(row => _tests.ContainsKey(row.Test)))
+        {
+            var board = await LoadScoreboard(row.Test);
+            if (board.Cohort.Find(row.Session) is { Candidate: not null } attempt)
+            {
+                rounds.Add(new TestRound(_tests[row.Test], board.Rank(attempt), board.Scale));
+            }
+        }
+
+        return [.. rounds, .. await ListInvited(rows), .. await ListInterviews(new(Candidates: records))];
+    }
+
+    private async Task<IEnumerable<TestRound>> ListResults(Guid test)
+    {
+        var board = await LoadScoreboard(test);
+        var source = _tests[test];
+        return board.Ranking.Select(result => new TestRound(source, result, board.Scale));
+    }
+
+    private async Task<IEnumerable<InvitedRound>> ListInvited(IQueryable<CandidateRow> rows)
+    {
+        if (!work.Role.Allows(TeamRight.Curate))
+        {
+            return [];
+        }
+
+        // The flag is set a moment after an attempt ends, so the session has the last word.
+        var ids = TestIds.ToList();
+        var ended = work.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= work.Now);
+        var invited = rows.Where(row => ids.Contains(row.AssessmentId))
+            .Where(row => row.IsColleague || (!row.IsFinished && !ended.Any(session => session.Id == row.SessionId)));
+        var found = await (
+            from invitation in InvitationRecord.Query(work.Db, invited, work.Now)
+            let row = invitation.Row
+            select new { row.Id, row.AssessmentId, row.Number, row.Name, row.Email, row.IsColleague, invitation.Status }
+        ).ToListAsync(cancel);
+        return found.OrderBy(row => row.Number).Select(row =>
+            new InvitedRound(row.Id, _tests[row.AssessmentId], row.Number, row.Name, row.Email, row.Status)
+            {
+                IsColleague = row.IsColleague,
+            });
+    }
+
+    private async Task<IEnumerable<InterviewRound>> ListInterviews(LiveInterviewFilter filter)
+    {
+        var rows = filter.Apply(work).Where(row => row.CanceledAt == null);
+        var candidates = work.Db.Candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
+        var ungraded = await written.ListBlindCandidates(work, candidates, cancel);
+        var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
+        var interviews = await new LiveInterviewReader(work, ungraded, unscored).Load(rows, cancel);
+
+        // That someone got an interview would tell a blind grader what the others think of the test.
+        return interviews.Where(interview => interview.IsOnPanel || !ungraded.Contains(interview.Candidate.Id))
+            .Select(interview => new InterviewRound(new RoundSource(interview.Set, interview.Title, null), interview));
+    }
+}

@@ -1,0 +1,51 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Rounds;
+using Interview.Web.Shared.Controls;
+
+namespace Interview.Web.Hiring.People.Table;
+
+/// <summary>What the parts of the candidates page show, and where they link.</summary>
+public sealed record CandidateTable(Organization Team, CandidateQuery Query, CandidateList List)
+{
+    /// <summary>What's ranked, or null if everyone is listed.</summary>
+    public RoundSource? Source { get; init; }
+
+    /// <summary>The ranked candidates with an answer that matches a model answer.</summary>
+    public IReadOnlySet<Guid>? Flagged { get; init; }
+
+    public bool CanCurate => Team.Role.Allows(TeamRight.Curate);
+
+    public bool CanReview => Team.Role.Allows(TeamRight.Review);
+
+    public string TeamUrl => $"/teams/{Team.Id}";
+
+    public IEnumerable<CandidateRound> Rounds => List.Rows.SelectMany(row => row.Rounds);
+
+    public bool HasInterviews => List.Sources.Any(source => !source.IsTest) || Rounds.OfType<InterviewRound>().Any();
+
+    /// <summary>Returns the URL that a test's or a set's own pages start with.</summary>
+    public string GetBaseUrl(RoundSource source) =>
+        source.IsTest ? $"{TeamUrl}/assessments/{source.Id}" : $"{TeamUrl}/sets/{source.Id}";
+
+    public string GetRankingUrl(RoundSource source) =>
+        source.IsTest ? GetBaseUrl(source) : $"{GetBaseUrl(source)}/interviews";
+
+    public string GetReportUrl(CandidateRound round) => CandidateUrls.GetPage(Team.Id, round.Assessment, round.Record);
+
+    /// <summary>Returns a source's name, with a date if another test has the same title.</summary>
+    public string GetLabel(RoundSource source)
+    {
+        if (source.OpensAt is not { } opensAt)
+        {
+            return $"{source.Title} (interviews)";
+        }
+
+        var isAmbiguous = List.Sources.Any(other => other.IsTest && other != source && other.Title == source.Title);
+        return isAmbiguous ? $"{source.Title}, from {TimeText.FormatDateTime(opensAt)}" : source.Title;
+    }
+
+    /// <summary>A ranking's row stands for one round, whatever its stage. A person's row needs one to decide.</summary>
+    public bool CanSelect(ListedCandidate row) =>
+        CanCurate && row.Main.IsDecidable && (Query.IsRanking || row.Main.Stage == RoundStage.ToDecide);
+}

@@ -1,0 +1,68 @@
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Lines;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+using Interview.Playback.Formatting;
+using Interview.Web.Hiring.Interviewing;
+using Interview.Web.Hiring.PassingScores;
+using Interview.Web.Hiring.Reports;
+using Interview.Web.Shared.Controls;
+
+namespace Interview.Web.Hiring.People.Table;
+
+/// <summary>The text in the candidates table.</summary>
+internal static class RoundText
+{
+    public static string GetLabel(RankingGroup group) => group switch
+    {
+        RankingGroup.Above => ScoreScaleText.GetLabel(ScoreGroup.Above),
+        RankingGroup.Close => ScoreScaleText.GetLabel(ScoreGroup.Close),
+        RankingGroup.Below => ScoreScaleText.GetLabel(ScoreGroup.Below),
+        RankingGroup.Ungraded => ScoreScaleText.GetLabel(group: null),
+        RankingGroup.Withdrew => "Withdrew",
+        _ => "No score",
+    };
+
+    public static string DescribeStage(CandidateRound round) => round switch
+    {
+        { HasWithdrawn: true } => "Withdrew",
+        { Decision: Decision.Advance } => "Advanced",
+        { Decision: Decision.Decline } => "Declined",
+        { Stage: RoundStage.ToDecide } => "To decide",
+        TestRound { Result.IsForReader: true } => "Needs your grades",
+        TestRound { Result.NeedsScorecard: true } => "Hidden until you submit your scorecard",
+        TestRound { Result.ReopenedMinutes: not null } => "Reopened",
+        TestRound { Result.ReviewsMissing: 0 } => "Being judged",
+        TestRound { Result: { NeedsReview: false, ReviewsMissing: 1 } } => "Needs another grade",
+        TestRound => "Needs grading",
+        InterviewRound { Interview.IsFinished: true } => DecisionLabels.Hidden,
+        _ => "",
+    };
+
+    public static string DescribeScore(RankedCandidate result) => result switch
+    {
+        { NeedsReview: true } => "so far",
+        { Group: ScoreGroup.Above } => "· above passing",
+        { Group: ScoreGroup.Close } => "· too close to call",
+        { Group: ScoreGroup.Below } => "· below passing",
+        _ => "",
+    };
+
+    public static string DescribeScore(LiveInterview interview) => interview switch
+    {
+        { Submitted: 0 } => LiveInterviewText.GetLabel(interview.Status),
+        { IsFinished: false } or { HasHiddenScores: true } =>
+            $"{interview.Submitted} of {Numbers.Pluralize(interview.Panel.Length, "scorecard")} in",
+        { Share: { } share } => Numbers.FormatPercent(share),
+        _ => $"{interview.ScoredCount} of {interview.QuestionCount} scored",
+    };
+
+    public static string DescribeDeadline(Candidate invitation) => invitation switch
+    {
+        { Status: InvitationStatus.Invited or InvitationStatus.Undelivered } =>
+            $"Start by {TimeText.FormatDateTime(invitation.Deadline)}",
+        { Status: InvitationStatus.Started, AttemptDeadline: { } end } => $"Ends {TimeText.FormatDateTime(end)}",
+        _ => "",
+    };
+}
