@@ -9,7 +9,7 @@ internal static class Readiness
     /// old sheet until the new one has loaded.
     /// </summary>
     public static Task UntilReady(this IPage page) => page.WaitForFunctionAsync("""
-        () => !document.querySelector(".live:disabled, :not(:defined, scenario-page, estimate-field)")
+        () => !document.querySelector(".live:disabled, :not(:defined, scenario-page, estimate-field, [data-neutral])")
           && !document.querySelector(".mud-disabled:not(.mud-data-grid *)")
           && !document.querySelector(".item-details:not(:has(.question-pane))")
           && !document.querySelector("scenario-page:not(:defined) scenario-stage")

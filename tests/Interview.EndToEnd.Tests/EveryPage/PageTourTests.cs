@@ -70,7 +70,8 @@ public sealed class PageTourTests(Chromium chromium, FilledApp app) : TourTest(c
             if (await TextFields.Exist(Page))
             {
                 await TextFields.TypeThroughOutage(Page, network);
-                _savedOnServer.AddRange(await Page.Locator("saved-draft[keeper=Tab]").CountAsync() == 0 ? [url] : []);
+                var isKeptInTab = await Page.Locator("saved-draft[keeper=Tab], .write-panel").CountAsync() > 0;
+                _savedOnServer.AddRange(isKeptInTab ? [] : [url]);
             }
         }
 

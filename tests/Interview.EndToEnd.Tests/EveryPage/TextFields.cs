@@ -25,6 +25,14 @@ internal static class TextFields
     {
         var url = page.Url;
         await Expand(page);
+
+        // An option gets its field for feedback once it has text.
+        foreach (var option in await page.Locator(".write-panel [name^=option-]").AllAsync())
+        {
+            await option.FillAsync("Option");
+            await Expect(page.Locator(Unsaved)).ToHaveCountAsync(0);
+        }
+
         await Append(page, "first");
         await Expect(page.Locator(Unsaved)).ToHaveCountAsync(0);
         network.Cut();
@@ -52,6 +60,7 @@ internal static class TextFields
     private static ILocator Fields(IPage page) =>
         page.Locator("textarea, input[name=answer][type=text], [data-draft] input[type=text]")
             .And(page.Locator(":enabled:not([readonly], [name=basis], :is(.autosave, .mud-dialog) [hidden] *)"))
+            .And(page.Locator(":not(dialog:not([open]) *)"))
             .And(page.Locator(".mud-dialog *, body:not(:has(.mud-dialog)) *"));
 
     private static async Task Expand(IPage page) =>
