@@ -237,6 +237,9 @@ public enum TeamAction
     /// <summary>Corrected a candidate's name.</summary>
     RenamedCandidate,
 
+    /// <summary>Corrected a candidate's email address.</summary>
+    CorrectedEmail,
+
     /// <summary>Merged two candidates into one.</summary>
     MergedCandidates,
 

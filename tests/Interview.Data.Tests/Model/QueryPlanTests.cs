@@ -110,8 +110,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(question.Id)));
         var invited = await team.Invites(assessment);
-        await database.Candidates.List(team.Curator, team.Id, assessment, "", page: 1, Learner.Cancel);
-        await database.Candidates.List(team.Curator, team.Id, assessment, "name", page: 1, Learner.Cancel);
+        await team.ListCandidates(team.Curator, new() { Test = assessment, Search = "name" });
         await database.Candidates.Find(team.Curator, team.Id, assessment, invited.Candidate, Learner.Cancel);
     }
 

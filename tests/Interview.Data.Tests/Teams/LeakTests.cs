@@ -45,13 +45,16 @@ public abstract class LeakTests(Database database)
         CandidateDecisions.DecideRounds: Curator
         CandidateDecisions.ListForCandidate: Viewer
         CandidateFiles.Export: Curator
+        CandidateLists.FindRounds: Viewer
+        CandidateLists.ListPage: Viewer
         CandidateMocks.Annotate: Reviewer
         CandidateMocks.Attach: Reviewer
         CandidateMocks.Create: Reviewer
         CandidateMocks.ListForAssessment: Viewer
         CandidateMocks.ListForCandidate: Viewer
+        CandidateProfiles.CorrectEmail: Curator
         CandidateProfiles.Find: Viewer
-        CandidateProfiles.ListForTeam: Viewer
+        CandidateProfiles.ListNameConflicts: Curator
         CandidateProfiles.ListSimilar: Viewer
         CandidateProfiles.Merge: Curator
         CandidateProfiles.Rename: Curator
@@ -64,7 +67,6 @@ public abstract class LeakTests(Database database)
         Candidates.Extend: Curator
         Candidates.Find: Curator
         Candidates.Invite: Curator
-        Candidates.List: Curator
         Candidates.ListForAssessment: Curator
         Candidates.ListPage: Curator
         Candidates.Renew: Curator

@@ -2,6 +2,7 @@ using Interview.Data.Crash;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
@@ -80,17 +81,17 @@ public abstract class PagingTests(Database database)
 
         var (first, last, found) = (await List("", 1), await List("", int.MaxValue), await List("P6", 1));
 
-        Assert.Equal(Enumerable.Range(1, 50), first.Candidates.Select(candidate => candidate.Number));
-        Assert.Equal((62, 12, 10), (first.Invited, first.Missed, first.FirstMissed.Count));
-        Assert.Equal((2, 51, 12), (last.Page, last.Candidates[0].Number, last.Candidates.Count));
-        Assert.Equal([6, 60, 61, 62], found.Candidates.Select(candidate => candidate.Number));
-        Assert.Equal((62, 4), (first.Found, found.Found));
+        Assert.Equal(Enumerable.Range(1, 50), first.Rows.Select(row => row.Invitations[0].Number));
+        Assert.Equal(12, first.Undelivered.Count);
+        Assert.Equal((2, 51, 12), (last.Page, last.Rows[0].Invitations[0].Number, last.Rows.Count));
+        Assert.Equal([6, 60, 61, 62], found.Rows.Select(row => row.Invitations[0].Number));
+        Assert.Equal((62, 4), (first.Total, found.Total));
 
         Task Invite(InvitationRequest request) =>
             database.Repeatable.Invite(team.Curator, team.Id, assessment, request, Learner.Cancel);
 
-        async Task<CandidateList> List(string search, int page) =>
-            (await database.Candidates.List(team.Curator, team.Id, assessment, search, page, Learner.Cancel))!;
+        Task<CandidateList> List(string search, int page) =>
+            team.ListCandidates(team.Curator, new() { Test = assessment, Search = search, Page = page });
     }
 }
 

@@ -1,6 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
@@ -153,6 +154,11 @@ internal sealed class Team
         var person = new NewCandidate("Some Name", "name@example.org", extraMinutes);
         return (await Database.Candidates.Invite(Curator, Id, assessment, [person], Learner.Cancel)).Value!.Single();
     }
+
+    /// <summary>Returns the candidates table as a member sees it.</summary>
+    public async Task<CandidateList> ListCandidates(Guid user, CandidateQuery? query = null) =>
+        (await Database.Services.GetRequiredService<CandidateLists>()
+            .ListPage(user, Id, query ?? new(), Learner.Cancel))!;
 
     /// <summary>Counts emails against the team's limit. Returns false if they exceed it.</summary>
     public Task<bool> Emails(int count, IServiceProvider? server = null) =>

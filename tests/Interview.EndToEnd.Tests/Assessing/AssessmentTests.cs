@@ -174,14 +174,15 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
             string.Join('\n', Enumerable.Range(1, 52).Select(number => $"Guest {number} <p{number}@example.org>")));
         await Page.Locator("#send").ClickAsync();
         await Page.GetByRole(AriaRole.Link, new() { Name = "See who's invited" }).ClickAsync();
-        var rows = Page.Locator("#listed tbody tr");
+        var rows = Page.Locator("#candidates tbody tr");
         await Expect(rows).ToHaveCountAsync(50);
 
-        await Page.GetByLabel("Search invitations").FillAsync("p52");
+        await Page.GetByLabel("Find a candidate").FillAsync("p52");
 
         await Expect(rows).ToHaveCountAsync(1);
         Assert.Empty(await Axe.Findings(Page, "one candidate found"));
-        await Page.GetByLabel("Withdraw the invitation for Guest 52").ClickAsync();
+        await Press(Page, "More for Guest 52");
+        await Press(Page, "Withdraw");
         await Expect(rows).ToContainTextAsync("Withdrawn");
     }
 

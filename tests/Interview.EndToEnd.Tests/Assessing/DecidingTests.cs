@@ -34,15 +34,15 @@ public sealed class DecidingTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.GetByLabel("Select undecided: Below").CheckAsync();
         await Expect(Page.Locator(".decision-bar output")).ToHaveTextAsync("2 selected");
         Assert.Empty(await Axe.Findings(Page, "a group is selected"));
-        await Page.GetByLabel("Reason").PressAsync("Enter"); // must not choose Advance
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Decline" }).ClickAsync();
+        await Page.Locator(".decision-bar").GetByText("Decline").ClickAsync();
+        var dialog = Page.GetByRole(AriaRole.Dialog, new() { Name = "Decline 2 candidates?" });
+        Assert.Empty(await Axe.Findings(Page, "a reason is asked"));
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Decline" }).ClickAsync();
         await Page.GetByText("Send 2 decisions").ClickAsync();
         await Page.GetByRole(AriaRole.Button, new() { Name = "Send decisions" }).ClickAsync();
         await Page.GetByText("See the ranking").ClickAsync();
 
-        await Expect(Page.Locator(".ranking tbody td:last-child > *"))
-            .ToHaveTextAsync(
-                ["Declined (2 attempts)", "Already told", "Declined (2 attempts)", "Already told"]); // same address
+        await Expect(Page.Locator(".ranked + .round-decision")).ToHaveTextAsync(["Declined", "Declined"]);
     }
 
     private async Task<HiringTeam> CreateTeamWithTwoAnswers()

@@ -12,6 +12,25 @@ public sealed class InviteFormTests(SmallApp app)
     private const string Both = "Ann <ANN@example.org>\nBen <ben@example.org>";
 
     [Theory]
+    [InlineData(0, "Ann,Ann")]
+    [InlineData(1, "Ann,Ben")]
+    public async Task A_known_address_with_another_name_is_a_question(int choice, string names)
+    {
+        const string Ben = "Ben <ann@example.org>";
+        var (owner, page) = await Assessment();
+        using var first = await owner.Sends(page, "invite", ("people", Ann));
+
+        using var asked = await owner.Sends(page, "invite", ("people", Ben), ("known", "again"));
+        var answer = Value((await asked.Page()).QuerySelectorAll("[name=same]")[choice]);
+        using var edited = await owner.Sends(page, "invite", ("people", "Cy <ann@example.org>"), ("same", answer));
+        Assert.Single(Listed(await owner.OpenList(page)));
+        using var answered = await owner.Sends(page, "invite", ("people", Ben), ("same", answer), ("known", "again"));
+
+        var listed = (await owner.OpenList(page)).QuerySelectorAll(".name-cell b");
+        Assert.Equal(names.Split(','), listed.Select(name => name.TextContent));
+    }
+
+    [Theory]
     [InlineData("", 1)]
     [InlineData("skip", 2)]
     [InlineData("again", 3)]
@@ -56,15 +75,15 @@ public sealed class InviteFormTests(SmallApp app)
         page = Member.GetListUrl(page);
 
         var first = await owner.Browser.Page(page);
-        var second = await owner.Browser.Page($"{page}?listpage=9");
+        var second = await owner.Browser.Page($"{page}?page=9");
         var last = Value(second.QuerySelectorAll("button[form=withdraw]")[^1]);
-        using var withdrawn = await owner.Browser.Submit($"{page}?listpage=2", "#withdraw", ("candidate", last));
+        using var withdrawn = await owner.Browser.Submit($"{page}?page=2", "#withdraw", ("candidate", last));
 
         Assert.Equal(50, Listed(first).Length);
-        Assert.Equal($"{page}?listpage=2#invited", first.QuerySelector("a[rel=next]")!.GetAttribute("href"));
+        Assert.Equal($"{page}?page=2", first.QuerySelector("a[rel=next]")!.GetAttribute("href"));
         Assert.Equal(["p51@example.org", "p52@example.org"], Listed(second));
-        Assert.StartsWith($"{page}?listpage=2", withdrawn.Target(), StringComparison.Ordinal);
-        Assert.Single((await owner.Browser.Page($"{page}?listpage=2")).QuerySelectorAll("button[form=withdraw]"));
+        Assert.StartsWith($"{page}?page=2", withdrawn.Target(), StringComparison.Ordinal);
+        Assert.Single((await owner.Browser.Page($"{page}?page=2")).QuerySelectorAll("button[form=withdraw]"));
     }
 
     [Fact]
@@ -116,7 +135,7 @@ public sealed class InviteFormTests(SmallApp app)
         string.Join('\n', Enumerable.Range(1, count).Select(number => $"Some Name <p{number}@example.org>"));
 
     private static string[] Listed(IDocument page) =>
-        [.. page.QuerySelectorAll("#listed td:first-child small").Select(address => address.TextContent)];
+        [.. page.QuerySelectorAll("td.name-cell small:first-of-type").Select(address => address.TextContent)];
 
     private static string Value(IElement element) => element.GetAttribute("value")!;
 

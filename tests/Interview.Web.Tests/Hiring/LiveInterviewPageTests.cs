@@ -160,6 +160,23 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
     }
 
     [Fact]
+    public async Task A_known_address_with_another_name_is_a_question()
+    {
+        var owner = await Member.Register(app);
+        var team = await owner.CreatesTeam();
+        var form = $"{await owner.Publishes(team, Written.Id)}/interviews";
+        (string, string)[] fields = [("email", "jobs@example.org"), ("panel", $"{owner.Id}")];
+        using var first = await owner.Sends(form, "start-interview", [("name", "Ana"), .. fields]);
+
+        using var asked = await owner.Sends(form, "start-interview", [("name", "Bo"), .. fields]);
+        using var second = await owner.Sends(form, "start-interview", [("name", "Bo"), ("same", "new"), .. fields]);
+
+        Assert.Matches("Ana", (await asked.Page()).QuerySelector("label:has([name=same])")!.TextContent);
+        var list = await owner.Browser.Page($"{team}/candidates?sort=name");
+        Assert.Equal(["Ana", "Bo"], list.QuerySelectorAll(".name-cell b").Select(name => name.TextContent));
+    }
+
+    [Fact]
     public async Task A_similar_name_is_offered_before_anything_is_saved()
     {
         var owner = await Member.Register(app);
@@ -173,7 +190,7 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
         using var started = await owner.Sends(form, "start-interview", [("same", known), .. fields]);
 
         var list = await owner.Browser.Page($"{team}/candidates");
-        Assert.Matches("2 interviews", Assert.Single(list.QuerySelectorAll("tbody tr")).TextContent);
+        Assert.Equal(2, Assert.Single(list.QuerySelectorAll("tbody tr")).QuerySelectorAll("[data-round]").Length);
         Assert.Contains("Describe your design", await Read(owner.Browser, started.Target()!), StringComparison.Ordinal);
     }
 

@@ -67,7 +67,7 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
         Has(await owner.Page($"{assessment}/mark"), "The code meets every requirement of the task.");
         using var marked = await owner.Submit($"{assessment}/mark", "form[action$='/marks']", ("found", "0"));
 
-        var link = (await owner.Page(assessment)).QuerySelector(".ranking tbody a")!.GetAttribute("href")!;
+        var link = (await owner.Page(assessment)).QuerySelector("td.name-cell a")!.GetAttribute("href")!;
         Has(await owner.Page(link), "1 of 1 points", "Correct");
     }
 

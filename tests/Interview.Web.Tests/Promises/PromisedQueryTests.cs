@@ -7,6 +7,7 @@ using Interview.Simulation.Scenarios;
 using Interview.Web.Hiring.Grading;
 using Interview.Web.Hiring.Integrations;
 using Interview.Web.Hiring.Inviting;
+using Interview.Web.Hiring.People;
 using Interview.Web.Hiring.Reports;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Interviews.Room;
@@ -44,9 +45,8 @@ public sealed class PromisedQueryTests(App app)
     /// <summary>Team pages that redirect with their query, and the components that read it now.</summary>
     private static readonly (string Route, Type Reader)[] Moved =
     [
-        ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(CandidateTable)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(InvitePage)),
-        ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(OverviewPage)),
+        ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(CandidatesPage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/estimate", typeof(GradingPage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/questions", typeof(GradingPage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/questions/rescore", typeof(LegacySetLinks)),

@@ -30,17 +30,18 @@ public sealed class CandidateLists
             return rounds is null ? null : await BuildPage(work, reader, query, rounds, cancel);
         }, cancel);
 
-    /// <summary>Lists those of the given rounds that the member can see.</summary>
+    /// <summary>Lists those of the given rounds that the member can see, or returns null if there's none.</summary>
     public Task<IReadOnlyList<CandidateRound>?> FindRounds(
         Guid user, Guid organization, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateRound>>(user, organization, TeamRight.Read, async work =>
+        _authorizer.Read<IReadOnlyList<CandidateRound>?>(user, organization, TeamRight.Read, async work =>
         {
             var interviewed = await work.QueryInterviews().Where(row => roundIds.Contains(row.Id))
                 .Select(row => row.CandidateId)
                 .ToListAsync(cancel);
             var reader = await CreateReader(work, cancel);
             var rounds = await reader.ListForRecords([.. roundIds, .. interviewed]);
-            return [.. rounds.IntersectBy(roundIds, round => round.Id)];
+            rounds.RemoveAll(round => !roundIds.Contains(round.Id));
+            return rounds.Count == 0 ? null : rounds;
         }, cancel);
 
     private static async Task<List<CandidateRound>?> ListRounds(

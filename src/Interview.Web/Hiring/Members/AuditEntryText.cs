@@ -229,6 +229,7 @@ internal static class AuditEntryText
         TeamAction.EmailedInvitations when entry.Detail == "1" => "Emailed an invitation",
         TeamAction.EmailedInvitations => $"Emailed {entry.Detail} invitations",
         TeamAction.RenamedCandidate => "Corrected a candidate's name",
+        TeamAction.CorrectedEmail => "Corrected a candidate's email address",
         TeamAction.MergedCandidates => "Merged a candidate into another",
         _ => DescribeInterviewAction(entry) ?? DescribeScoringAction(entry),
     };

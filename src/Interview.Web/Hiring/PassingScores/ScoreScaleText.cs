@@ -38,15 +38,6 @@ internal static class ScoreScaleText
         _ => "Not graded yet",
     };
 
-    /// <summary>The recommended action for a group.</summary>
-    public static string GetAdvice(ScoreGroup? group) => group switch
-    {
-        ScoreGroup.Above => "Interview them",
-        ScoreGroup.Close => "Interview them, too",
-        ScoreGroup.Below => "Read before you decline",
-        _ => "",
-    };
-
     /// <summary>Two sentences with the sizes of the top two groups, or null if no one has a group yet.</summary>
     public static string? Summarize(IReadOnlyCollection<RankedCandidate> ranking)
     {

@@ -74,7 +74,8 @@ public abstract class LiveInterviewTests(Database database)
             await Get<AssessmentReports>().GetRanking(user, _team.Id, assessment, Cancel),
             (await Get<AssessmentReports>().GetReport(user, _team.Id, candidate, Cancel))!.Candidate,
             (await Get<ReportLinks>().Open(link.Value!, user, Cancel))!.Ranking,
-            await Get<CandidateProfiles>().ListForTeam(user, _team.Id, Cancel),
+            await Get<CandidateProfiles>().Find(user, _team.Id, candidate, Cancel),
+            await _team.ListCandidates(user),
             await Get<DecisionMessages>().ListForAssessment(user, _team.Id, assessment, Cancel),
             await Get<AuditLog>().Export(user, _team.Id, assessment: null, Cancel),
         ];
@@ -121,6 +122,9 @@ public abstract class LiveInterviewTests(Database database)
         Assert.Null((await Read(_team.Viewer)).Decision);
         var profile = Assert.Single((await Get<CandidateProfiles>().ListForTeam(_team.Viewer, _team.Id, Cancel))!);
         Assert.Null(Assert.Single(profile.Records).TestTitle);
+        var list = await _team.ListCandidates(_team.Viewer);
+        Assert.Equal(_interview.Id, Assert.Single(Assert.Single(list.Rows).Rounds).Id);
+        Assert.Empty(list.Sources);
         Assert.Null(await Get<AssessmentReports>().GetRanking(_team.Viewer, _team.Id, assessment, Cancel));
     }
 

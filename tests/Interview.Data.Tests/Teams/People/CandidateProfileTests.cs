@@ -38,10 +38,10 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_same_address_is_the_same_person_and_the_same_name_is_not()
+    public async Task The_same_name_is_the_same_person_only_at_the_same_address()
     {
         await StartInterview("Ana Díaz", "ANA@example.org");
-        await Invite("A. Diaz", "ana@example.org");
+        await Invite("diaz, ana", "ana@example.org");
         await Invite("Ana Díaz", "other@example.org");
 
         Assert.Equal([1, 2], (await List()).Select(profile => profile.Records.Length));
@@ -69,7 +69,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         var interviewed = await StartInterview("ana diaz", email: "");
         var invited = await Invite("Ana Díaz", "ana@example.org");
         await Profiles.Merge(_team.Curator, _team.Id, invited, interviewed, Cancel);
-        await Invite("Ana", "Ana@example.org");
+        await Invite("Ana Diaz", "Ana@example.org");
         var other = await Invite("Bo", "bo@example.org");
 
         await Profiles.Rename(_team.Curator, _team.Id, interviewed, " Ana Díaz Ruiz ", Cancel);
@@ -105,12 +105,44 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         await attempt.Submits();
         await Invite("Not Started", "later@example.org");
 
-        var listed = await Profiles.ListForTeam(_team.Reviewer, _team.Id, Cancel);
+        var listed = await _team.ListCandidates(_team.Reviewer);
 
-        Assert.Equal("Candidate 1", Assert.Single(listed!).Name);
+        Assert.Equal("Candidate 1", Assert.Single(listed.Rows).Main.Name);
         Assert.Empty((await Profiles.ListSimilar(_team.Reviewer, _team.Id, "Some Name", Cancel))!);
         Assert.Empty((await Profiles.ListSimilar(_team.Reviewer, _team.Id, "name@example.org", Cancel))!);
         Assert.Single((await Profiles.ListSimilar(_team.Curator, _team.Id, "some  name", Cancel))!);
+    }
+
+    [Fact]
+    public async Task Two_names_at_one_address_stay_two_people()
+    {
+        var ana = await Invite("Ana", "jobs@example.org");
+        await StartInterview("Bo", "JOBS@example.org");
+        await Invite("Bo", "jobs@example.org");
+        Assert.Equal([("Bo", 2), ("Ana", 1)], (await List()).Select(person => (person.Name, person.Records.Length)));
+
+        await Get<CandidateData>().Delete(_team.Curator, _team.Id, ana, Cancel);
+        await Invite("Bo", "jobs@example.org");
+
+        Assert.Equal(3, Assert.Single(await List()).Records.Length);
+    }
+
+    [Theory]
+    [InlineData("new@example.org", 3)]
+    [InlineData("bo@example.org", 3)]
+    [InlineData("ana@example.org", 2)]
+    public async Task A_corrected_address_joins_only_someone_with_the_same_name(string corrected, int people)
+    {
+        await Invite("Ana", "ana@example.org");
+        await Invite("Bo", "bo@example.org");
+        await Invite("Ana", "typo@example.org");
+        var mistyped = await Invite("Ana", "typo@example.org");
+
+        await Profiles.CorrectEmail(_team.Curator, _team.Id, mistyped, corrected, Cancel);
+
+        var listed = await List();
+        Assert.Equal(people, listed.Length);
+        Assert.Equal([corrected], listed[0].Emails);
     }
 
     [Theory, InlineData("n/a"), InlineData("Ana <ana@example.org>")]
@@ -138,8 +170,12 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         return (await Get<Scorecards>().List(_team.Owner, _team.Id, new(started.Value), Cancel))![0].Candidate.Id;
     }
 
-    private async Task<IReadOnlyList<CandidateProfile>> List() =>
-        (await Profiles.ListForTeam(_team.Curator, _team.Id, Cancel))!;
+    private async Task<CandidateProfile[]> List()
+    {
+        var list = await _team.ListCandidates(_team.Curator);
+        var found = list.Rows.Select(row => Profiles.Find(_team.Curator, _team.Id, row.Main.Record, Cancel));
+        return (await Task.WhenAll(found))!;
+    }
 
     private T Get<T>()
         where T : notnull => database.Services.GetRequiredService<T>();

@@ -40,7 +40,7 @@ public sealed class DecidingPageTests(TeamApp app)
                 "Some Name", (await reviewer.Page(address)).Body!.TextContent, StringComparison.Ordinal);
         }
 
-        Assert.Equal(["Grade 2 answers"], Texts(await reviewer.Page(assessment), ".open-points a"));
+        Assert.Equal(["Grade 2 answers"], Texts(await reviewer.Page(assessment), "main a[href$='/mark']"));
         Assert.Null((await reviewer.Page(report)).QuerySelector("#reviews"));
         var second = await Mark(reviewer, assessment, "0");
         Assert.Equal(["Answer 2 of 2", "Two <quorums> share a replica."], Texts(second, "#answer, blockquote"));
@@ -67,7 +67,7 @@ public sealed class DecidingPageTests(TeamApp app)
 
         using var said = await reviewer.Submit($"{assessment}/marking", "form:has([value=off])", ("marks", "off"));
 
-        Assert.Equal(["Some Name"], Texts(await reviewer.Page(assessment), ".ranking tbody th"));
+        Assert.Equal(["Some Name"], Texts(await reviewer.Page(assessment), ".name-cell b"));
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class DecidingPageTests(TeamApp app)
         Assert.Equal(
             ["Follow-ups: Walk me through a lost read: 0.67 of 1"],
             Texts(await team.Browser.Page(report), "section[aria-labelledby=reviews] li"));
-        Assert.Equal(["Decide"], Texts(await team.Browser.Page(assessment), ".ranking tbody td:last-child"));
+        Assert.Equal(["Advance", "Decline"], Texts(await team.Browser.Page(assessment), ".round-decision button"));
     }
 
     [Fact]
@@ -111,14 +111,11 @@ public sealed class DecidingPageTests(TeamApp app)
         }
 
         var page = await team.Browser.Page(assessment);
-        Assert.Equal(["1 is above the passing score. 1 is too close to call."], Texts(page, "#ranking"));
+        Assert.Equal(["Above the passing score 1", "Too close to call 1"], Texts(page, ".group-cell")[..2]);
         Assert.Equal(["1 of 2 points"], Texts(page, "[aria-labelledby=line] .big"));
         Assert.Contains("margin of error: ±0.7 points", page.Body!.TextContent, StringComparison.Ordinal);
         Assert.Equal(
-            [
-                "Above the passing score Interview them", "All right",
-                "Too close to call Interview them, too", "Half right",
-            ],
+            ["Above the passing score", "All right", "Too close to call", "Half right"],
             Texts(await app.CreateClient().Page(await team.Shares(assessment)), ".ranking tbody th")[..4]);
     }
 
@@ -128,7 +125,7 @@ public sealed class DecidingPageTests(TeamApp app)
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(TeamApp.Written, TeamApp.Stage);
         var report = await team.AddAttempt(assessment, "Some Name", Answer, Answer);
-        Assert.Equal(["Grade 2 answers"], Texts(await team.Browser.Page(assessment), ".open-points a"));
+        Assert.Equal(["Grade 2 answers"], Texts(await team.Browser.Page(assessment), "main a[href$='/mark']"));
 
         await Mark(team.Browser, assessment, "0", "1", "2");
 
@@ -145,7 +142,7 @@ public sealed class DecidingPageTests(TeamApp app)
 
         using var score = await team.Browser.Submit(assessment, ".passing-score", ("points", "70"));
         using var decision = await team.Browser.Submit(
-            assessment, ".ranking-form", ("selected", id), ("decision", "Advance"), ("reason", " "));
+            assessment, ".decision-form", ("selected", id), ("decision", "Advance"), ("reason", " "));
 
         Assert.Equal("70", (await score.Page()).QuerySelector("[aria-invalid]")!.GetAttribute("value"));
         Assert.Equal(id, (await decision.Page()).QuerySelector("[name=selected][checked]")!.GetAttribute("value"));
@@ -158,7 +155,7 @@ public sealed class DecidingPageTests(TeamApp app)
         var assessment = await team.Assesses(Choice, Claim);
         var id = (await team.AddAttempt(assessment, "Some Name", "0")).Split('/')[^2];
         using var decided = await team.Browser.Submit(
-            assessment, ".ranking-form", ("selected", id), ("decision", "Advance"), ("reason", "Good"));
+            assessment, ".decision-form", ("selected", id), ("decision", "Advance"), ("reason", "Good"));
         var field = (await team.Browser.Page(assessment)).QuerySelector("[name=__RequestVerificationToken]")!;
         var token = (field.GetAttribute("name")!, field.GetAttribute("value")!);
 

@@ -1,6 +1,8 @@
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
 using Interview.Web.Hiring.PassingScores;
+using Interview.Web.Hiring.People.Table;
 using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Tests.Hiring.Reports;
@@ -10,20 +12,19 @@ public sealed class RankingWordTests
     [Theory]
     [InlineData(2, Decision.Open, "Needs grading")]
     [InlineData(1, Decision.Open, "Needs another grade")]
-    [InlineData(0, Decision.Open, "Decide")]
-    [InlineData(1, Decision.Advance, "Advances")]
+    [InlineData(0, Decision.Open, "To decide")]
+    [InlineData(1, Decision.Advance, "Advanced")]
     [InlineData(0, Decision.Decline, "Declined")]
     public void What_is_next_depends_on_reviews_and_the_decision(int missing, Decision decision, string next)
     {
         var candidate = Scored(20) with { ReviewsMissing = missing, IsFinal = missing == 0, Decision = decision };
 
-        Assert.Equal(next, CandidateNextStep.Choose(candidate).Label);
+        Assert.Equal(next, RoundText.DescribeStage(new TestRound(new(Guid.Empty, "", null), candidate, null!)));
     }
 
     [Fact]
     public void A_candidate_who_withdrew_needs_no_decision() => Assert.Equal(
-        new CandidateNextStep(RankingView.All, "Withdrew"),
-        CandidateNextStep.Choose(Scored(20) with { IsFinal = true, HasWithdrawn = true }));
+        RoundStage.Closed, TestRound.GetStage(Scored(20) with { IsFinal = true, HasWithdrawn = true }));
 
     [Fact]
     public void A_candidate_who_withdrew_is_not_counted_and_is_listed_last()
@@ -34,11 +35,10 @@ public sealed class RankingWordTests
             Scored(20) with { Group = ScoreGroup.Close },
         ];
 
-        var rows = RankingQuery.Parse("/a", show: null, sort: null)
-            .Apply(ranking.Select(candidate => new RankingRow(candidate, CandidateNextStep.Choose(candidate))));
+        var rows = ranking.OrderBy(RankingGroups.Of).ToList();
 
         Assert.Equal("No one is above the passing score. 1 is too close to call.", ScoreScaleText.Summarize(ranking));
-        Assert.True(rows[^1].Candidate.HasWithdrawn);
+        Assert.True(rows[^1].HasWithdrawn);
     }
 
     [Fact]
@@ -58,14 +58,6 @@ public sealed class RankingWordTests
     [InlineData(-1, "Drew easier questions, so we subtract 1 point when grouping.")]
     public void The_luck_of_a_draw_is_told_from_half_a_point_on(double adjustment, string? words) =>
         Assert.Equal(words, ScoreScaleText.DescribeAdjustment(Scored(20) with { Adjustment = adjustment }));
-
-    [Theory]
-    [InlineData("review", "name", "/a?show=review&sort=name")]
-    [InlineData(null, null, "/a")]
-    [InlineData("everything", "9", "/a")]
-    public void An_address_keeps_what_was_chosen_and_drops_what_means_nothing(
-        string? show, string? sort, string address) =>
-        Assert.Equal(address, RankingQuery.Parse("/a", show, sort).Address);
 
     [Theory]
     [InlineData(" 12.5 ", true, 12.5)]

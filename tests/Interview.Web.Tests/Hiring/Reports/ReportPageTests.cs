@@ -29,10 +29,10 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var byName = await team.Browser.Page($"{assessment}?show=decide&sort=name");
 
         Assert.Equal(["4 invited, 3 finished"], Texts(page, "#counts"));
-        Assert.Equal(["All right", "Half right", "Nothing right"], Texts(page, ".ranking tbody th"));
+        Assert.Equal(["All right", "Half right", "Nothing right", "Not yet here"], Texts(page, ".name-cell b"));
         Assert.Equal(["2", "1", "0"], Texts(page, ".points strong"));
-        Assert.Equal(["All right", "Half right", "Nothing right"], Texts(byName, ".ranking tbody th"));
-        Assert.Empty(Texts(await team.Browser.Page($"{assessment}?show=decided"), ".ranking tbody th"));
+        Assert.Equal(["All right", "Half right", "Nothing right"], Texts(byName, ".name-cell b"));
+        Assert.Empty(Texts(await team.Browser.Page($"{assessment}?show=decided"), ".name-cell b"));
     }
 
     [Fact]
@@ -47,9 +47,9 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var second = await team.Browser.Page($"{assessment}?page=9");
         var shared = await app.CreateClient().Page($"{await team.Shares(assessment)}?page=2");
 
-        Assert.Equal(50, byName.QuerySelectorAll(".ranking tbody tr").Length);
+        Assert.Equal(50, byName.QuerySelectorAll("td.name-cell").Length);
         Assert.Equal($"{assessment}?sort=name&page=2", byName.QuerySelector("a[rel=next]")!.GetAttribute("href"));
-        Assert.Equal(["Last by score"], Texts(second, ".ranking tbody th"));
+        Assert.Equal(["Last by score"], Texts(second, ".name-cell b"));
         Assert.Equal(["Last by score"], Texts(shared, ".ranking tbody th"));
     }
 
@@ -86,7 +86,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         Assert.Equal("Advance", refused.QuerySelector("[name=decision] [selected]")!.GetAttribute("value"));
         Assert.Equal(report, with.Target());
         Assert.Contains("Knows <quorums>.", Texts(await team.Browser.Page(report), "blockquote"));
-        Assert.Equal(["Advances"], Texts(await team.Browser.Page(assessment), ".ranking tbody td:last-child"));
+        Assert.Equal(["Advanced"], Texts(await team.Browser.Page(assessment), "[data-decision]"));
 
         Task<HttpResponseMessage> Decide(string reason) => team.Browser.Submit(
             report, "form:has([value=decide])", ("decision", "Advance"), ("reason", reason));

@@ -1,0 +1,163 @@
+using System.Text.Json;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Sessions;
+using Interview.Questions.Kinds.Open;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Data.Tests.Teams.People;
+
+public abstract class CandidateListTests(Database database) : IAsyncLifetime
+{
+    private Team _team = null!;
+    private Guid _set;
+    private Guid _test;
+
+    private static CancellationToken Cancel => Learner.Cancel;
+
+    public async ValueTask InitializeAsync()
+    {
+        _team = await Team.Create(database);
+        var question = await _team.Writes("kind: open", "Why?\n\n## Model answer\n\nSo.\n\n## Rubric\n\n- One\n- Two");
+        _set = await _team.Publishes(new FixedPart(question.Id));
+        _test = await _team.Assesses(_set);
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        GC.SuppressFinalize(this);
+        return ValueTask.CompletedTask;
+    }
+
+    [Fact]
+    public async Task A_row_has_each_round_with_its_own_decision()
+    {
+        var ana = await TakeTest("Ana", answer: null);
+        await TakeTest("Bo", answer: null);
+        await Decide(ana, Decision.Advance);
+        var interview = await StartInterview("Ana", _team.Owner);
+        await Submit(_team.Owner, interview, Recommendation.StrongNo);
+
+        var all = await _team.ListCandidates(_team.Viewer);
+        var ranking = await _team.ListCandidates(_team.Viewer, new() { Test = _test, Stage = RoundStage.ToDecide });
+
+        Assert.Equal([Decision.Advance, Decision.Open], all.Rows[0].Rounds.Select(round => round.Decision));
+        Assert.Equal(interview, all.Rows[0].Main.Id);
+        Assert.Equal((2, 2, 1), (all.Total, all.StageCounts[RoundStage.ToDecide], all.StageCounts[RoundStage.Decided]));
+        Assert.Equal("Bo", Assert.Single(ranking.Rows).Main.Name);
+    }
+
+    [Fact]
+    public async Task Others_grades_decisions_and_interviews_change_nothing_for_a_blind_grader()
+    {
+        var ana = await TakeTest("Ana", "An outbox.");
+        var bo = await TakeTest("Bo", "A lease.");
+        await Submit(_team.Owner, await StartInterview("Cy", _team.Owner), Recommendation.Yes);
+        var before = await DescribeEveryView(_team.Reviewer);
+
+        Assert.Equal(
+            TeamOutcome.Succeeded,
+            await database.Reviews.Submit(_team.Owner, _team.Id, bo, [new(0, [0, 1])], "", Cancel));
+        await Decide(ana, Decision.Advance);
+        await Submit(_team.Owner, await StartInterview("Ana", _team.Owner), Recommendation.StrongYes);
+
+        Assert.Equal(before, await DescribeEveryView(_team.Reviewer));
+        Assert.DoesNotContain("Ana", before, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_test_that_is_graded_blind_stands_apart_from_the_same_persons_other_test()
+    {
+        var named = await TakeTest("Ana", answer: null);
+        await TakeTest("Ana", "An outbox.");
+
+        var all = await _team.ListCandidates(_team.Reviewer);
+        var found = await _team.ListCandidates(_team.Reviewer, new() { Test = _test, Search = "ana" });
+
+        Assert.Equal(["Ana", "Candidate 2"], all.Rows.Select(row => Assert.Single(row.Rounds).Name));
+        Assert.Equal(named, Assert.Single(Assert.Single(found.Rows).Rounds).Id);
+    }
+
+    [Fact]
+    public async Task Others_scorecards_and_decisions_change_nothing_for_an_interviewer()
+    {
+        var ana = await TakeTest("Ana", answer: null);
+        var interview = await StartInterview("Ana", _team.Owner, _team.Reviewer);
+        await Submit(_team.Owner, interview, Recommendation.StrongNo);
+        await Submit(_team.Owner, await StartInterview("Bo", _team.Owner), Recommendation.Yes);
+        var before = await DescribeEveryView(_team.Reviewer);
+
+        await Submit(_team.Owner, interview, Recommendation.StrongYes, version: 1);
+        await Decide(ana, Decision.Decline);
+
+        Assert.Equal(before, await DescribeEveryView(_team.Reviewer));
+        await Submit(_team.Reviewer, interview, Recommendation.StrongYes);
+        var first = (await _team.ListCandidates(_team.Reviewer, new() { Set = _set })).Rows[0];
+        Assert.Equal([Decision.Decline, Decision.Open], first.Rounds.Select(round => round.Decision));
+    }
+
+    /// <summary>Serializes the rows, scores, and counts of every list, filter, and order.</summary>
+    private async Task<string> DescribeEveryView(Guid user)
+    {
+        CandidateQuery[] lists = [new(), new() { Test = _test }, new() { Set = _set }];
+        var queries = lists.SelectMany(list => Enum.GetValues<RoundStage>()
+            .Select(stage => list with { Stage = stage })
+            .Concat(Enum.GetValues<CandidateOrder>().Select(order => list with { Order = order })));
+        var views = new List<object>();
+        foreach (var query in queries)
+        {
+            var list = await _team.ListCandidates(user, query);
+            var rounds = list.Rows.SelectMany(row => row.Rounds).ToList();
+            views.Add(list with { Overview = null });
+            views.Add(rounds.OfType<TestRound>().Select(test => test.Result.Points));
+            views.Add(rounds.OfType<InterviewRound>().Select(live => live.Interview.Scorecards));
+        }
+
+        return JsonSerializer.Serialize(views);
+    }
+
+    private async Task<Guid> TakeTest(string name, string? answer)
+    {
+        database.Clock.Advance(TimeSpan.FromSeconds(1));
+        var links = await database.Candidates.Invite(
+            _team.Curator, _team.Id, _test, [new(name, $"{name}@example.org")], Cancel);
+        var attempt = await Attempt.Start(database, links.Value![0].Key);
+        if (answer is not null)
+        {
+            await attempt.Answers(0, OpenQuestion.Submission("", answer));
+        }
+
+        await attempt.Submits();
+        return attempt.Candidate;
+    }
+
+    private async Task<Guid> StartInterview(string name, params Guid[] panel)
+    {
+        database.Clock.Advance(TimeSpan.FromSeconds(1));
+        var request = new NewLiveInterview(panel) { Name = name, Email = $"{name}@example.org" };
+        return (await Get<LiveInterviews>().Start(_team.Curator, _team.Id, _set, request, Cancel)).Value;
+    }
+
+    private async Task Submit(Guid user, Guid interview, Recommendation recommendation, int version = 0)
+    {
+        var card = new Scorecard([new([0])], recommendation, "") { Version = version };
+        Assert.Equal(TeamOutcome.Succeeded, await Get<Scorecards>().Submit(user, _team.Id, interview, card, Cancel));
+    }
+
+    private async Task Decide(Guid candidate, Decision decision) => Assert.Equal(
+        TeamOutcome.Succeeded,
+        await Get<CandidateDecisions>().Decide(_team.Curator, _team.Id, candidate, decision, "A reason", Cancel));
+
+    private T Get<T>()
+        where T : notnull => database.Services.GetRequiredService<T>();
+}
+
+public sealed class CandidateListsOnSqlite(SqliteDatabase database)
+    : CandidateListTests(database), IClassFixture<SqliteDatabase>;
+
+public sealed class CandidateListsOnPostgreSql(PostgreSqlDatabase database)
+    : CandidateListTests(database), IClassFixture<PostgreSqlDatabase>;
