@@ -54,6 +54,7 @@ public abstract class LeakTests(Database database)
         CandidateMocks.ListForCandidate: Viewer
         CandidateProfiles.CorrectEmail: Curator
         CandidateProfiles.Find: Viewer
+        CandidateProfiles.ListForTeam: Viewer
         CandidateProfiles.ListNameConflicts: Curator
         CandidateProfiles.ListSimilar: Viewer
         CandidateProfiles.Merge: Curator

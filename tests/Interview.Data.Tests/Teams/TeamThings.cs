@@ -11,6 +11,7 @@ using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Teams.Updates;
@@ -103,7 +104,7 @@ internal sealed class TeamThings
     /// <summary>Determines whether a method takes the ID of an entity that the organization owns.</summary>
     public bool AreNamedBy(MethodInfo method) => method.GetParameters().Any(parameter =>
         _ids.ContainsKey(parameter.Name!) || parameter.Name is "id" or "question" or "questions" or "subject"
-            or "import" or "applied" or "discarded" or "interviewIds");
+            or "import" or "applied" or "discarded" or "interviewIds" or "query" or "roundIds");
 
     /// <summary>Calls a method. Returns a command's outcome, a query's result, or null for "not found".</summary>
     public async Task<object?> Call(object service, MethodInfo method, Guid user, Guid organization)
@@ -214,6 +215,9 @@ internal sealed class TeamThings
         "name" or "title" or "comment" or "reason" or "notes" or "search" => "Some words",
         "change" when method.DeclaringType == typeof(CandidateScreens) => new ScreenChange(0),
         "filter" => new LiveInterviewFilter(),
+        "query" => new CandidateQuery { Test = _ids["assessment"] },
+        "roundIds" => new List<Guid> { _ids["candidate"], _ids["interview"] },
+        "email" => "corrected@example.org",
         "request" => new NewLiveInterview([Team.Reviewer]) { Candidate = _ids["candidate"] },
         "panel" => new List<Guid> { Team.Reviewer },
         "scorecard" => new Scorecard([new([0])], Recommendation.Yes, "Some words"),

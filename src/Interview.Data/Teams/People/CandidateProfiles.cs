@@ -19,6 +19,17 @@ public sealed class CandidateProfiles
         _written = written;
     }
 
+    /// <summary>Lists the people whom the member can see, newest first.</summary>
+    public Task<IReadOnlyList<CandidateProfile>?> ListForTeam(
+        Guid user, Guid organization, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, organization, TeamRight.Read, async work =>
+        {
+            var rows = work.QueryTeamCandidates();
+            var reader = await ProfileReader.Load(work, rows, _written, cancel);
+            var profiles = (await CandidateIdentity.ListPeople(work, rows)).SelectMany(reader.ListProfiles);
+            return [.. profiles.OrderByDescending(profile => profile.Records[0].Id)];
+        }, cancel);
+
     /// <summary>Returns the person who has a record, or null if the member can't see that record.</summary>
     public Task<CandidateProfile?> Find(
         Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>

@@ -141,7 +141,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         await Profiles.CorrectEmail(_team.Curator, _team.Id, mistyped, corrected, Cancel);
 
         var listed = await List();
-        Assert.Equal(people, listed.Length);
+        Assert.Equal(people, listed.Count);
         Assert.Equal([corrected], listed[0].Emails);
     }
 
@@ -170,12 +170,8 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         return (await Get<Scorecards>().List(_team.Owner, _team.Id, new(started.Value), Cancel))![0].Candidate.Id;
     }
 
-    private async Task<CandidateProfile[]> List()
-    {
-        var list = await _team.ListCandidates(_team.Curator);
-        var found = list.Rows.Select(row => Profiles.Find(_team.Curator, _team.Id, row.Main.Record, Cancel));
-        return (await Task.WhenAll(found))!;
-    }
+    private async Task<IReadOnlyList<CandidateProfile>> List() =>
+        (await Profiles.ListForTeam(_team.Curator, _team.Id, Cancel))!;
 
     private T Get<T>()
         where T : notnull => database.Services.GetRequiredService<T>();
