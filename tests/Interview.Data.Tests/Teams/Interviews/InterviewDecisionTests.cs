@@ -291,8 +291,8 @@ public abstract class InterviewDecisionTests(Database database)
         (await _test.Service<CandidateProfiles>().Find(Team.Owner, Team.Id, _attempt.Candidate, Later))!.Main.Decision;
 }
 
-public sealed class InterviewDecisionsOnSqlite(SqliteDatabase database)
-    : InterviewDecisionTests(database), IClassFixture<SqliteDatabase>;
+public sealed class InterviewDecisionsOnSqlite(SqliteWithoutBank fixture)
+    : InterviewDecisionTests(fixture.Database), IClassFixture<SqliteWithoutBank>;
 
-public sealed class InterviewDecisionsOnPostgreSql(PostgreSqlDatabase database)
-    : InterviewDecisionTests(database), IClassFixture<PostgreSqlDatabase>;
+public sealed class InterviewDecisionsOnPostgreSql(PostgreSqlWithoutBank fixture)
+    : InterviewDecisionTests(fixture.Database), IClassFixture<PostgreSqlWithoutBank>;
