@@ -41,7 +41,6 @@ public abstract class LeakTests(Database database)
         BlindGrading.SaveGrade: Reviewer
         CandidateData.Delete: Curator
         CandidateDecisions.Decide: Curator
-        CandidateDecisions.DecideMany: Curator
         CandidateDecisions.DecideRounds: Curator
         CandidateDecisions.ListForCandidate: Viewer
         CandidateFiles.Export: Curator

@@ -94,8 +94,7 @@ public sealed record LiveInterview(
 
 /// <summary>The candidate in a live interview.</summary>
 /// <param name="Name">Their name, or their number if they withdrew or the member still has to grade their test.</param>
-/// <param name="Decision">The decision, or null if it's hidden from the member.</param>
-public sealed record InterviewedCandidate(Guid Id, Guid Assessment, int Number, string Name, Decision? Decision)
+public sealed record InterviewedCandidate(Guid Id, Guid Assessment, int Number, string Name)
 {
     /// <summary>The email address, or null if there's none, or if it's hidden.</summary>
     public string? Email { get; init; }

@@ -92,7 +92,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
             title,
             row.StartedAt ?? row.CreatedAt,
             canRun ? row.Key : null,
-            ToCandidate(candidate, showsDecision ? row.Decision : null, isOnPanel: self is not null),
+            ToCandidate(candidate, isOnPanel: self is not null),
             LiveInterviewItem.Deserialize(row.Items),
             [.. panel.Select(member => new PanelMember(member.Id, member.Email, member.Card is not null))],
             canReadScores ? [.. scorecards] : [])
@@ -106,7 +106,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
         };
     }
 
-    private InterviewedCandidate ToCandidate(CandidateRow row, Decision? decision, bool isOnPanel)
+    private InterviewedCandidate ToCandidate(CandidateRow row, bool isOnPanel)
     {
         // An interviewer meets the candidate, so hiding the name from them would achieve nothing.
         var isNamed = isOnPanel || !ungraded.Contains(row.Id) || work.Role.Allows(TeamRight.Curate);
@@ -116,8 +116,7 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
             row.Id,
             row.AssessmentId,
             row.Number,
-            isNamed && row.Name is not null ? row.Name : $"Candidate {row.Number}",
-            decision)
+            isNamed && row.Name is not null ? row.Name : $"Candidate {row.Number}")
         {
             Email = showsEmail ? row.Email : null,
             HasWithdrawn = row.Name is null,

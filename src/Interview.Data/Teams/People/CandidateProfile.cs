@@ -20,20 +20,6 @@ public sealed record CandidateProfile(ImmutableArray<CandidateRecord> Records)
 
     /// <summary>Whether the member has to score or grade the person before seeing the decision.</summary>
     public bool IsDecisionHidden => Records.Any(record => record.IsDecisionHidden);
-
-    /// <summary>The latest decision about them. A finished test needs a new one.</summary>
-    public Decision Decision
-    {
-        get
-        {
-            if (IsDecisionHidden || Main is { HasResult: true, Decision: Decision.Open })
-            {
-                return Decision.Open;
-            }
-
-            return Records.MaxBy(record => record.DecidedAt)!.Decision;
-        }
-    }
 }
 
 /// <summary>A person's invitation to a test, or their entry for interviews without one.</summary>
@@ -67,7 +53,5 @@ public sealed record CandidateRecord(Guid Id, Guid Assessment, int Number, strin
     public bool IsDecisionHidden { get; init; }
 
     /// <summary>Whether the member can see any decision on the test, even one that was reopened.</summary>
-    public bool HasDecisions => DecidedAt is not null;
-
-    internal DateTimeOffset? DecidedAt { get; init; }
+    public bool HasDecisions { get; init; }
 }

@@ -68,8 +68,7 @@ internal sealed class ProfileReader(
             HasResult = invitation.Session!.FinishedAt != null || invitation.Session.Deadline <= work.Now,
             IsFromPublicLink = invitation.Row.IsFromOpenLink,
             Decision = assessment.IsInterviewOnly ? Decision.Open : invitation.Row.Decision,
-            DecidedAt = work.Db.Decisions.Where(decision => decision.CandidateId == invitation.Row.Id)
-                .Max(decision => (DateTimeOffset?)decision.At),
+            HasDecisions = work.Db.Decisions.Any(decision => decision.CandidateId == invitation.Row.Id),
         });
 
     // Only members who can invite see candidates who have no result or interview yet.
@@ -94,7 +93,7 @@ internal sealed class ProfileReader(
 
         if (!canSeeTest || ungraded.Contains(record.Id) || unscored.Contains(record.Id))
         {
-            record = record with { Decision = Decision.Open, DecidedAt = null, IsDecisionHidden = true };
+            record = record with { Decision = Decision.Open, HasDecisions = false, IsDecisionHidden = true };
         }
 
         return record;

@@ -56,17 +56,6 @@ public sealed class CandidateDecisions
             return await Save(work, candidate, Guid.CreateVersion7(work.Now), decision, reason.Trim());
         }, cancel);
 
-    /// <summary>Calls <see cref="DecideRounds"/> for the candidates of one test.</summary>
-    public Task<TeamOutcome> DecideMany(
-        Guid user,
-        Guid organization,
-        Guid assessment,
-        IReadOnlyCollection<Guid> candidateIds,
-        Decision decision,
-        string reason,
-        CancellationToken cancel = default) =>
-        DecideRounds(user, organization, candidateIds, [], decision, reason, cancel);
-
     /// <summary>Makes the same decision on tests and interviews, skipping those that already have it.</summary>
     /// <remarks>Saves nothing if any of them is unfinished, or if its candidate withdrew.</remarks>
     public Task<TeamOutcome> DecideRounds(

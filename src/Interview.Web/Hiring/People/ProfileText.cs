@@ -1,7 +1,6 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.People;
 using Interview.Playback.Formatting;
-using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Hiring.People;
 
@@ -29,7 +28,4 @@ internal static class ProfileText
 
     public static string DescribeStatus(CandidateRecord record) =>
         $"{(record.HasResult ? InvitationStatus.Finished : record.Status)}";
-
-    public static string DescribeDecision(CandidateProfile profile) =>
-        profile.IsDecisionHidden ? DecisionLabels.Hidden : DecisionLabels.GetLabel(profile.Decision);
 }

@@ -87,7 +87,7 @@ public abstract class DecisionTests(Database database)
         Assert.Equal("Open", await LoadDecisions(round));
 
         Task<TeamOutcome> DecideBoth() => round.Service<CandidateDecisions>()
-            .DecideMany(team.Owner, team.Id, round.Id, ids, Decision.Advance, "Why", round.Later);
+            .DecideRounds(team.Owner, team.Id, ids, [], Decision.Advance, "Why", round.Later);
     }
 
     [Fact]
@@ -174,7 +174,7 @@ public abstract class DecisionTests(Database database)
     {
         var ids = Array.ConvertAll(indexes, index => round.Attempts[index].Candidate);
         return round.Service<CandidateDecisions>()
-            .DecideMany(round.Team.Owner, round.Team.Id, round.Id, ids, decision, "Why", round.Later);
+            .DecideRounds(round.Team.Owner, round.Team.Id, ids, [], decision, "Why", round.Later);
     }
 
     private static Task<TeamResult<int>> SendRejection(ScriptedRound round, Guid assessment, Guid candidate) =>

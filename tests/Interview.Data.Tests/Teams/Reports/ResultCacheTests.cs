@@ -66,8 +66,8 @@ public abstract class ResultCacheTests(Database database)
             () => Type(offline),
             () => round.Marks(team.Curator, round.Attempts[0], 1, 0, 1),
             () => round.Marks(team.Reviewer, round.Attempts[0], 1, 0),
-            () => round.Service<CandidateDecisions>().DecideMany(
-                team.Owner, team.Id, round.Id, [round.Attempts[0].Candidate], Decision.Advance, "Good", Cancel),
+            () => round.Service<CandidateDecisions>().DecideRounds(
+                team.Owner, team.Id, [round.Attempts[0].Candidate], [], Decision.Advance, "Good", Cancel),
             () => db.Candidates.Where(row => row.Id == slow.Candidate)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, (string?)null), Cancel),
             RenameInAnotherTest,
