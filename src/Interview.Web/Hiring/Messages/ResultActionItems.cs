@@ -3,7 +3,6 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Updates;
-using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Hiring.Messages;
 
