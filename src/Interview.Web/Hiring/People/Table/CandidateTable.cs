@@ -33,16 +33,17 @@ public sealed record CandidateTable(Organization Team, CandidateQuery Query, Can
 
     public string GetReportUrl(CandidateRound round) => CandidateUrls.GetPage(Team.Id, round.Assessment, round.Record);
 
-    /// <summary>Returns a source's name, with a date if another test has the same title.</summary>
+    /// <summary>Returns a source's title, with whatever tells it from a test that has the same one.</summary>
     public string GetLabel(RoundSource source)
     {
-        if (source.OpensAt is not { } opensAt)
+        if (!List.Sources.Any(other => other.IsTest && other != source && other.Title == source.Title))
         {
-            return $"{source.Title} (interviews)";
+            return source.Title;
         }
 
-        var isAmbiguous = List.Sources.Any(other => other.IsTest && other != source && other.Title == source.Title);
-        return isAmbiguous ? $"{source.Title}, from {TimeText.FormatDateTime(opensAt)}" : source.Title;
+        return source.OpensAt is { } opensAt
+            ? $"{source.Title}, from {TimeText.FormatDateTime(opensAt)}"
+            : $"{source.Title} (interviews)";
     }
 
     /// <summary>A ranking's row stands for one round, whatever its stage. A person's row needs one to decide.</summary>
