@@ -66,7 +66,7 @@ public sealed class TeamPageTests(SmallApp app)
         var after = await owner.Browser.Page(set);
 
         Assert.Null(before.QuerySelector(".set-buttons a"));
-        Assert.Equal(candidates, after.QuerySelector(".set-buttons a")!.GetAttribute("href"));
+        Assert.Equal(Member.GetListUrl(candidates), after.QuerySelector(".set-buttons a")!.GetAttribute("href"));
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class TeamPageTests(SmallApp app)
             "Staff. It takes 75 minutes.", page.QuerySelector("#mail")!.TextContent, StringComparison.Ordinal));
         var listed = Assert.Single((await owner.Browser.Page(team)).QuerySelectorAll(".set-test"));
         var stored = await owner.Browser.Page(listed.GetAttribute("href")!);
-        Assert.Equal("Senior engineer", stored.QuerySelector("h1")!.TextContent);
+        Assert.Equal("Senior engineer", stored.QuerySelector(".set-filter")!.TextContent);
     }
 
     [Fact]

@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.Reports;
 /// <param name="Basis">The results that the form shows, so that it notices if they change before it's posted.</param>
 /// <param name="IsDue">Whether it's finished, and so needs a decision.</param>
 /// <param name="IsClosed">Whether its decision can no longer change.</param>
-public sealed record DecisionSubject(bool IsInterview, Guid ParentId, RankedCandidate Basis, bool IsDue, bool IsClosed)
+public sealed record DecisionSubject(bool IsInterview, Guid ParentId, ShownResult Basis, bool IsDue, bool IsClosed)
 {
     /// <summary>The ID of the candidate's record for a test, or of the interview.</summary>
     public Guid Id => Basis.Id;
@@ -26,7 +26,8 @@ public sealed record DecisionSubject(bool IsInterview, Guid ParentId, RankedCand
             return null;
         }
 
-        var basis = CreateBasis(record.Id, record.Number, record.Name, report?.Candidate.Points ?? 0, record.Decision);
+        var name = record.Name ?? $"Candidate {record.Number}";
+        var basis = new ShownResult(record.Id, name, report?.Candidate.Points ?? 0, record.Decision);
         return new DecisionSubject(IsInterview: false, record.Assessment, basis, isReady, isClosed);
     }
 
@@ -40,23 +41,7 @@ public sealed record DecisionSubject(bool IsInterview, Guid ParentId, RankedCand
             return null;
         }
 
-        // The scorecards' versions stand in for the points, so that any new or amended scorecard counts as a change.
-        var versions = interview.Scorecards.Sum(card => card.Version);
-        var basis = CreateBasis(interview.Id, candidate.Number, candidate.Name, versions, decision);
+        var basis = ShownResult.Of(interview);
         return new DecisionSubject(IsInterview: true, interview.Set, basis, interview.IsFinished, isClosed);
     }
-
-    private static RankedCandidate CreateBasis(Guid id, int number, string? name, double points, Decision decision) =>
-        new(
-            id,
-            number,
-            name,
-            points,
-            Highest: 0,
-            LikelyPoints: null,
-            Strongest: null,
-            Weakest: null,
-            Reviews: 0,
-            NeedsReview: false,
-            decision);
 }

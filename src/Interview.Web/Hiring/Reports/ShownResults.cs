@@ -11,22 +11,12 @@ internal static class ShownResults
 {
     public const string FieldName = "shown";
 
-    public static string Serialize(IEnumerable<RankedCandidate> results) => Serialize(results.Select(Describe));
-
-    public static string Serialize(IEnumerable<CandidateRound> rounds) => Serialize(rounds.Select(Describe));
+    public static string Serialize(IEnumerable<ShownResult> results) =>
+        string.Join(' ', results.Select(result => $"{FormatScore(result)} {FormatDecision(result)}"));
 
     /// <summary>Returns an error message if a new decision is based on outdated results; otherwise, null.</summary>
     /// <param name="posted">The field's value. Forms from earlier releases don't have it.</param>
-    public static string? FindChange(string? posted, IEnumerable<CandidateRound> rounds, Decision decision) =>
-        FindChange(posted, rounds.Select(Describe), decision);
-
-    public static string? FindChange(string? posted, IEnumerable<RankedCandidate> results, Decision decision) =>
-        FindChange(posted, results.Select(Describe), decision);
-
-    private static string Serialize(IEnumerable<Shown> results) =>
-        string.Join(' ', results.Select(result => $"{result.Id:n}:{result.Score} {result.Id:n}:{result.Decision}"));
-
-    private static string? FindChange(string? posted, IEnumerable<Shown> results, Decision decision)
+    public static string? FindChange(string? posted, IEnumerable<ShownResult> results, Decision decision)
     {
         if (string.IsNullOrEmpty(posted))
         {
@@ -36,13 +26,13 @@ internal static class ShownResults
         var shown = posted.Split(' ').ToHashSet(StringComparer.Ordinal);
         foreach (var result in results)
         {
-            if (!shown.Contains($"{result.Id:n}:{result.Score}"))
+            if (!shown.Contains(FormatScore(result)))
             {
                 return $"Not saved: {result.Name}'s score has changed. Review it, and decide again.";
             }
 
             // Submitting the same decision twice isn't a conflict.
-            if (result.Decision != decision && !shown.Contains($"{result.Id:n}:{result.Decision}"))
+            if (result.Decision != decision && !shown.Contains(FormatDecision(result)))
             {
                 return $"Not saved: {result.Name} has a newer decision. Review it, and decide again.";
             }
@@ -51,19 +41,8 @@ internal static class ShownResults
         return null;
     }
 
-    /// <summary>A member who still has to grade the candidate must not find the decision in the page.</summary>
-    private static Shown Describe(RankedCandidate result) => new(
-        result.Id, result.GetDisplayName(), Format(result.Points), result.IsForReader ? null : result.Decision);
+    private static string FormatScore(ShownResult result) =>
+        string.Create(CultureInfo.InvariantCulture, $"{result.Id:n}:{result.Score:0.##}");
 
-    private static Shown Describe(CandidateRound round) => round switch
-    {
-        TestRound test => Describe(test.Result),
-        InterviewRound { Interview: var live } =>
-            new(round.Id, round.Name, $"{Format(live.AverageRecommendation)}/{Format(live.Share)}", live.Decision),
-        _ => new(round.Id, round.Name, Score: "", Decision: null),
-    };
-
-    private static string Format(double? score) => string.Create(CultureInfo.InvariantCulture, $"{score:0.##}");
-
-    private sealed record Shown(Guid Id, string Name, string Score, Decision? Decision);
+    private static string FormatDecision(ShownResult result) => $"{result.Id:n}:{result.Decision}";
 }

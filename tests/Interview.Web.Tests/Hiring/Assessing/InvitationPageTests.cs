@@ -133,8 +133,9 @@ public sealed class InvitationPageTests(SmallApp app)
         const string DecisionForm = "form:has([name=decision])";
         (string, string)[] fields = [("selected", $"{invited.Candidate}"), ("decision", "Decline"), ("reason", "Low")];
 
-        // The page showed candidate 1 with 1 point, but they now have none.
-        using var refused = await owner.Submit(url, DecisionForm, [.. fields, ("shown", "1:1 1:Open")]);
+        // The page showed the candidate with 1 point, but they now have none.
+        var id = $"{invited.Candidate:n}";
+        using var refused = await owner.Submit(url, DecisionForm, [.. fields, ("shown", $"{id}:1 {id}:Open")]);
 
         Assert.Contains("score has changed", (await refused.Page()).Body!.TextContent, StringComparison.Ordinal);
         Assert.Empty((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
@@ -142,7 +143,7 @@ public sealed class InvitationPageTests(SmallApp app)
         Assert.Equal("Low", (await owner.Page(report)).QuerySelector("blockquote.typed")?.TextContent);
 
         fields[1] = ("decision", "Advance");
-        using var late = await owner.Submit(url, DecisionForm, [.. fields, ("shown", "1:0 1:Open")]);
+        using var late = await owner.Submit(url, DecisionForm, [.. fields, ("shown", $"{id}:0 {id}:Open")]);
         var alert = (await late.Page()).QuerySelector("[role=alert][autofocus]");
         Assert.Contains("has a newer decision", alert?.TextContent, StringComparison.Ordinal);
         Assert.Single((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
@@ -153,7 +154,7 @@ public sealed class InvitationPageTests(SmallApp app)
         ("$quiz", $"assessment/{team.Assessment:n}"));
 
     private static async Task<string> ReadRanking(HttpClient owner, HiringTeam team) =>
-        (await owner.Page(GetListUrl(team))).QuerySelector("[aria-labelledby=ranking]")!.TextContent;
+        (await owner.Page(GetListUrl(team))).QuerySelector("#candidates")!.TextContent;
 
     private static string GetListUrl(HiringTeam team) => $"{team.Address}/assessments/{team.Assessment}";
 

@@ -50,7 +50,7 @@ public sealed partial class DecisionForm(
     {
         var user = Context.GetMemberId();
         var rounds = await lists.FindRounds(user, Table.Team.Id, ids) ?? [];
-        if (ShownResults.FindChange(Shown, rounds, decision) is { } conflict)
+        if (ShownResults.FindChange(Shown, rounds.Select(ShownResult.Of), decision) is { } conflict)
         {
             return conflict;
         }
