@@ -25,9 +25,6 @@ public abstract class AssessmentResultsPageBase : TeamPage
     [Inject]
     private Assessments Assessments { get; set; } = null!;
 
-    [Inject]
-    private LiveInterviews LiveInterviews { get; set; } = null!;
-
     /// <inheritdoc/>
     protected sealed override async Task LoadData()
     {
@@ -36,14 +33,7 @@ public abstract class AssessmentResultsPageBase : TeamPage
         {
             await LoadResults();
         }
-        else if (await LiveInterviews.FindRecords(User, Id, AssessmentId) is { } records)
-        {
-            await LoadInterviewOnly(records);
-        }
     }
-
-    /// <summary>Loads the page for an assessment without a test. Most pages don't exist for one.</summary>
-    protected virtual Task LoadInterviewOnly(Assessment records) => Task.CompletedTask;
 
     /// <summary>Loads the assessment data that the page shows.</summary>
     protected abstract Task LoadResults();

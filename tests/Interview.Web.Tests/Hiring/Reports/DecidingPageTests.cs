@@ -84,7 +84,7 @@ public sealed class DecidingPageTests(TeamApp app)
         Assert.Equal(
             ["Follow-ups: Walk me through a lost read: 0.67 of 1"],
             Texts(await team.Browser.Page(report), "section[aria-labelledby=reviews] li"));
-        Assert.Equal(["Advance", "Decline"], Texts(await team.Browser.Page(assessment), ".round-decision button"));
+        Assert.Equal(["Advance", "Decline"], Texts(await team.Browser.Page(assessment), ".round-status button"));
     }
 
     [Fact]
