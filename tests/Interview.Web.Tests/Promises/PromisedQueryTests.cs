@@ -8,7 +8,6 @@ using Interview.Web.Hiring.Grading;
 using Interview.Web.Hiring.Integrations;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.People;
-using Interview.Web.Hiring.Reports;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Interviews.Room;
 using Interview.Web.Interviews.Solo;

@@ -1,4 +1,3 @@
-using System.Net.Mail;
 using System.Text.Json;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;

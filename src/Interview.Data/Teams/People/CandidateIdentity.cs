@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 

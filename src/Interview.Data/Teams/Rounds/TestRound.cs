@@ -1,4 +1,3 @@
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 

@@ -1,5 +1,4 @@
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Reports;
 using Microsoft.AspNetCore.Components;
 

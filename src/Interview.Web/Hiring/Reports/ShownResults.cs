@@ -1,6 +1,5 @@
 using System.Globalization;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Rounds;
 
 namespace Interview.Web.Hiring.Reports;
 

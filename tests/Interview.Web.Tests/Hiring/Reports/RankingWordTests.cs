@@ -3,7 +3,6 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.People.Table;
-using Interview.Web.Hiring.Reports;
 
 namespace Interview.Web.Tests.Hiring.Reports;
 
