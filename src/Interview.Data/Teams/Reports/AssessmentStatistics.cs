@@ -9,10 +9,8 @@ public sealed record AssessmentStatistics(ImmutableArray<ItemReport> Items)
 {
     internal static AssessmentStatistics Compute(IEnumerable<GradedAttempt> attempts)
     {
-        var items = attempts
-            .SelectMany(attempt => attempt.Answers)
-            .GroupBy(answer => answer.ContentHash, StringComparer.Ordinal)
-            .Select(answersToQuestion => ItemReport.Compute([.. answersToQuestion]))
+        var items = AnswerColumns.GroupByQuestion(attempts)
+            .Select(ItemReport.Compute)
             .OrderByDescending(item => item.CommonMistake is not null)
             .ThenBy(item => item.Statistics.Discrimination?.Index ?? double.PositiveInfinity)
             .ThenBy(item => item.Question.Id, StringComparer.Ordinal);

@@ -43,32 +43,35 @@ public sealed record ItemReport(
     /// <summary>Whether the team can override which options count as correct.</summary>
     public bool HasKey { get; init; }
 
-    internal static ItemReport Compute(List<AnswerFigures> asked)
+    internal static ItemReport Compute(AnswerColumns answers)
     {
-        var item = asked[0].Item;
-        var original = item.Scoring.Saved.Question;
-        var corrected = item.Correction?.Text;
-        var question = asked.Select(answer => answer.Item.Question)
-            .FirstOrDefault(variant => variant.ContentHash == corrected?.ContentHash, corrected ?? original);
-        var answers = asked.OrderByDescending(answer => answer.RestScore).ToList();
+        var item = answers.Items[0];
+        var question = item.Scoring.Saved.Question;
+        if (item.Correction?.Text is { } corrected)
+        {
+            question = answers.Items.Select(answer => answer.Question)
+                .FirstOrDefault(variant => variant.ContentHash == corrected.ContentHash, corrected);
+        }
+
+        var byStrength = answers.OrderByStrength();
         var key = Correction.FindAnswerKey(question, item.Scoring.Corrections);
         ImmutableArray<OptionShare> options = [];
         if (question is ChoiceQuestion { Family: null } choice)
         {
-            options = Reword(ComputeOptionShares(choice, key, answers), item.LatestWording);
+            options = Reword(ComputeOptionShares(choice, key, answers, byStrength), item.LatestWording);
         }
 
         var canDiscriminate = answers.Count >= ItemStatistics.LeastForDiscrimination && !item.IsLeftOut;
         return new ItemReport(
             item.LatestWording ?? question,
             item.ContentHash,
-            ComputeStatistics(answers),
+            ComputeStatistics(answers, byStrength),
             options,
             canDiscriminate ? FindCommonMistake(options) : null,
-            MedianTime: answers.Select(answer => answer.Took).Order().ElementAt((answers.Count - 1) / 2))
+            MedianTime: answers.Times.Order().ElementAt((answers.Count - 1) / 2))
         {
             Correction = item.Correction,
-            Misscored = answers.Count(answer => answer.IsMisscored),
+            Misscored = answers.Misscored,
             HasKey = key is not null,
         };
     }
@@ -84,22 +87,22 @@ public sealed record ItemReport(
     /// <summary>
     /// Compares the question with all others combined, which works even if each candidate got different ones.
     /// </summary>
-    private static ItemStatistics ComputeStatistics(List<AnswerFigures> answers)
+    private static ItemStatistics ComputeStatistics(AnswerColumns answers, int[] byStrength)
     {
-        var graded = answers.FindAll(answer => answer.Score is not null);
-        var scores = graded.Select(answer => answer.Score!.Value).ToArray();
-        var restScores = graded.Select(answer => answer.RestScore).ToArray();
-        var totals = graded.Select(answer => answer.Score!.Value + answer.RestScore).ToArray();
+        var graded = Array.FindAll(byStrength, answer => answers.Scores[answer] is not null);
+        var scores = Array.ConvertAll(graded, answer => answers.Scores[answer]!.Value);
+        var restScores = Array.ConvertAll(graded, answer => answers.RestScores[answer]);
+        var totals = Array.ConvertAll(graded, answer => answers.Scores[answer]!.Value + answers.RestScores[answer]);
         return TestStatistics.AnalyzeItems(MaxScores, [scores, restScores], totals).First();
     }
 
-    /// <summary>Computes who chose each option from all candidates' answers, ordered strongest first.</summary>
+    /// <summary>Computes who chose each option, overall and by strength.</summary>
     private static ImmutableArray<OptionShare> ComputeOptionShares(
-        ChoiceQuestion choice, IReadOnlyList<int>? key, List<AnswerFigures> answers) =>
+        ChoiceQuestion choice, IReadOnlyList<int>? key, AnswerColumns answers, int[] byStrength) =>
     [
         .. choice.Options.Select((option, place) =>
         {
-            var picked = answers.Select(answer => answer.ChosenOptions.Contains(option.Text) ? 1.0 : 0).ToArray();
+            var picked = answers.ListPicks(option.Text, byStrength);
             var topGroupSize = (int)Math.Ceiling(picked.Length * TopGroupFraction);
             var bandSize = (picked.Length + MaxBands - 1) / MaxBands;
             return new OptionShare(option, picked.Average())
