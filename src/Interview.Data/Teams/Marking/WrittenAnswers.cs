@@ -23,9 +23,8 @@ internal sealed class WrittenAnswers(GradedAttempts attempts)
         }
 
         var hidden = new HashSet<Guid>();
-        var assessments = await work.Db.Assessments
-            .Where(row => candidates.Any(candidateRow => candidateRow.AssessmentId == row.Id))
-            .ToListAsync(cancel);
+        var assessmentIds = candidates.Select(candidateRow => candidateRow.AssessmentId);
+        var assessments = await work.Db.Assessments.Where(row => assessmentIds.Contains(row.Id)).ToListAsync(cancel);
         foreach (var assessment in assessments)
         {
             if (await Graders.IsBlindGrader(work, assessment.Id, cancel))

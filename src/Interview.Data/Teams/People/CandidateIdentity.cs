@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
@@ -48,6 +49,20 @@ internal static class CandidateIdentity
         }
 
         return await ListRecords(work, records.ConvertAll(record => record.Id));
+    }
+
+    /// <summary>Queries the records that were merged or share an address. Any other is a person's only one.</summary>
+    [SuppressMessage("Globalization", "CA1304", Justification = "The database runs ToLower.")]
+    [SuppressMessage("Globalization", "CA1311", Justification = "The database runs ToLower.")]
+    [SuppressMessage("Usage", "MA0011", Justification = "The database runs ToLower.")]
+    public static IQueryable<CandidateRow> QueryConnected(TeamContext work)
+    {
+        var rows = work.QueryTeamCandidates();
+        var repeated = rows.GroupBy(row => (row.Email ?? "").Trim().ToLower())
+            .Where(same => same.Count() > 1)
+            .Select(same => same.Key);
+        var merged = work.Db.CandidateLinks.Select(link => link.CandidateId);
+        return rows.Where(row => repeated.Contains((row.Email ?? "").Trim().ToLower()) || merged.Contains(row.Id));
     }
 
     /// <summary>Groups records by person.</summary>

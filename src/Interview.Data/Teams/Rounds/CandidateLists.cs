@@ -1,5 +1,6 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
@@ -70,7 +71,7 @@ public sealed class CandidateLists
         var loader = new ListedCandidateLoader(work, reader, cancel);
         var selection = new CandidateSelection(query, query.IsRanking
             ? rounds.ConvertAll<CandidateRound[]>(round => [round])
-            : await loader.GroupByPerson(rounds, work.QueryTeamCandidates()));
+            : await loader.GroupByPerson(rounds, CandidateIdentity.QueryConnected(work)));
         var hasSingleGrader = await Graders.HasSingleGrader(work);
         var overview = query.Test is { } test
             ? (await reader.LoadScoreboard(test)).Overview with { HasSingleGrader = hasSingleGrader }

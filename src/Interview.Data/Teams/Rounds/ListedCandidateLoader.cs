@@ -9,7 +9,7 @@ namespace Interview.Data.Teams.Rounds;
 internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader, CancellationToken cancel)
 {
     /// <summary>Groups rounds by person. A test that the member grades blind stays by itself.</summary>
-    /// <param name="records">All records of these people.</param>
+    /// <param name="records">All records of those people who have more than one.</param>
     public async Task<List<CandidateRound[]>> GroupByPerson(
         IEnumerable<CandidateRound> rounds, IQueryable<CandidateRow> records)
     {

@@ -64,7 +64,7 @@ internal sealed class RoundReader(
             rounds.AddRange(await ListResults(test.Id));
         }
 
-        rounds.AddRange(await ListInvited(work.Db.Candidates.Where(row => !row.IsColleague)));
+        rounds.AddRange(await ListInvited(work.QueryTeamCandidates().Where(row => !row.IsColleague)));
         rounds.AddRange(await ListInterviews(new()));
         rounds.RemoveAll(round => round.HasWithdrawn);
         return rounds;
@@ -104,15 +104,17 @@ internal sealed class RoundReader(
         }
 
         // The flag is set a moment after an attempt ends, so the session has the last word.
-        var ids = TestIds.ToList();
         var ended = work.Db.Sessions.Where(session => session.FinishedAt != null || session.Deadline <= work.Now);
-        var invited = rows.Where(row => ids.Contains(row.AssessmentId))
+        var invited = rows
             .Where(row => row.IsColleague || (!row.IsFinished && !ended.Any(session => session.Id == row.SessionId)));
         var found = await (
             from invitation in InvitationRecord.Query(work.Db, invited, work.Now)
             let row = invitation.Row
             select new { row.Id, row.AssessmentId, row.Number, row.Name, row.Email, row.IsColleague, invitation.Status }
         ).ToListAsync(cancel);
+
+        // With the tests in the query, SQLite would read all of their candidates to find those of one page.
+        found.RemoveAll(row => !_tests.ContainsKey(row.AssessmentId));
         return found.OrderBy(row => row.Number).Select(row =>
             new InvitedRound(row.Id, _tests[row.AssessmentId], row.Number, row.Name, row.Email, row.Status)
             {
@@ -123,7 +125,8 @@ internal sealed class RoundReader(
     private async Task<IEnumerable<InterviewRound>> ListInterviews(LiveInterviewFilter filter)
     {
         var rows = filter.Apply(work).Where(row => row.CanceledAt == null);
-        var candidates = work.Db.Candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
+        var interviewed = rows.Select(row => row.CandidateId);
+        var candidates = work.Db.Candidates.Where(candidate => interviewed.Contains(candidate.Id));
         var ungraded = await written.ListBlindCandidates(work, candidates, cancel);
         var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
         var interviews = await new LiveInterviewReader(work, ungraded, unscored).Load(rows, cancel);
