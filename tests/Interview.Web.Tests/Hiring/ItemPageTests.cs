@@ -1,4 +1,3 @@
-using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Questions.Tests;
 using Interview.Web.Hiring.TeamQuestions;
