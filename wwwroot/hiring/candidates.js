@@ -3,6 +3,10 @@
 
 const defaultTestReason = "Based on the test results.";
 
+/** @type {Map<string, string>} The reasons of canceled dialogs, so that none carries over to another decision. */
+const reasons = new Map();
+let lastDecision = "";
+
 /**
  * @template {HTMLElement} [T=HTMLInputElement]
  * @param {string} selector
@@ -52,7 +56,8 @@ function getName(round) {
 function copyRound(round, label) {
   const copy = document.createElement("div");
   copy.className = "round";
-  copy.append(...[...round.querySelectorAll(".round-result, [data-decision]")].map((part) => part.cloneNode(true)));
+  const parts = round.querySelectorAll(".round-result, .round-status:has([data-decision])");
+  copy.append(...[...parts].map((part) => part.cloneNode(true)));
   if (label) {
     copy.append(Object.assign(document.createElement("span"), { className: "vote", textContent: label }));
   }
@@ -70,7 +75,8 @@ function listLines(rounds) {
   }
 
   const all = [...rounds[0].closest("tr")?.querySelectorAll("[data-round]") ?? []];
-  return all.map((round) => copyRound(round, round === rounds[0] ? "This decision" : ""));
+  const others = all.filter((round) => round !== rounds[0]);
+  return [copyRound(rounds[0], "This decision"), ...others.map((round) => copyRound(round, ""))];
 }
 
 /**
@@ -90,10 +96,18 @@ function askForReason(dialog, button) {
   }
 
   const [reason] = findAll("[name=reason]");
+  const decision = `${button.value} ${ids}`;
+  if (lastDecision) {
+    reason.value = reasons.set(lastDecision, reason.value).get(decision) ?? "";
+  }
+
+  lastDecision = decision;
   if (["", defaultTestReason].includes(reason.value)) {
     reason.value = rounds.every((round) => round.closest(".test-cell")) ? defaultTestReason : "";
   }
 
+  // A search has changed the URL since the form was rendered.
+  reason.form?.setAttribute("action", location.pathname + location.search);
   dialog.showModal();
   reason.focus();
   reason.select();

@@ -110,38 +110,41 @@ public sealed class LiveInterviews
         work.QueryAllAssessments().Where(row => row.IsInterviewOnly);
 
     /// <summary>Finds the record that a new interview joins, so that it's kept and deleted with that test.</summary>
-    private static async Task<Guid?> FindRecord(TeamContext work, NewLiveInterview request, List<Guid> records)
+    private static async Task<Guid?> FindRecord(TeamContext work, Guid set, NewLiveInterview request, List<Guid> ids)
     {
         var minDate = work.Now.AddDays(MinRemainingDays);
         var retained = work.QueryAllAssessments().Where(row => row.Terms.KeepUntil > minDate).Select(row => row.Id);
-        var rows = work.Db.Candidates.Where(row => records.Contains(row.Id) && retained.Contains(row.AssessmentId));
-        if (request.Candidate is not null)
+        var rows = await work.Db.Candidates.Where(row => ids.Contains(row.Id) && retained.Contains(row.AssessmentId))
+            .OrderByDescending(row => row.SessionId != null).ThenByDescending(row => row.Id)
+            .ToListAsync();
+
+        // A new address needs a record of its own.
+        if (request.Candidate is not null && !string.IsNullOrWhiteSpace(request.Email))
         {
-            // A new address needs a record of its own.
-            var email = request.Email.Trim();
-            rows = rows.Where(row => row.Id == request.Candidate && (email == "" || row.Email == email));
-        }
-        else if (work.Role.Allows(TeamRight.Curate))
-        {
-            // Anyone can sign up with any address, and could then download the scorecards.
-            rows = rows.Where(row => !row.IsFromOpenLink);
-        }
-        else
-        {
-            // Typing an address must not tell a grader whose test they're grading.
-            return null;
+            rows.RemoveAll(row => !row.HasEmail(request.Email));
         }
 
-        // Records with an attempt come first, and then the newest.
-        return await rows.OrderByDescending(row => row.SessionId != null).ThenByDescending(row => row.Id)
-            .Select(row => (Guid?)row.Id)
-            .FirstOrDefaultAsync();
+        // Joining any other record could tell a grader whose test they're grading.
+        var chosen = rows.Find(row => row.Id == request.Candidate);
+        if (!work.Role.Allows(TeamRight.Curate))
+        {
+            return chosen?.Id;
+        }
+
+        // Anyone can sign up with any address, and could then download the scorecards.
+        rows.RemoveAll(row => row.IsFromOpenLink && row != chosen);
+
+        // A test with the same set is for the same role, so its page is the one to show the decision.
+        var tests = await work.QueryAssessments().Where(row => row.SetId == set).Select(row => row.Id).ToListAsync();
+        var sameRole = rows.OrderBy(row => row != chosen).FirstOrDefault(row => tests.Contains(row.AssessmentId));
+        var fallback = request.Candidate is null ? rows.FirstOrDefault() : chosen;
+        return (sameRole ?? fallback)?.Id;
     }
 
     private static async Task<Guid> FindOrAddRecord(
         TeamContext work, QuestionSetRow set, int version, NewLiveInterview request, List<Guid> records)
     {
-        if (await FindRecord(work, request, records) is { } existing)
+        if (await FindRecord(work, set.Id, request, records) is { } existing)
         {
             return existing;
         }
@@ -166,6 +169,9 @@ public sealed class LiveInterviews
         {
             assessment = CreateInterviewOnlyAssessment(work, set, version);
             work.Db.Assessments.Add(assessment);
+
+            // The new record is compared with its team's others, which are found through the assessment.
+            await work.Db.SaveChangesAsync();
         }
 
         // There's no test to invite the candidate to, so they have no invitation link.

@@ -48,6 +48,9 @@ public sealed record DecidedCandidate(Guid Id, string Name, Decision Decision, S
     /// <summary>Whether the decision is from an earlier release, so that the team had to tell them itself.</summary>
     public bool MayAlreadyKnow { get; init; }
 
+    /// <summary>Whether they advanced after a test, but were declined after one of its interviews.</summary>
+    public bool WasDeclinedLater { get; init; }
+
     /// <summary>Whether the current decision hasn't been sent to the candidate yet.</summary>
     public bool NeedsNotification => Decision != Decision.Open && Decision != Sent?.Decision;
 }

@@ -47,9 +47,13 @@ public sealed class DecisionMessages
             hidden.UnionWith(unscored);
             var rows = await decided.OrderBy(row => row.Number).ToListAsync(cancel);
             rows.RemoveAll(row => hidden.Contains(row.Id));
+            var declined = await work.QueryInterviews()
+                .Where(row => row.Decision == Decision.Decline && row.CanceledAt == null)
+                .Select(row => row.CandidateId)
+                .ToHashSetAsync(cancel);
             return new DecisionList(
                 assessmentRow.Terms.Title,
-                [.. rows.Select(ToDecidedCandidate)],
+                [.. rows.Select(row => ToDecidedCandidate(row, declined))],
                 assessmentRow.AdvanceMessage,
                 assessmentRow.DeclineMessage)
             {
@@ -142,8 +146,11 @@ public sealed class DecisionMessages
             .Where(row => row.SentDecision == null || row.SentDecision != decision);
     }
 
-    private static DecidedCandidate ToDecidedCandidate(CandidateRow row) =>
-        new(row.Id, row.Name!, row.Decision, GetSentDecision(row));
+    private static DecidedCandidate ToDecidedCandidate(CandidateRow row, HashSet<Guid> declinedInInterview) =>
+        new(row.Id, row.Name!, row.Decision, GetSentDecision(row))
+        {
+            WasDeclinedLater = row.Decision == Decision.Advance && declinedInInterview.Contains(row.Id),
+        };
 
     private static SentDecision? GetSentDecision(CandidateRow row)
     {

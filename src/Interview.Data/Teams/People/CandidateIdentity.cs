@@ -31,7 +31,7 @@ internal static class CandidateIdentity
             var merged = QueryNamed(work).Where(row => linked.Any(link => link.CandidateId == row.Id));
             var foundByEmail = await LoadByEmail(work, found.Select(record => record.Email));
             foundByEmail.RemoveAll(record => !keys.Contains(record.Key!));
-            var foundByMerge = await Load(work, merged);
+            var foundByMerge = people.Count == 0 ? [] : await Load(work, merged);
             found = [.. found.Union(foundByEmail).Union(foundByMerge)];
         }
 

@@ -41,8 +41,9 @@ internal sealed record CohortVersion(
 
         // Reader version 0 marks the questions whose answers from an earlier release haven't been rechecked.
         var unrepaired = await db.Set<ContentRow>().CountAsync(row => row.ReaderVersion == 0, cancel);
-        var accounts = await db.Accounts.Select(row => row.Id).Where(id => contributors.Contains(id))
-            .ToListAsync(cancel);
+        var accounts = contributors.Count == 0
+            ? []
+            : await db.Accounts.Select(row => row.Id).Where(id => contributors.Contains(id)).ToListAsync(cancel);
         var corrections = await LoadCorrections(db, assessment.Id, cancel);
         return new CohortVersion(
             (assessment.GetCurrentVersion(), assessment.HasOneReviewer, corrections, unrepaired),

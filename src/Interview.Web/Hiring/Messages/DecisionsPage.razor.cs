@@ -101,7 +101,8 @@ public sealed partial class DecisionsPage
             return Input.IsSelected(candidate.Decision, candidate.Id);
         }
 
-        return Only is null ? !candidate.MayAlreadyKnow : Only == $"{candidate.Id}";
+        var isRoutine = !candidate.MayAlreadyKnow && !candidate.WasDeclinedLater;
+        return Only is null ? isRoutine : Only == $"{candidate.Id}";
     }
 
     private string GetMessage(Decision decision) => Input?.FindMessage(decision) ?? GetDefaultMessage(decision);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
@@ -49,6 +50,19 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         Assert.Equal(interview, all.Rows[0].Main.Id);
         Assert.Equal((2, 2, 1), (all.Total, all.StageCounts[RoundStage.ToDecide], all.StageCounts[RoundStage.Decided]));
         Assert.Equal("Bo", Assert.Single(ranking.Rows).Main.Name);
+    }
+
+    [Fact]
+    public async Task An_unsent_advance_is_pointed_out_once_the_interview_is_declined()
+    {
+        await Decide(await TakeTest("Ana", answer: null), Decision.Advance);
+        await Decide(await TakeTest("Bo", answer: null), Decision.Advance);
+        var interview = await StartInterview("Ana", _team.Owner);
+        await Get<InterviewDecisions>().Decide(_team.Curator, _team.Id, [interview], Decision.Decline, "Weak", Cancel);
+
+        var unsent = await Get<DecisionMessages>().ListForAssessment(_team.Curator, _team.Id, _test, Cancel);
+
+        Assert.Equal([true, false], unsent!.Candidates.Select(candidate => candidate.WasDeclinedLater));
     }
 
     [Fact]
@@ -156,8 +170,8 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         where T : notnull => database.Services.GetRequiredService<T>();
 }
 
-public sealed class CandidateListsOnSqlite(SqliteDatabase database)
-    : CandidateListTests(database), IClassFixture<SqliteDatabase>;
+public sealed class CandidateListsOnSqlite(SqliteWithoutBank fixture)
+    : CandidateListTests(fixture.Database), IClassFixture<SqliteWithoutBank>;
 
-public sealed class CandidateListsOnPostgreSql(PostgreSqlDatabase database)
-    : CandidateListTests(database), IClassFixture<PostgreSqlDatabase>;
+public sealed class CandidateListsOnPostgreSql(PostgreSqlWithoutBank fixture)
+    : CandidateListTests(fixture.Database), IClassFixture<PostgreSqlWithoutBank>;

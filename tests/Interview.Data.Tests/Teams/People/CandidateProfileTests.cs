@@ -41,7 +41,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
     public async Task The_same_name_is_the_same_person_only_at_the_same_address()
     {
         await StartInterview("Ana Díaz", "ANA@example.org");
-        await Invite("diaz, ana", "ana@example.org");
+        await Invite("díaz, ana", "ana@example.org");
         await Invite("Ana Díaz", "other@example.org");
 
         Assert.Equal([1, 2], (await List()).Select(profile => profile.Records.Length));
@@ -69,7 +69,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         var interviewed = await StartInterview("ana diaz", email: "");
         var invited = await Invite("Ana Díaz", "ana@example.org");
         await Profiles.Merge(_team.Curator, _team.Id, invited, interviewed, Cancel);
-        await Invite("Ana Diaz", "Ana@example.org");
+        await Invite("Ana Díaz", "Ana@example.org");
         var other = await Invite("Bo", "bo@example.org");
 
         await Profiles.Rename(_team.Curator, _team.Id, interviewed, " Ana Díaz Ruiz ", Cancel);
@@ -111,6 +111,17 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         Assert.Empty((await Profiles.ListSimilar(_team.Reviewer, _team.Id, "Some Name", Cancel))!);
         Assert.Empty((await Profiles.ListSimilar(_team.Reviewer, _team.Id, "name@example.org", Cancel))!);
         Assert.Single((await Profiles.ListSimilar(_team.Curator, _team.Id, "some  name", Cancel))!);
+    }
+
+    [Fact]
+    public async Task An_interview_joins_the_test_with_its_set_whichever_record_was_chosen()
+    {
+        var sameRole = await Invite("Ana", "ana@example.org");
+        var question = await _team.Writes("kind: true-false\nanswer: true", "Does Raft elect a leader?");
+        _assessment = await _team.Assesses(await _team.Publishes(new FixedPart(question.Id)));
+        var otherRole = await Invite("Ana", "ana@example.org");
+
+        Assert.Equal(sameRole, await StartInterview("Anna", "ANA@example.org", otherRole));
     }
 
     [Fact]
@@ -162,10 +173,10 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
         return links.Value![0].Candidate;
     }
 
-    private async Task<Guid> StartInterview(string name, string email)
+    private async Task<Guid> StartInterview(string name, string email, Guid? known = null)
     {
         database.Clock.Advance(TimeSpan.FromSeconds(1));
-        var request = new NewLiveInterview([_team.Owner]) { Name = name, Email = email };
+        var request = new NewLiveInterview([_team.Owner]) { Name = name, Email = email, Candidate = known };
         var started = await Get<LiveInterviews>().Start(_team.Owner, _team.Id, _set, request, Cancel);
         return (await Get<Scorecards>().List(_team.Owner, _team.Id, new(started.Value), Cancel))![0].Candidate.Id;
     }

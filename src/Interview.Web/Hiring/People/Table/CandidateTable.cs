@@ -46,7 +46,15 @@ public sealed record CandidateTable(Organization Team, CandidateQuery Query, Can
             : $"{source.Title} (interviews)";
     }
 
-    /// <summary>A ranking's row stands for one round, whatever its stage. A person's row needs one to decide.</summary>
-    public bool CanSelect(ListedCandidate row) =>
-        CanCurate && row.Main.IsDecidable && (Query.IsRanking || row.Main.Stage == RoundStage.ToDecide);
+    /// <summary>A row can be selected only if it's clear which round it stands for.</summary>
+    public bool CanSelect(ListedCandidate row)
+    {
+        if (!CanCurate || !row.Main.IsDecidable)
+        {
+            return false;
+        }
+
+        var undecided = row.Rounds.Where(round => round.Stage == RoundStage.ToDecide).ToList();
+        return Query.IsRanking || (undecided is [var only] && only.Id == row.Main.Id);
+    }
 }

@@ -38,7 +38,7 @@ public sealed partial class DecisionForm(
         {
             // A ranking keeps its order, so the member goes on from the same row.
             var row = Table.Query.IsRanking ? Table.List.Rows.FirstOrDefault(HasRound) : null;
-            var fragment = row is null ? "" : $"#round-{row.Main.Id}";
+            var fragment = row is null ? "#candidates" : $"#round-{row.Main.Id}";
             navigation.NavigateTo($"{Context.Request.Path}{Context.Request.QueryString}{fragment}");
         }
 
