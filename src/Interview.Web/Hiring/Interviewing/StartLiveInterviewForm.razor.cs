@@ -25,6 +25,9 @@ public sealed partial class StartLiveInterviewForm(
     /// <summary>The set to ask, or null to offer a choice.</summary>
     [Parameter] public Guid? Set { get; set; }
 
+    /// <summary>The title of <see cref="Set"/>.</summary>
+    [Parameter] public string? SetTitle { get; set; }
+
     /// <summary>The candidate, or null to ask for a name.</summary>
     [Parameter] public Guid? Candidate { get; set; }
 
@@ -53,6 +56,8 @@ public sealed partial class StartLiveInterviewForm(
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     private Guid User => Context.GetMemberId();
+
+    private string Title => SetTitle is null ? "Set up an interview" : $"Set up an interview: {SetTitle}";
 
     private bool IsRequested => Add == "interview";
 
