@@ -85,6 +85,11 @@ public sealed class DemographicSurveys
             }
 
             var counts = await work.Db.GroupCounts.Where(row => row.AssessmentId == assessment).ToListAsync(cancel);
+            if (counts.Count == 0 || work.Now < found.Terms.ClosesAt)
+            {
+                return [];
+            }
+
             var decisions = await work.Db.Candidates
                 .Where(row => row.AssessmentId == assessment && !row.IsColleague)
                 .Select(row => row.Decision)
@@ -92,10 +97,6 @@ public sealed class DemographicSurveys
             var everyone = new GroupCount(
                 decisions.Count(decision => decision == Decision.Advance) + GetCount(DeletedCounter).Advanced,
                 decisions.Count(decision => decision == Decision.Decline) + GetCount(DeletedCounter).Declined);
-            if (work.Now < found.Terms.ClosesAt)
-            {
-                return [];
-            }
 
             return [.. GroupQuestion.All.Select(BuildTable).Where(IsShown)];
 

@@ -75,6 +75,13 @@ public sealed class ReportLinks
                 .Where(row => row.AssessmentId == assessment && row.ExpiresAt > work.Now)
                 .OrderBy(row => row.Id)
                 .ToListAsync(cancel);
+
+            // Finding the creators reads the whole audit log.
+            if (rows.Count == 0)
+            {
+                return [];
+            }
+
             var creators = await CreatorLookup.Load(work, cancel);
             return rows.ConvertAll(row => new ReportLink(row.Id, row.ExpiresAt, creators.GetCreator(row)));
         }, cancel);
