@@ -42,7 +42,8 @@ public sealed class DecidingTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.GetByRole(AriaRole.Button, new() { Name = "Send decisions" }).ClickAsync();
         await Page.GetByText("See the ranking").ClickAsync();
 
-        await Expect(Page.Locator(".ranked + .round-status")).ToHaveTextAsync(["Declined sent", "Declined sent"]);
+        await Expect(Page.Locator(".ranked + .round-status > *"))
+            .ToHaveTextAsync(["Declined", "sent", "Declined", "sent"]);
     }
 
     private async Task<HiringTeam> CreateTeamWithTwoAnswers()
