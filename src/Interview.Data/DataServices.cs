@@ -121,7 +121,6 @@ public static class DataServices
         .AddService<Learners>()
         .AddService<LearnerStates>()
         .AddService<AnswerLog>()
-        .AddService<ActivityVersions>()
         .AddService<FirstRuns>()
         .AddService<KnownSkills>()
         .AddService<QuestionRatings>()
@@ -265,7 +264,8 @@ public static class DataServices
 
     private static NotifyingTransactionRunner DecorateTransactions(
         ITransactionRunner transactions, IServiceProvider provider) => new(
-        new CountingTransactionRunner(transactions, provider.GetRequiredService<PendingWrites>()),
+        new CountingTransactionRunner(
+            new RevisingTransactionRunner(transactions), provider.GetRequiredService<PendingWrites>()),
         provider.GetRequiredService<ChangeNotifier>());
 
     private static void AddDatabase(IServiceCollection services, DatabaseOptions options)

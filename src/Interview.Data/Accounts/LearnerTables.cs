@@ -176,6 +176,7 @@ internal static class LearnerTables
     /// <summary>Deletes a learner's rows, but keeps the question snapshots that other learners share.</summary>
     public static async Task DeleteRows(InterviewDb db, Guid learner)
     {
+        db.MarkLearnerChanged(learner);
         foreach (var table in All)
         {
             await table.Delete(db, learner);

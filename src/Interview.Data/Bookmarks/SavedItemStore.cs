@@ -66,19 +66,18 @@ public sealed class SavedItemStore : IDisposable
         return AddPlanReadMarks(await ListStored(user.Value, cancel), state);
     }
 
-    /// <summary>Lists the items of a learner whose state is already loaded. They're cached until one changes.</summary>
+    /// <summary>Lists the items of a learner whose state is already loaded. They're cached by revision.</summary>
     public async Task<ImmutableArray<SavedItem>> List(LearnerState state, CancellationToken cancel = default)
     {
-        if (state.SavedItemsVersion is null)
+        if (!state.HasSavedItems)
         {
             return AddPlanReadMarks([], state);
         }
 
-        var key = (state.User, state.SavedItemsVersion);
-        if (!_cache.TryGetValue(key, out ImmutableArray<SavedItem> stored))
+        if (!_cache.TryGetValue(state.Revision, out ImmutableArray<SavedItem> stored))
         {
             stored = await ListStored(state.User, cancel);
-            _cache.Set(key, stored, new MemoryCacheEntryOptions
+            _cache.Set(state.Revision, stored, new MemoryCacheEntryOptions
             {
                 AbsoluteExpirationRelativeToNow = CacheDuration,
                 Size = stored.Length,
@@ -179,6 +178,7 @@ public sealed class SavedItemStore : IDisposable
     /// </summary>
     internal static async Task Merge(InterviewDb db, Guid visitor, Guid account)
     {
+        db.MarkLearnerChanged(account);
         var accountRows = db.KeptItems.Where(row => row.UserId == account);
         var conflicts = db.KeptItems.Where(
             row => row.UserId == visitor && accountRows.Select(accountRow => accountRow.Item).Contains(row.Item));

@@ -130,6 +130,7 @@ public sealed partial class SessionCode
             return;
         }
 
+        db.MarkLearnerChanged(row.UserId);
         await db.SessionItems.Where(item => item.SessionId == session && item.ContentHash == exercise.ContentHash)
             .ExecuteUpdateAsync(items => items.SetProperty(item => item.PassingCode, code));
     }

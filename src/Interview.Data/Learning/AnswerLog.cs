@@ -40,8 +40,8 @@ public sealed class AnswerLog
     public async Task<IReadOnlyList<PastAnswer>> ListForUser(Guid user, CancellationToken cancel = default) =>
         (await ReadFrom(user, DateTimeOffset.UnixEpoch, cancel)).Answers;
 
-    /// <summary>Gets the version of a learner's answers, or null if there are none.</summary>
-    public async Task<AnswerVersion?> GetVersion(Guid user) => (await _states.Get(user)).AnswerVersion;
+    /// <summary>Gets the state of a learner's old answers, or null if they've answered nothing.</summary>
+    internal async Task<AnswerRevision?> GetRevision(Guid user) => (await _states.Get(user)).AnswerRevision;
 
     /// <summary>Returns the seed of the question variant for each of a learner's answers to a question.</summary>
     /// <param name="question">The question's id.</param>

@@ -28,7 +28,7 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
     {
         // The revision is read first, so that a concurrent change invalidates what is built here.
         var recentCutoff = time.GetNow().AddHours(-RecentHours);
-        if (await log.GetVersion(user) is not { Revision: { } revision })
+        if (await log.GetRevision(user) is not { } revision)
         {
             _checkpoints.Remove(user);
             return (empty, []);

@@ -19,7 +19,11 @@ internal sealed record AnswerRevision(DateTimeOffset UserCreatedAt, Guid? Id, in
     public static Task Update(InterviewDb db, Guid user)
     {
         Guid? revision = Guid.NewGuid();
-        return db.Users.Where(row => row.Id == user)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AnswerRevision, revision));
+        db.MarkLearnerChanged(user);
+
+        // Repairs at startup have no transaction runner to change the learner's revision for them.
+        return db.Users.Where(row => row.Id == user).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.AnswerRevision, revision)
+            .SetProperty(row => row.Revision, revision));
     }
 }

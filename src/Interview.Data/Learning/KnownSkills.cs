@@ -4,10 +4,7 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Data.Learning;
 
-/// <summary>
-/// Caches learners' per-question skill records for display. New answers apply immediately; other changes, such as
-/// settings, apply within a minute.
-/// </summary>
+/// <summary>Caches learners' per-question skill records for display, until their revision changes.</summary>
 public sealed class KnownSkills : IDisposable
 {
     private const int MaxCachedSkills = 500_000;
@@ -27,17 +24,16 @@ public sealed class KnownSkills : IDisposable
     public async Task<IReadOnlyDictionary<string, SkillRecord>> GetForUser(
         LearnerState? state, CancellationToken cancel = default)
     {
-        if (state?.AnswerVersion is null)
+        if (state is not { HasAnswers: true })
         {
             return ImmutableDictionary<string, SkillRecord>.Empty;
         }
 
-        var key = (state.User, state.AnswerVersion);
-        if (!_cache.TryGetValue(key, out IReadOnlyDictionary<string, SkillRecord>? skills))
+        if (!_cache.TryGetValue(state.Revision, out IReadOnlyDictionary<string, SkillRecord>? skills))
         {
             var learner = await _learners.Read(state.User, cancel);
             skills = learner.Answers.Skills;
-            _cache.Set(key, skills, new MemoryCacheEntryOptions
+            _cache.Set(state.Revision, skills, new MemoryCacheEntryOptions
             {
                 AbsoluteExpirationRelativeToNow = CacheDuration,
                 Size = skills.Count,

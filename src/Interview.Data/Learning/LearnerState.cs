@@ -1,4 +1,3 @@
-using Interview.Data.Bookmarks;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
 
@@ -6,10 +5,11 @@ namespace Interview.Data.Learning;
 
 /// <summary>What every page needs to know about a learner. Its flags let a page skip needless queries.</summary>
 /// <param name="Plan">Their current or stopped plan, or null if they've never had one.</param>
-/// <param name="AnswerVersion">The version of their answers, or null if there are none.</param>
 public sealed record LearnerState(
-    Guid User, LearnerSettings Settings, LearnerDays Days, FollowedPlan? Plan, AnswerVersion? AnswerVersion)
+    Guid User, LearnerSettings Settings, LearnerDays Days, FollowedPlan? Plan, LearnerRevision Revision)
 {
+    public bool HasAnswers => AnswerRevision is not null;
+
     public bool HasOwnQuestions { get; init; }
 
     /// <summary>Whether any session wasn't submitted. Its time may be up.</summary>
@@ -20,6 +20,9 @@ public sealed record LearnerState(
 
     public bool IsTeamMember { get; init; }
 
-    /// <summary>The version of their bookmarks, read marks, and notes, or null if there are none.</summary>
-    internal SavedItemsVersion? SavedItemsVersion { get; init; }
+    /// <summary>Whether they have any bookmarks, read marks, or notes.</summary>
+    internal bool HasSavedItems { get; init; }
+
+    /// <summary>The state of their old answers, or null if they've answered nothing.</summary>
+    internal AnswerRevision? AnswerRevision { get; init; }
 }

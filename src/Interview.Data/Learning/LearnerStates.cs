@@ -1,10 +1,8 @@
-using Interview.Data.Bookmarks;
 using Interview.Data.Model;
 using Interview.Data.Plans;
 using Interview.Data.Preferences;
 using Interview.Data.Questions;
 using Interview.Data.Reading;
-using Interview.Data.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Learning;
@@ -16,27 +14,22 @@ public sealed class LearnerStates
     private readonly TimeProvider _time;
 
     // Max uses the index of attempts, whereas PostgreSQL may scan them for Any.
-    private readonly Func<InterviewDb, Guid, DateTimeOffset, DateTimeOffset, Task<StateRow?>> _find =
-        EF.CompileAsyncQuery((InterviewDb db, Guid user, DateTimeOffset since, DateTimeOffset now) => (
+    private readonly Func<InterviewDb, Guid, DateTimeOffset, Task<StateRow?>> _find =
+        EF.CompileAsyncQuery((InterviewDb db, Guid user, DateTimeOffset now) => (
             from row in db.Users
             from settings in db.Settings.Where(settings => settings.UserId == row.Id).DefaultIfEmpty()
             from plan in db.StudyPlans.Where(plan => plan.UserId == row.Id).DefaultIfEmpty()
-            from saved in db.KeptItems.Where(item => item.UserId == user)
-                .GroupBy(item => item.UserId)
-                .Select(items => new
-                {
-                    Bookmarks = (int?)items.Count(item => item.IsBookmarked),
-                    ReadMarks = (int?)items.Count(item => item.IsRead),
-                    Notes = (int?)items.Count(item => item.Note != null),
-                    LastChangedAt = items.Max(item => (DateTimeOffset?)item.ChangedAt),
-                })
-                .DefaultIfEmpty()
             where row.Id == user
             select new StateRow
             {
                 Settings = settings,
                 Plan = plan,
-                Revision = new AnswerRevision(
+                Revision = row.Revision,
+                NextDeadline = db.Sessions
+                    .Where(session => session.UserId == user && session.FinishedAt == null && session.Deadline > now)
+                    .Min(session => session.Deadline),
+                HasOlderNode = db.Nodes.Any(node => !node.TracksLearnerRevisions),
+                AnswerRevision = new AnswerRevision(
                     row.CreatedAt,
                     row.AnswerRevision,
                     db.Nodes.Any(node => !node.TracksAnswerRevisions)
@@ -44,18 +37,14 @@ public sealed class LearnerStates
                         : null),
                 LastAnswerAt = db.Attempts.Where(attempt => attempt.UserId == user)
                     .Max(attempt => (DateTimeOffset?)attempt.At),
-                RecentAttempts = db.Attempts.Count(attempt => attempt.UserId == user && attempt.At >= since),
-                EndedExams = db.Sessions.Count(session => session.UserId == user && session.Mode == QuizMode.Exam
-                    && (session.FinishedAt != null || session.Deadline <= now)),
-                Bookmarks = saved.Bookmarks ?? 0,
-                ReadMarks = saved.ReadMarks ?? 0,
-                Notes = saved.Notes ?? 0,
-                LastSavedAt = saved.LastChangedAt,
+                HasSavedItems = db.KeptItems.Any(item => item.UserId == user),
                 HasOwnQuestions = db.OwnQuestions.Any(own => own.OwnerKind == OwnerKind.Learner && own.OwnerId == user),
                 HasUnfinishedSession = db.Sessions.Any(session => session.UserId == user && session.FinishedAt == null),
                 HasMatches = db.MatchSeats.Any(seat => seat.UserId == user),
                 IsTeamMember = db.Members.Any(member => member.UserId == user),
             }).FirstOrDefault());
+
+    private long _generation;
 
     internal LearnerStates(IQueryRunner queries, TimeProvider time)
     {
@@ -67,12 +56,18 @@ public sealed class LearnerStates
     public async Task<LearnerState> Get(Guid user)
     {
         var now = _time.GetNow();
-        var since = now - now.TimeOfDay - (2 * AnswerRevision.MinAge);
-        var row = await _queries.Run(db => _find(db, user, since, now));
+        var generation = Interlocked.Read(ref _generation);
+        var row = await _queries.Run(db => _find(db, user, now));
+        if (row is { HasOlderNode: true })
+        {
+            // Negating it gives this read a value of its own, so nothing that's cached under it is used again.
+            generation = -InvalidateRevisions();
+        }
+
+        var revision = new LearnerRevision(user, row?.Revision, row?.NextDeadline, generation);
         if (row is null)
         {
-            return new LearnerState(
-                user, LearnerSettings.Default, LearnerDays.Unknown, Plan: null, AnswerVersion: null);
+            return new LearnerState(user, LearnerSettings.Default, LearnerDays.Unknown, Plan: null, revision);
         }
 
         return new LearnerState(
@@ -80,9 +75,10 @@ public sealed class LearnerStates
             row.Settings?.Settings ?? LearnerSettings.Default,
             LearnerDays.Parse(row.Settings?.Zones),
             row.Plan is null ? null : FollowedPlans.ToFollowedPlan(row.Plan),
-            CreateAnswerVersion(row, since))
+            revision)
         {
-            SavedItemsVersion = CreateSavedItemsVersion(row),
+            AnswerRevision = row.LastAnswerAt is null ? null : row.AnswerRevision,
+            HasSavedItems = row.HasSavedItems,
             HasOwnQuestions = row.HasOwnQuestions,
             HasUnfinishedSession = row.HasUnfinishedSession,
             HasMatches = row.HasMatches,
@@ -90,31 +86,8 @@ public sealed class LearnerStates
         };
     }
 
-    private static AnswerVersion? CreateAnswerVersion(StateRow row, DateTimeOffset since)
-    {
-        if (row.LastAnswerAt is null)
-        {
-            return null;
-        }
-
-        return new AnswerVersion
-        {
-            Revision = row.Revision,
-            Since = since,
-            RecentAttempts = row.RecentAttempts,
-            EndedExams = row.EndedExams,
-        };
-    }
-
-    private static SavedItemsVersion? CreateSavedItemsVersion(StateRow row)
-    {
-        if (row.LastSavedAt is null)
-        {
-            return null;
-        }
-
-        return new SavedItemsVersion(row.Bookmarks, row.ReadMarks, row.Notes, row.LastSavedAt.Value);
-    }
+    /// <summary>Makes every revision on this node differ from those read so far. Returns the new generation.</summary>
+    internal long InvalidateRevisions() => Interlocked.Increment(ref _generation);
 
     private sealed class StateRow
     {
@@ -122,21 +95,17 @@ public sealed class LearnerStates
 
         public required StudyPlanRow? Plan { get; init; }
 
-        public required AnswerRevision Revision { get; init; }
+        public required Guid? Revision { get; init; }
+
+        public required DateTimeOffset? NextDeadline { get; init; }
+
+        public required bool HasOlderNode { get; init; }
+
+        public required AnswerRevision AnswerRevision { get; init; }
 
         public required DateTimeOffset? LastAnswerAt { get; init; }
 
-        public required int RecentAttempts { get; init; }
-
-        public required int EndedExams { get; init; }
-
-        public required int Bookmarks { get; init; }
-
-        public required int ReadMarks { get; init; }
-
-        public required int Notes { get; init; }
-
-        public required DateTimeOffset? LastSavedAt { get; init; }
+        public required bool HasSavedItems { get; init; }
 
         public required bool HasOwnQuestions { get; init; }
 

@@ -78,6 +78,7 @@ internal static class LearnerMocks
             return false;
         }
 
+        await MockSeats.MarkParticipantsChanged(db, query);
         var deleted = await query.ExecuteDeleteAsync();
         if (deleted == 0)
         {

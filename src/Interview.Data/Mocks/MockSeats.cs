@@ -34,6 +34,8 @@ internal static class MockSeats
     /// <summary>Notifies the interviews' open pages to refresh their participants.</summary>
     public static async Task NotifyRooms(InterviewDb db, IQueryable<MockSessionRow> sessions)
     {
+        await MarkParticipantsChanged(db, sessions);
+
         // Solo rounds have no subscribers.
         var partnerSessions = sessions.Where(row => row.InviteKey != null);
         await partnerSessions.ExecuteUpdateAsync(
@@ -41,6 +43,16 @@ internal static class MockSeats
         foreach (var id in await partnerSessions.Select(row => row.Id).ToListAsync())
         {
             await db.PublishChange(id);
+        }
+    }
+
+    /// <summary>Changes the revision of everyone who has a seat in these interviews.</summary>
+    public static async Task MarkParticipantsChanged(InterviewDb db, IQueryable<MockSessionRow> sessions)
+    {
+        var seats = await sessions.Select(row => new { row.CandidateId, row.InterviewerId }).ToListAsync();
+        foreach (var user in seats.SelectMany(row => new[] { row.CandidateId, row.InterviewerId }).OfType<Guid>())
+        {
+            db.MarkLearnerChanged(user);
         }
     }
 }

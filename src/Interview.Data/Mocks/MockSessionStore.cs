@@ -109,6 +109,7 @@ internal static class MockSessionStore
     {
         await db.MockSessions.Where(row => row.Id == id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LastChange, number));
+        await MockSeats.MarkParticipantsChanged(db, db.MockSessions.Where(row => row.Id == id));
         await db.PublishChange(id);
     }
 

@@ -69,6 +69,7 @@ public sealed class MockSessions
         };
         return _transactions.Run(async db =>
         {
+            db.MarkLearnerChanged(user);
             db.MockSessions.Add(row);
             await db.SaveChangesAsync();
             return row.Id;

@@ -25,6 +25,7 @@ public sealed class MockShareLinks
         var key = isShared ? MockSessions.CreateKey() : null;
         return _transactions.Run<MockCommandResult<string>>(async db =>
         {
+            db.MarkLearnerChanged(candidate);
             var changed = await db.MockSessions
                 .Where(row => row.Id == id && row.CandidateId == candidate && !row.IsAssessed)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ShareKey, key));

@@ -29,6 +29,7 @@ internal static class MockSnapshots
             INSERT INTO contents (hash, question_id, source, reader_version) VALUES ({hash}, {mock}, {snapshot}, 1)
             ON CONFLICT DO NOTHING
             """);
+        await MockSeats.MarkParticipantsChanged(db, rounds);
         await rounds.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ContentHash, hash));
     }
 

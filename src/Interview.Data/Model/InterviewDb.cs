@@ -138,11 +138,22 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     /// <summary>The IDs of the entities whose changes the current transaction has published.</summary>
     public List<Guid>? PublishedChanges { get; set; }
 
+    /// <summary>The learners whose data the current transaction changes.</summary>
+    public SortedSet<Guid>? ChangedLearners { get; set; }
+
+    /// <summary>Gives a learner a new revision at the end of the current transaction.</summary>
+    public void MarkLearnerChanged(Guid user) => ChangedLearners?.Add(user);
+
     /// <summary>Locks a session until the transaction ends.</summary>
     public abstract Task LockSession(Guid session);
 
     /// <summary>Locks a user, blocking concurrent additions to their data until the transaction ends.</summary>
-    public abstract Task LockUser(Guid user);
+    /// <remarks>Only writers take this lock, so it also changes the learner's revision.</remarks>
+    public Task LockUser(Guid user)
+    {
+        MarkLearnerChanged(user);
+        return LockUserRow(user);
+    }
 
     /// <summary>Locks all partner profiles and matches until the transaction ends.</summary>
     public abstract Task LockMatches();
@@ -175,6 +186,9 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     /// <summary>Reads a time from a column of a raw SQL result.</summary>
     public abstract DateTimeOffset ReadTime(DbDataReader reader, int column);
+
+    /// <summary>Locks a user's row until the transaction ends.</summary>
+    protected abstract Task LockUserRow(Guid user);
 
     /// <summary>Notifies other servers of a change once the transaction commits.</summary>
     protected abstract Task NotifyOtherServers(Guid id);

@@ -17,4 +17,7 @@ internal sealed class NodeRow
 
     /// <summary>Whether it updates <c>UserRow.AnswerRevision</c>. Up to data format 3, nodes don't.</summary>
     public bool TracksAnswerRevisions { get; init; } = true;
+
+    /// <summary>Whether it updates <c>UserRow.Revision</c>. Up to data format 6, nodes don't.</summary>
+    public bool TracksLearnerRevisions { get; init; } = true;
 }

@@ -21,7 +21,7 @@ internal sealed class PostgreSqlDb(DbContextOptions<PostgreSqlDb> options) : Int
         Database.ExecuteSqlAsync($"SELECT 1 FROM sessions WHERE id = {session} FOR NO KEY UPDATE");
 
     /// <inheritdoc/>
-    public override Task LockUser(Guid user) =>
+    protected override Task LockUserRow(Guid user) =>
         Database.ExecuteSqlAsync($"SELECT 1 FROM users WHERE id = {user} FOR UPDATE");
 
     /// <inheritdoc/>

@@ -2,7 +2,9 @@ using System.Data.Common;
 using System.Globalization;
 using Interview.Data.Startup;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Model;
 
@@ -24,6 +26,7 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
     {
         var options = new DbContextOptionsBuilder<SqliteDb>().UseApplicationServiceProvider(services);
         ContextOptions.Use(options, new StatementCachingConnection(file.ConnectionString));
+        options.AddInterceptors(services.GetServices<IInterceptor>());
         var db = new SqliteDb(options.Options);
         db.Database.AutoSavepointsEnabled = false;
         db.Database.OpenConnection();
@@ -35,7 +38,7 @@ internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : InterviewDb
     public override Task LockSession(Guid session) => Task.CompletedTask;
 
     /// <inheritdoc/>
-    public override Task LockUser(Guid user) => Task.CompletedTask;
+    protected override Task LockUserRow(Guid user) => Task.CompletedTask;
 
     /// <inheritdoc/>
     public override Task LockMatches() => Task.CompletedTask;

@@ -22,6 +22,7 @@ internal static class LearnerMatches
         {
             var isWithheld = seat is { FeedbackShownAt: null, FeedbackDueAt: null };
             var feedback = isWithheld ? null : Anonymize(seat.Feedback!);
+            db.MarkLearnerChanged(seat.UserId);
             await db.MatchSeats.Where(row => row.MatchId == seat.MatchId && row.UserId == seat.UserId)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Feedback, feedback));
         }

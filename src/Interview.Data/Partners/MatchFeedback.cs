@@ -42,7 +42,7 @@ public sealed class MatchFeedback
             var haveAllInterviewersSent = seat.Match.Seats.TrueForAll(row => row.HasSentFeedback || !row.Asks);
             if (haveAllInterviewersSent)
             {
-                seat.Match.Seats.ForEach(row => Release(row, work.Now));
+                seat.Match.Seats.ForEach(row => Release(work, row));
             }
 
             return MatchOutcome.Succeeded;
@@ -62,12 +62,13 @@ public sealed class MatchFeedback
     }
 
     /// <summary>Releases a seat's pending feedback, if any.</summary>
-    internal static void Release(MatchSeatRow seat, DateTimeOffset now)
+    internal static void Release(MatchContext work, MatchSeatRow seat)
     {
         if (seat.FeedbackDueAt is not null)
         {
             seat.FeedbackDueAt = null;
-            seat.FeedbackShownAt = now;
+            seat.FeedbackShownAt = work.Now;
+            work.Db.MarkLearnerChanged(seat.UserId);
         }
     }
 }

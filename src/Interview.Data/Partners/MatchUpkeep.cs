@@ -41,7 +41,7 @@ public sealed class MatchUpkeep
         {
             foreach (var seat in await QueryDueFeedback(work).AsTracking().ToListAsync())
             {
-                MatchFeedback.Release(seat, work.Now);
+                MatchFeedback.Release(work, seat);
             }
 
             return await QueryStaleMatches(work).ExecuteDeleteAsync();

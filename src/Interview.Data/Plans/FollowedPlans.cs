@@ -70,8 +70,10 @@ public sealed class FollowedPlans
             cancel);
 
     /// <summary>Stops the plan. Its calendar feed stays valid, but empty, until a plan is resumed or started.</summary>
-    public Task Stop(Guid user, CancellationToken cancel = default) => _transactions.Run(
-        db => QueryActive(db, user).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsStopped, true)), cancel);
+    public Task Stop(Guid user, CancellationToken cancel = default) => _transactions.RunForLearner(
+        user,
+        db => QueryActive(db, user).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsStopped, true)),
+        cancel);
 
     /// <summary>Marks a plan task as done or not done. The operation is idempotent.</summary>
     /// <param name="tick">The caller-defined key of the task.</param>

@@ -44,7 +44,8 @@ public sealed class PlanCalendars
     public Task Renew(Guid user, CancellationToken cancel = default)
     {
         var key = GenerateKey();
-        return _transactions.Run(
+        return _transactions.RunForLearner(
+            user,
             db => db.StudyPlans
                 .Where(plan => plan.UserId == user)
                 .ExecuteUpdateAsync(plans => plans.SetProperty(plan => plan.CalendarKey, key)),

@@ -74,6 +74,7 @@ public sealed class SavedSettings
 
     private static async Task<int> SaveRow(InterviewDb db, SettingsRow row)
     {
+        await db.LockUser(row.UserId);
         var isStored = await db.Settings.AnyAsync(stored => stored.UserId == row.UserId);
         db.Entry(row).State = isStored ? EntityState.Modified : EntityState.Added;
         db.Entry(row).Property(stored => stored.RemindedAt).IsModified = false;

@@ -136,7 +136,7 @@ public sealed class OwnQuestions : IDisposable
     {
         var key = ParseKey(question.Id);
         var now = _time.GetNow();
-        var updated = await _transactions.Run(db => QueryByOwner(db, user)
+        var updated = await _transactions.RunForLearner(user, db => QueryByOwner(db, user)
             .Where(row => row.Id == key)
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Source, question.Source)
@@ -150,7 +150,8 @@ public sealed class OwnQuestions : IDisposable
     public Task<int> Delete(Guid user, IEnumerable<string> ids, CancellationToken cancel = default)
     {
         var keys = ids.Select(ParseKey).OfType<Guid>().ToList();
-        return _transactions.Run(
+        return _transactions.RunForLearner(
+            user,
             async db =>
             {
                 var questions = QueryByOwner(db, user).Where(row => keys.Contains(row.Id));

@@ -56,7 +56,7 @@ public sealed class ReviewReminders
         var now = _time.GetNow();
         var cutoff = now - EmailInterval;
         var encrypted = _emails.Protect(email);
-        return _transactions.Run(async db =>
+        return _transactions.RunForLearner(user, async db =>
         {
             var claimed = await db.Settings
                 .Where(row => row.UserId == user && row.Settings.EmailsReviews && row.RemindedAt <= cutoff)
@@ -73,7 +73,8 @@ public sealed class ReviewReminders
     }
 
     /// <summary>Unsubscribes a learner from review reminders.</summary>
-    public Task TurnOff(Guid user, CancellationToken cancel = default) => _transactions.Run(
+    public Task TurnOff(Guid user, CancellationToken cancel = default) => _transactions.RunForLearner(
+        user,
         db => db.Settings
             .Where(row => row.UserId == user)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Settings.EmailsReviews, false)),

@@ -57,6 +57,7 @@ public sealed class PracticeSessions
         };
         return _transactions.Run(async db =>
         {
+            db.MarkLearnerChanged(user);
             db.Sessions.Add(session);
             await Add(db, session.Id, place: 0, first);
             return session.Id;
@@ -93,6 +94,7 @@ public sealed class PracticeSessions
                 return SessionOutcome.AlreadyAsked;
             }
 
+            db.MarkLearnerChanged(user);
             await Add(db, session.Id, place, next);
             await db.Sessions.Where(row => row.Id == session.Id)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Position, place));
@@ -108,6 +110,7 @@ public sealed class PracticeSessions
                 .ExecuteUpdateAsync(items => items.SetProperty(item => item.Hints, item => item.Hints + 1));
             if (updated == 1)
             {
+                db.MarkLearnerChanged(user);
                 return SessionOutcome.Succeeded;
             }
 
@@ -234,6 +237,7 @@ public sealed class PracticeSessions
             return new(refusal);
         }
 
+        db.MarkLearnerChanged(user);
         await db.Database.ExecuteSqlAsync(
             $"UPDATE session_items SET is_shown = TRUE WHERE session_id = {session} AND place = {place}");
         var lastAttempt = await _queries.FindLastAttempt(db, session, place);

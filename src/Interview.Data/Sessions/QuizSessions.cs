@@ -151,6 +151,7 @@ public sealed class QuizSessions
             """);
         if (updated == 1)
         {
+            db.MarkLearnerChanged(user);
             return SessionOutcome.Succeeded;
         }
 
@@ -167,6 +168,7 @@ public sealed class QuizSessions
             .ExecuteUpdateAsync(items => items.SetProperty(item => item.IsFlagged, flagged));
         if (updated == 1)
         {
+            db.MarkLearnerChanged(user);
             return SessionOutcome.Succeeded;
         }
 
@@ -180,6 +182,7 @@ public sealed class QuizSessions
         var deleted = await db.Attempts
             .Where(row => row.SessionId == session && row.Place == index && exams.Any(exam => exam.Id == session))
             .ExecuteDeleteAsync();
+        db.MarkLearnerChanged(user);
         return deleted > 0;
     }
 
@@ -193,6 +196,7 @@ public sealed class QuizSessions
                 .SetProperty(row => row.FinishedAt, row => row.Deadline < now ? row.Deadline : now));
         if (ended == 1)
         {
+            db.MarkLearnerChanged(user);
             var isPublished = await AttemptCompletion.TryPublish(db, session, now);
             return (SessionOutcome.Succeeded, HasCode: !isPublished);
         }

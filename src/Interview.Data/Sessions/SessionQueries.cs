@@ -23,12 +23,15 @@ internal static class SessionQueries
     }
 
     /// <summary>Saves a locked session's deadline, end, and paused time.</summary>
-    public static Task SaveClock(this InterviewDb db, SessionRow session) =>
-        db.Sessions.Where(row => row.Id == session.Id).ExecuteUpdateAsync(set => set
+    public static Task SaveClock(this InterviewDb db, SessionRow session)
+    {
+        db.MarkLearnerChanged(session.UserId);
+        return db.Sessions.Where(row => row.Id == session.Id).ExecuteUpdateAsync(set => set
             .SetProperty(row => row.Deadline, session.Deadline)
             .SetProperty(row => row.FinishedAt, session.FinishedAt)
             .SetProperty(row => row.PausedSeconds, session.PausedSeconds)
             .SetProperty(row => row.CompensatedOutages, session.CompensatedOutages));
+    }
 
     /// <summary>Queries the answers that count: each item's last attempt.</summary>
     public static IQueryable<AttemptRow> QueryLatestAttempts(this InterviewDb db) =>

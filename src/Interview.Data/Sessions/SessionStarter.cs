@@ -115,6 +115,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
     public static async Task<Guid> Write(InterviewDb db, SessionRow session, List<PlannedQuestion> asked)
     {
         await QuestionSnapshots.SaveAll(db, [.. asked.Select(item => item.ToKeep).OfType<Question>()]);
+        db.MarkLearnerChanged(session.UserId);
         db.Sessions.Add(session);
         await db.SaveChangesAsync();
 

@@ -198,6 +198,7 @@ public sealed class TypedAnswers
 
         var number = isSameText ? item.DraftNumber : item.DraftNumber + 1;
         var lateSeconds = isInTime ? null : (int?)(now - session.EndedAt(now))!.Value.TotalSeconds;
+        db.MarkLearnerChanged(session.UserId);
         await db.SessionItems.Where(row => row.SessionId == session.Id && row.Place == item.Place)
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Draft, draft.Text)

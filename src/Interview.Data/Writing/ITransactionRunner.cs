@@ -16,4 +16,11 @@ internal interface ITransactionRunner
         await work(db);
         return true;
     }, cancel);
+
+    /// <summary>Runs work in a transaction that locks a learner, and changes their revision.</summary>
+    Task<T> RunForLearner<T>(Guid user, Func<InterviewDb, Task<T>> work, CancellationToken cancel) => Run(async db =>
+    {
+        await db.LockUser(user);
+        return await work(db);
+    }, cancel);
 }

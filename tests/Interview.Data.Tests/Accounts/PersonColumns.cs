@@ -11,7 +11,7 @@ internal static class PersonColumns
     private static readonly string[] NonPersonColumns =
     [
         "assessment_id", "organization_id", "session_id", "set_id", "item_id", "webhook_id", "notices.subject",
-        "match_id", "round_id", "users.answer_revision", "assessments.replaced_by",
+        "match_id", "round_id", "users.answer_revision", "users.revision", "assessments.replaced_by",
         "candidate_interviews.candidate_id", "decisions.candidate_id", "emails.candidate_id", "evidence.candidate_id",
         "reviews.candidate_id", "live_interviews.candidate_id", "interview_id", "candidate_links.candidate_id",
         "candidate_links.person_id", // groups a team's candidates, who aren't accounts

@@ -178,6 +178,7 @@ public abstract class Database : IAsyncLifetime
         services.AddSingleton(Questions);
         services.AddInterviewData(await Options());
         services.Configure<PasswordHasherOptions>(hasher => hasher.IterationCount = 1); // else a third of all the time
+        RevisionGuard.AddTo(services);
         more?.Invoke(services);
         return services.BuildServiceProvider();
     }

@@ -32,13 +32,13 @@ public abstract class AnswerProjectionTests(Database database)
         var learner = await Learner.StartPractice(database);
         for (var step = 0; step < 80; step++)
         {
-            var version = await database.Log.GetVersion(learner.User);
+            var revision = (await database.States.Get(learner.User)).Revision;
             var before = await Read(projection, learner.User);
             learner = await Change(learner, random);
 
             var replay = await database.Log.ListForUser(learner.User, Cancel);
             Assert.Equal(replay, await Read(projection, learner.User));
-            Assert.True(replay.SequenceEqual(before) || version != await database.Log.GetVersion(learner.User));
+            Assert.True(replay.SequenceEqual(before) || revision != (await database.States.Get(learner.User)).Revision);
             await AssertRecordMatches(learner.User, replay);
             database.Clock.Advance(TimeSpan.FromMinutes(random.Next(3) == 0 ? random.Next(-600, 5000) : 1));
         }

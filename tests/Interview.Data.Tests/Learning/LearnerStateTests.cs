@@ -17,7 +17,8 @@ public abstract class LearnerStateTests(Database database)
 
         foreach (var user in new[] { await database.Visitors.Create(Learner.Cancel), Guid.NewGuid() })
         {
-            var expected = new LearnerState(user, LearnerSettings.Default, LearnerDays.Unknown, null, null);
+            var revision = new LearnerRevision(user, Id: null, NextDeadline: null, Generation: 0);
+            var expected = new LearnerState(user, LearnerSettings.Default, LearnerDays.Unknown, null, revision);
             Assert.Equal(expected, await database.States.Get(user));
         }
     }
@@ -28,17 +29,17 @@ public abstract class LearnerStateTests(Database database)
         await using var node = await database.Start();
         var states = node.GetRequiredService<LearnerStates>();
         var learner = await Learner.StartPractice(database);
-        Assert.True(await states.Get(learner.User) is { HasUnfinishedSession: true, AnswerVersion: null });
+        Assert.True(await states.Get(learner.User) is { HasUnfinishedSession: true, HasAnswers: false });
 
         await learner.Answers(0, "1");
-        var first = (await states.Get(learner.User)).AnswerVersion;
+        var first = await states.Get(learner.User);
         await learner.Answers(1, "0");
         await learner.Finishes();
         await database.Settings.RecordTimeZone(learner.User, "Asia/Tokyo", database.Clock.Now, Learner.Cancel);
 
         var state = await states.Get(learner.User);
-        Assert.NotNull(first);
-        Assert.NotEqual(first, state.AnswerVersion);
+        Assert.True(first.HasAnswers);
+        Assert.NotEqual(first.Revision, state.Revision);
         Assert.False(state.HasUnfinishedSession);
         Assert.Equal("Asia/Tokyo", state.Days.LatestZone);
     }

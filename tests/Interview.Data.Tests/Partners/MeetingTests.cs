@@ -127,8 +127,10 @@ public abstract class MeetingTests(Database database)
         Assert.Empty(await feedback.ListReceived(ben, Cancel));
 
         club.AdvanceTo(Evening + 24, minutes: bothSend ? -1 : 0);
+        var before = await database.States.Get(ben);
         await (bothSend ? feedback.Send(ben, match, Feedback, Cancel) : (Task)club.Tick());
 
+        Assert.NotEqual(before.Revision, (await database.States.Get(ben)).Revision);
         Assert.True(
             await club.View(ben, match) is { State: MatchState.Held, Feedback: { From: "Ana", Words: "Say why." } });
         Assert.Single(await feedback.ListReceived(ben, Cancel));

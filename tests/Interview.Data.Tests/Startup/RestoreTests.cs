@@ -38,6 +38,21 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_revision_that_a_restore_undid_is_not_used_again()
+    {
+        var user = await database.Visitors.Create(Cancel);
+        var backup = await BackUp();
+        await database.Kept.Bookmark(user, "guide/a", isBookmarked: true, Cancel);
+        var undone = (await database.States.Get(user)).Revision;
+
+        await Restore(backup);
+        Assert.NotEqual(undone, (await database.States.Get(user)).Revision);
+
+        await database.Kept.Bookmark(user, "guide/b", isBookmarked: true, Cancel);
+        Assert.NotEqual(undone, (await database.States.Get(user)).Revision);
+    }
+
+    [Fact]
     public async Task Only_its_owner_can_read_a_backup()
     {
         if (OperatingSystem.IsWindows())

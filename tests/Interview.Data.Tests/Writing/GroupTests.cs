@@ -58,6 +58,7 @@ public sealed class GroupTests(SqliteDatabase database) : IClassFixture<SqliteDa
     /// <summary>SQLite checks a deferred foreign key when it commits, and so fails there.</summary>
     private static async Task<int> BreakCommit(InterviewDb db)
     {
+        db.MarkLearnerChanged(Guid.Empty); // otherwise, RevisionGuard fails the work before the commit
         await db.Database.ExecuteSqlRawAsync("PRAGMA defer_foreign_keys = ON", CancellationToken.None);
         return await db.Database.ExecuteSqlRawAsync(
             """

@@ -11,6 +11,19 @@ namespace Interview.Data.Migrations.PostgreSql
         /// <inheritdoc />
         protected override void Up(MigrationBuilder migrationBuilder)
         {
+            migrationBuilder.AddColumn<Guid>(
+                name: "revision",
+                table: "users",
+                type: "uuid",
+                nullable: true);
+
+            migrationBuilder.AddColumn<bool>(
+                name: "tracks_learner_revisions",
+                table: "nodes",
+                type: "boolean",
+                nullable: false,
+                defaultValue: false);
+
             migrationBuilder.AddColumn<int>(
                 name: "set_row",
                 table: "session_items",
@@ -209,6 +222,14 @@ namespace Interview.Data.Migrations.PostgreSql
             migrationBuilder.DropIndex(
                 name: "ix_audit_entries_assessment_id_at",
                 table: "audit_entries");
+
+            migrationBuilder.DropColumn(
+                name: "revision",
+                table: "users");
+
+            migrationBuilder.DropColumn(
+                name: "tracks_learner_revisions",
+                table: "nodes");
 
             migrationBuilder.DropColumn(
                 name: "set_row",

@@ -1894,6 +1894,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("boolean")
                         .HasColumnName("tracks_answer_revisions");
 
+                    b.Property<bool>("TracksLearnerRevisions")
+                        .HasColumnType("boolean")
+                        .HasColumnName("tracks_learner_revisions");
+
                     b.HasKey("Id")
                         .HasName("pk_nodes");
 
@@ -2860,6 +2864,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<DateTimeOffset>("CreatedAt")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("created_at");
+
+                    b.Property<Guid?>("Revision")
+                        .HasColumnType("uuid")
+                        .HasColumnName("revision");
 
                     b.HasKey("Id")
                         .HasName("pk_users");

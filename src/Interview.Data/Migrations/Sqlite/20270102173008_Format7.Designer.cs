@@ -1892,6 +1892,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("tracks_answer_revisions");
 
+                    b.Property<bool>("TracksLearnerRevisions")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("tracks_learner_revisions");
+
                     b.HasKey("Id")
                         .HasName("pk_nodes");
 
@@ -2858,6 +2862,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<long>("CreatedAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("created_at");
+
+                    b.Property<Guid?>("Revision")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("revision");
 
                     b.HasKey("Id")
                         .HasName("pk_users");

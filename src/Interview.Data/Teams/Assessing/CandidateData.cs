@@ -174,6 +174,7 @@ public sealed class CandidateData
             FinishedAt = opensAt,
         };
         db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = opensAt });
+        db.MarkLearnerChanged(session.UserId);
         db.Sessions.Add(session);
         var items = await db.SessionItems.Where(item => item.SessionId == attempt.Session).ToListAsync();
         db.SessionItems.AddRange(items.Select(item => new SessionItemRow

@@ -155,6 +155,7 @@ internal static partial class InvitationStore
 
         if (after.Row.LearnerId is { } learner && learner != before.Row.LearnerId)
         {
+            db.MarkLearnerChanged(learner);
             db.Users.Add(new UserRow { Id = learner, CreatedAt = session.StartedAt });
             await db.SaveChangesAsync();
             await db.Attempts.Where(row => row.SessionId == session.Id)

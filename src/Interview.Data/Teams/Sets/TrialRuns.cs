@@ -25,13 +25,19 @@ public static class TrialRuns
     {
         var slugPrefix = GetSlugPrefix(organization);
         var runs = db.Sessions.Where(row => row.UserId == user && row.Quiz.StartsWith(slugPrefix));
-        foreach (var run in await runs.Select(row => row.Id).ToListAsync())
+        var ids = await runs.Select(row => row.Id).ToListAsync();
+        foreach (var run in ids)
         {
-            await AnswerRevision.Update(db, user);
             await db.LockSession(run);
             await db.Attempts.Where(row => row.SessionId == run).ExecuteDeleteAsync();
             await db.SessionItems.Where(row => row.SessionId == run).ExecuteDeleteAsync();
             await db.Sessions.Where(row => row.Id == run).ExecuteDeleteAsync();
+        }
+
+        // An answer also locks its session before its learner, so this order avoids deadlocks.
+        if (ids.Count > 0)
+        {
+            await AnswerRevision.Update(db, user);
         }
     }
 

@@ -25,7 +25,6 @@ internal static class BookmarkEndpoints
         OwnQuestionSearch own,
         SavedItemStore savedItems,
         DayReader days,
-        DayCache cache,
         PlanLogWriter planLog,
         VisitorAccounts visitors,
         HttpContext context)
@@ -56,9 +55,6 @@ internal static class BookmarkEndpoints
             {
                 await MarkReadInPlan(user, items, days, planLog);
             }
-
-            // A guide that's unread again can change today's list.
-            await cache.RemoveSummary(user);
         }
 
         return TypedResults.LocalRedirect(LocalUrl.GetOrDefault(returnUrl, "/bookmarks"));

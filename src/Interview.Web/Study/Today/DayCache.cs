@@ -6,17 +6,13 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>
-/// Caches each learner's day, and its summary, which every page needs. The day reflects each change immediately. So
-/// does the summary for answers and completed items; others, such as the end of a mock interview, take up to a minute.
-/// </summary>
+/// <summary>Caches each learner's day, and its summary, which every page needs, until their revision changes.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "The caches hold only memory, and are collected with their bank.")]
 internal sealed class DayCache(
     DayReader days,
     DayText words,
     DayItemUrls urls,
     LearnerStates states,
-    ActivityVersions activities,
     TimeProvider time)
 {
     private const int MaxSummaries = 20_000;
@@ -48,15 +44,6 @@ internal sealed class DayCache(
         }
     }
 
-    /// <summary>Drops this node's summary, after a change that its key doesn't reflect.</summary>
-    public async Task RemoveSummary(Guid user)
-    {
-        if (CreateKey(await states.Get(user)) is { } key)
-        {
-            _summaries.Remove(key);
-        }
-    }
-
     public async Task<DailyPlan?> GetDay(LearnerState? state)
     {
         if (state is null || CreateKey(state) is not { } key)
@@ -64,8 +51,7 @@ internal sealed class DayCache(
             return await days.Load(state?.User);
         }
 
-        var fullKey = (key, state.Settings, VisitorLocale.TimeZone?.Id, await activities.Find(state.User));
-        return await _days.GetOrCreateAsync(fullKey, _ => days.Load(state.User), EntryOptions);
+        return await _days.GetOrCreateAsync(key, _ => days.Load(state.User), EntryOptions);
     }
 
     public DaySummary Summarize(DailyPlan day) => new(
@@ -80,20 +66,16 @@ internal sealed class DayCache(
         SetAside = [.. day.SetAside],
     };
 
-    /// <summary>Identifies the state of a learner's answers and plan. Returns null if they have neither.</summary>
+    /// <summary>Returns null for a learner who has neither answers nor a plan.</summary>
     private object? CreateKey(LearnerState state)
     {
-        var plan = state.Plan;
-        if (state.AnswerVersion is null && plan is null)
+        if (!state.HasAnswers && state.Plan is null)
         {
             return null;
         }
 
-        // A sum doesn't depend on the order of the log's entries.
-        var logHash = plan?.Ticks.Sum(entry => (long)HashCode.Combine(entry.Key, entry.Value));
-        var planKey = (plan?.Plan, plan?.Dates, plan?.Minutes, plan?.IsStopped, logHash);
         var today = TimeText.ToStudyDay(time.GetUtcNow());
-        return (state.User, state.AnswerVersion, planKey, today);
+        return (state.Revision, today, VisitorLocale.TimeZone?.Id);
     }
 
     private DaySummaryItem CreateItem(DailyPlan day, DayItem item) => new(
