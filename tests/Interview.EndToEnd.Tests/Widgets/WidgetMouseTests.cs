@@ -36,6 +36,23 @@ public sealed class WidgetMouseTests(Chromium chromium, AppProcess app) : Widget
     }
 
     [Fact]
+    public async Task A_drag_keeps_the_nodes_that_it_does_not_change_and_ends_in_the_link()
+    {
+        await Open("/scenarios/quorum");
+        var nodes = await Page.EvaluateHandleAsync("""
+            [".widget-hint", ".widget-formula span", ".widget-figures dt", "[data-name=r] b", "[data-says^=S1] text"]
+                .map(selector => document.querySelector(selector).firstChild)
+            """);
+
+        await DragAndHold(await Locate(GetSlider("n"), 0.35f), await Locate(GetSlider("n"), 0.5f));
+        await Page.Mouse.UpAsync();
+
+        await Expect(Formula).ToContainTextAsync("N = 4");
+        await Page.WaitForFunctionAsync("() => location.search.includes('n=4')");
+        Assert.True(await nodes.EvaluateAsync<bool>("nodes => nodes.every(node => node.isConnected)"));
+    }
+
+    [Fact]
     public async Task A_challenge_is_judged_when_the_slider_is_released()
     {
         await Open("/scenarios/lease-and-fence?pause=20");

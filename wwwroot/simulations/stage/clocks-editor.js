@@ -125,6 +125,7 @@ class Editor {
   #dragStart;
   /** @type {Promise<unknown>} */
   #pending = Promise.resolve();
+  #prefetchRequest = 0;
 
   /** @param {Host} host */
   constructor(host) {
@@ -156,7 +157,7 @@ class Editor {
       if (shown === this.#host.getFrame()) return;
       shown = this.#host.getFrame();
       this.#host.setHint(this.#getHint());
-      this.#prefetch();
+      this.#prefetchAfterPaint();
     });
     observer.observe(this.#host.svg, { attributeFilter: ["aria-label"] });
     this.#host.signal.addEventListener("abort", () => observer.disconnect());
@@ -195,7 +196,7 @@ class Editor {
       if (query !== undefined) await this.#host.change(query);
       this.#host.redraw();
       this.#host.setHint(notice ?? this.#getHint());
-      this.#prefetch();
+      this.#prefetchAfterPaint();
     }).catch(reportError);
   }
 
@@ -213,6 +214,11 @@ class Editor {
     const { picture, taps } = this.#host.getFrame();
     const index = picture.events.findIndex((event) => isSameCell(event, cell));
     return index < 0 ? this.#copyDiagram().addEvent(cell) : { query: taps[index] };
+  }
+
+  #prefetchAfterPaint() {
+    cancelAnimationFrame(this.#prefetchRequest);
+    this.#prefetchRequest = requestAnimationFrame(() => setTimeout(() => this.#prefetch()));
   }
 
   /** @param {(cell: Cell) => Edit} plan */
@@ -280,6 +286,7 @@ class Editor {
       .map(({ x, y, width, height }) => Math.hypot(x + width / 2 - clientX, y + height / 2 - clientY));
     const to = findCell(this.#buttons[distances.indexOf(Math.min(...distances))]) ?? from;
     const { state } = this.#host;
+    if (isSameCell(to, state.draft?.to ?? from)) return;
     const isValid = Boolean(this.#copyDiagram().addMessage(from, to).query);
     state.draft = isSameCell(from, to) ? undefined : { from, to, isValid };
     this.#host.redraw();

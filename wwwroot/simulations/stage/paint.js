@@ -9,7 +9,7 @@ export function paint(parent, nodes) {
   [...parent.children].filter(({ key }) => key !== undefined && !keys.has(key)).forEach((gone) => gone.remove());
   wanted.forEach(([name, { key, ...attributes }, ...children], index) => {
     const old = parent.children[index];
-    let element = key === undefined ? old : [...parent.children].find((child) => child.key === key);
+    let element = key === undefined || old?.key === key ? old : [...parent.children].find((child) => child.key === key);
     if (element?.localName !== name || element.key !== key) {
       element = Object.assign(document.createElementNS("http://www.w3.org/2000/svg", name), { key, painted: {} });
     }
@@ -20,7 +20,7 @@ export function paint(parent, nodes) {
       .forEach((each) => element.removeAttribute(each));
     element.painted = attributes;
     if (typeof children[0] === "string") write(element, children[0]);
-    else paint(element, children);
+    else if (children.length || element.firstChild) paint(element, children);
   });
   while (parent.children.length > wanted.length) parent.lastElementChild.remove();
 }

@@ -88,10 +88,11 @@ export class FrameStore {
    * @param {string[]} changes
    */
   async prefetch(query, changes) {
-    const wanted = changes.filter((change) => !this.#prefetching.has(applyChange(query, change)));
-    wanted.forEach((change) => this.#prefetching.add(applyChange(query, change)));
-    await this.load(query, wanted);
-    wanted.forEach((change) => this.#prefetching.delete(applyChange(query, change)));
+    const wanted = changes.map((change) => ({ change, key: applyChange(query, change) }))
+      .filter(({ key }) => !this.#frames.has(key) && !this.#prefetching.has(key));
+    wanted.forEach(({ key }) => this.#prefetching.add(key));
+    await this.load(query, wanted.map(({ change }) => change));
+    wanted.forEach(({ key }) => this.#prefetching.delete(key));
   }
 
   /**

@@ -26,6 +26,53 @@ function create(name, ...children) {
   return element;
 }
 
+/**
+ * Makes an element's children match the given nodes, and touches only what differs. The browser then lays out and
+ * paints less, and screen readers don't repeat unchanged text.
+ * @param {Element} parent
+ * @param {Node[]} nodes
+ */
+function updateChildren(parent, nodes) {
+  const children = [...parent.childNodes];
+  children.forEach((child, index) => index < nodes.length ? updateNode(child, nodes[index]) : child.remove());
+  parent.append(...nodes.slice(children.length));
+}
+
+/**
+ * @param {ChildNode} node
+ * @param {Node} next
+ */
+function updateNode(node, next) {
+  if (node.isEqualNode(next)) {
+    return;
+  }
+
+  if (node.nodeName !== next.nodeName) {
+    node.replaceWith(next);
+  } else if (node instanceof HTMLElement && next instanceof HTMLElement) {
+    // Elements of one kind differ only in their data attributes, style, and content.
+    assignChanged(node.dataset, next.dataset);
+    assignChanged(node.style, { cssText: next.style.cssText });
+    updateChildren(node, [...next.childNodes]);
+  } else {
+    node.nodeValue = next.nodeValue;
+  }
+}
+
+/**
+ * Like Object.assign, but skips equal values, because setting one can still cause a layout.
+ * @template {object} T
+ * @param {T} target
+ * @param {Partial<T>} values
+ */
+export function assignChanged(target, values) {
+  for (const [name, value] of Object.entries(values)) {
+    if (Reflect.get(target, name) !== value) {
+      Reflect.set(target, name, value);
+    }
+  }
+}
+
 /** @param {string} value */
 function formatNumber(value) {
   return (Number(value) >= 100000 && value.endsWith("000") ? compactNumber : plainNumber).format(Number(value));
@@ -39,9 +86,12 @@ export function showResult(root, frame) {
   root.dataset.outcome = frame.outcome;
   showSpans(find(root, ".widget-sentence"), frame.sentence);
   showSpans(find(root, ".widget-formula"), frame.formula);
-  find(root, ".widget-hint").textContent = frame.hint;
-  find(root, ".widget-figures")?.replaceChildren(
-    ...frame.figures.map(({ label, value }) => create("div", create("dt", label), create("dd", value))));
+  assignChanged(find(root, ".widget-hint"), { textContent: frame.hint });
+  const figures = root.querySelector(".widget-figures");
+  if (figures) {
+    updateChildren(
+      figures, frame.figures.map(({ label, value }) => create("div", create("dt", label), create("dd", value))));
+  }
 
   const url = root.dataset.url ?? "";
   for (const link of findAll(root, "[data-suffix]")) {
@@ -69,19 +119,15 @@ export function showChallenges(root, frame) {
 }
 
 /**
- * Leaves unchanged text alone, so that screen readers don't repeat it.
  * @param {HTMLElement} element
  * @param {import("./frames.js").TextSpan[]} spans
  */
 function showSpans(element, spans) {
-  const next = create("p", ...spans.map(({ text, hue }) => {
+  updateChildren(element, spans.map(({ text, hue }) => {
     const span = create("span", text);
     span.dataset.hue = String(hue ?? "");
     return span;
   }));
-  if (next.innerHTML !== element.innerHTML) {
-    element.replaceChildren(...next.childNodes);
-  }
 }
 
 /**
@@ -103,6 +149,10 @@ export class Control {
   /** @type {Map<string, string>} The outcome of each value. It's "none" for one that other settings rule out. */
   #outcomes = new Map();
   #isInactive = false;
+  /** @type {string | undefined} The settings that the outcomes are for, once every value has one. */
+  #sweptQuery;
+  /** @type {string | undefined} The value that the track shows, unless the outcomes have changed since. */
+  #trackValue;
   #legend;
   #slider;
   #options;
@@ -120,8 +170,20 @@ export class Control {
     this.values = this.#slider?.dataset.stops?.split(" ") ?? this.#options.map((option) => option.value);
   }
 
-  /** @param {(Frame | undefined)[]} frames The frame for each value. */
-  setFrames(frames) {
+  /**
+   * @param {import("./frames.js").FrameStore} store
+   * @param {string} query The settings that each value is applied to.
+   * @param {boolean} keepOld Whether the outcomes stay as they are until all of the frames have arrived.
+   */
+  readOutcomes(store, query, keepOld) {
+    const getFrame = (/** @type {string} */ value) => store.get(query, `${this.name}=${value}`);
+    if (query === this.#sweptQuery || (keepOld && !this.values.every(getFrame))) {
+      return;
+    }
+
+    const frames = this.values.map(getFrame);
+    this.#sweptQuery = frames.every(Boolean) ? query : undefined;
+    this.#trackValue = undefined;
     this.#outcomes.clear();
     this.values.forEach((value, index) => {
       const frame = frames[index];
@@ -157,11 +219,11 @@ export class Control {
       const label = hasEffect ? this.#legend[outcome] ?? "" : "";
       if (option instanceof HTMLOptionElement) {
         option.dataset.label ??= option.text;
-        option.text = label && option.value !== value ? `${option.dataset.label} · ${label}` : option.dataset.label;
-        option.selected = option.value === value;
+        const text = label && option.value !== value ? `${option.dataset.label} · ${label}` : option.dataset.label;
+        assignChanged(option, { text, selected: option.value === value });
       } else {
         const note = /** @type {HTMLElement} */ (option.nextElementSibling);
-        note.textContent = label;
+        assignChanged(note, { textContent: label });
         note.dataset.outcome = outcome;
         option.checked = option.value === value;
       }
@@ -174,9 +236,9 @@ export class Control {
    */
   #showNumberField(value, limit) {
     const field = /** @type {HTMLInputElement} */ (find(this.element, "[type=number]"));
-    field.max = String(Math.min(Number(this.values.at(-1)), Number(limit ?? Infinity)));
+    assignChanged(field, { max: String(Math.min(Number(this.values.at(-1)), Number(limit ?? Infinity))) });
     if (field !== document.activeElement) {
-      field.value = value;
+      assignChanged(field, { value });
     }
   }
 
@@ -187,21 +249,33 @@ export class Control {
   #showSlider(slider, value) {
     if (!this.values.includes(value)) {
       this.values = [...this.values, value].sort((left, right) => Number(left) - Number(right));
+      this.#sweptQuery = undefined;
     }
 
+    assignChanged(slider, { max: String(this.values.length - 1), value: String(this.values.indexOf(value)) });
+    if (value !== this.#trackValue) {
+      this.#trackValue = value;
+      this.#showTrack(slider, value);
+    }
+  }
+
+  /**
+   * @param {HTMLInputElement} slider
+   * @param {string} value
+   */
+  #showTrack(slider, value) {
     const index = this.values.indexOf(value);
     const text = this.#format(value) + slider.dataset.unit;
     const zones = this.#listZones();
-    slider.max = String(this.values.length - 1);
-    slider.value = String(index);
     slider.ariaValueText = [text, this.#legend[this.#outcomes.get(value) ?? ""]].filter(Boolean).join(": ");
     slider.ariaDescription = zones.filter(({ outcome }) => this.#legend[outcome])
       .map(({ outcome, first, last }) => `${this.values[first]} to ${this.values[last]}: ${this.#legend[outcome]}.`)
       .join(" ");
     this.element.style.setProperty("--stops", String(this.values.length));
-    find(this.element, ".widget-track").replaceChildren(
+    updateChildren(find(this.element, ".widget-track"), [
       ...zones.map(createZone), ...this.#createTicks(zones, index, text), createMark("b", index, text),
-      createMark("u", index, ""));
+      createMark("u", index, ""),
+    ]);
   }
 
   /** @param {string} value */

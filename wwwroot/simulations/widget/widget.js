@@ -2,11 +2,12 @@
 // <scenario-widget> shows the frame for its controls' values. It prefetches every frame that's one change away (a
 // sweep), which colors the tracks and means that dragging doesn't wait for the network.
 import { applyChange, FrameStore } from "./frames.js";
-import { Control, find, findAll, showChallenges, showResult, showSavedChallenges } from "./view.js";
+import { assignChanged, Control, find, findAll, showChallenges, showResult, showSavedChallenges } from "./view.js";
 
 /** @typedef {import("./frames.js").Frame} Frame */
 
 const clearView = "&selected=&seed=";
+const minPictureWidth = 100;
 let widgetCount = 0;
 
 class Widget {
@@ -24,13 +25,17 @@ class Widget {
   #drag = { name: "", query: "" };
   /** Whether a pointer or a key is still down on a slider. */
   #isHeld = false;
+  /** Whether the rest of the page waits for the slider's release. Updating it would stall the drag. */
+  #isPageStale = false;
   #lastRequested = 0;
   #lastShown = 0;
   #isSweeping = false;
   #needsSweep = false;
-  /** @type {{ paint: Function, measure: Function, draw: Function, attach?: Function } | undefined} */
+  /** @type {{ paint: Function, measure: Function, draw: Function, attach?: Function, getMinHeight?: Function }=} */
   #painter;
   #painterState = {};
+  /** @type {DOMRect | undefined} The picture's size, until it's resized. Measuring it forces a layout. */
+  #size;
   /** @type {import("./race.js").RaceBoard | undefined} Takes the painter's place in a race. */
   #race;
 
@@ -81,7 +86,10 @@ class Widget {
     }, options);
     addEventListener("scroll", () => this.#loadPainter(), { ...options, once: true });
 
-    const size = new ResizeObserver(() => this.#draw());
+    const size = new ResizeObserver(() => {
+      this.#size = undefined;
+      this.#draw();
+    });
     const visibility = new IntersectionObserver((entries) => {
       if (entries.at(-1)?.isIntersecting) {
         this.#loadPainter();
@@ -119,7 +127,7 @@ class Widget {
       change: (/** @type {string} */ change) => this.#change(change),
       prefetch: (/** @type {string[]} */ changes) => this.#store.prefetch(this.#query, changes),
       redraw: () => this.#draw(),
-      setHint: (/** @type {string} */ text) => { find(this.#root, ".widget-hint").textContent = text; },
+      setHint: (/** @type {string} */ text) => assignChanged(find(this.#root, ".widget-hint"), { textContent: text }),
     });
     this.#draw();
   }
@@ -213,6 +221,11 @@ class Widget {
       this.#judgeChallenges();
       this.#showControls();
     }
+
+    if (this.#isPageStale) {
+      this.#isPageStale = false;
+      this.#updatePage((page) => page.update(this.#root, this.#frame.query, false, this.#signal));
+    }
   }
 
   /** Only the settings that the user stops at count, and not those that a slider passes. */
@@ -246,7 +259,10 @@ class Widget {
     showResult(this.#root, frame);
     this.#race?.show(frame.race ?? {});
     this.#draw();
-    this.#updatePage((page) => page.update(this.#root, frame.query, !!playback, this.#signal));
+    this.#isPageStale = this.#isHeld && !playback;
+    if (!this.#isPageStale) {
+      this.#updatePage((page) => page.update(this.#root, frame.query, !!playback, this.#signal));
+    }
   }
 
   /** Runs one sweep at a time, and then another if the settings changed meanwhile. */
@@ -295,15 +311,11 @@ class Widget {
    * @param {boolean} keepOldTracks Whether a track stays as it is until all of its frames have arrived.
    */
   #showControls(sweptQuery = this.#query, keepOldTracks = true) {
+    const settings = new URLSearchParams(this.#query);
     for (const control of this.#controls) {
-      const { name, values } = control;
-      const query = name === this.#drag.name ? this.#drag.query : sweptQuery;
-      const frames = values.map((value) => this.#store.get(query, `${name}=${value}`));
-      if (!keepOldTracks || frames.every(Boolean)) {
-        control.setFrames(frames);
-      }
-
-      control.show(new URLSearchParams(this.#query));
+      const query = control.name === this.#drag.name ? this.#drag.query : sweptQuery;
+      control.readOutcomes(this.#store, query, keepOldTracks);
+      control.show(settings);
       if (!this.#isHeld) {
         control.hideIfInactive();
       }
@@ -322,18 +334,33 @@ class Widget {
       return;
     }
 
-    const { width: w, height: h } = this.#painter.measure(this.#svg, this.#painter, this.#frame.picture);
-    if (w < 100) {
+    if (!this.#size || this.#painter.getMinHeight) {
+      this.#size = this.#measure();
+    }
+
+    const { width: w, height: h } = this.#size;
+    if (w < minPictureWidth) {
       return;
     }
 
     const { picture, time } = this.#frame;
     const view = { w, h, small: w < 640, since: time, id: this.#id, isResult: true, state: this.#painterState };
-    this.#svg.setAttribute("viewBox", `0 0 ${w} ${h}`);
     this.#painter.paint(this.#svg, this.#painter.draw(picture, time, view));
     const parts = new Set(findAll(this.#svg, "[data-says]").map(({ dataset }) => dataset.says).filter(Boolean));
     this.#svg.setAttribute("aria-label", ["Picture of the result", ...parts].join(". "));
     this.#svg.setAttribute("role", this.#svg.querySelector("[tabindex]") ? "group" : "img");
+  }
+
+  /** @returns {DOMRect} */
+  #measure() {
+    this.#svg.style.removeProperty("--measured-height");
+    const size = this.#painter?.measure(this.#svg, this.#painter, this.#frame.picture);
+    if (size.width >= minPictureWidth) {
+      this.#svg.style.setProperty("--measured-height", `${size.height}px`);
+      this.#svg.setAttribute("viewBox", `0 0 ${size.width} ${size.height}`);
+    }
+
+    return size;
   }
 
   /** @param {string} text */
