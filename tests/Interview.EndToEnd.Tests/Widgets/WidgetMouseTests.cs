@@ -40,7 +40,7 @@ public sealed class WidgetMouseTests(Chromium chromium, AppProcess app) : Widget
     {
         await Open("/scenarios/quorum");
         var nodes = await Page.EvaluateHandleAsync("""
-            [".widget-hint", ".widget-formula span", ".widget-figures dt", "[data-name=r] b", "[data-says^=S1] text"]
+            [".widget-hint", "span[data-hue='1']", ".widget-figures dt", "[data-name=r] b", "[data-says^=S1] text"]
                 .map(selector => document.querySelector(selector).firstChild)
             """);
 

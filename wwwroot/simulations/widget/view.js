@@ -33,13 +33,22 @@ function create(name, ...children) {
  * @param {Node[]} nodes
  */
 function updateChildren(parent, nodes) {
-  const children = [...parent.childNodes];
-  children.forEach((child, index) => index < nodes.length ? updateNode(child, nodes[index]) : child.remove());
-  parent.append(...nodes.slice(children.length));
+  const unused = [...parent.childNodes];
+  const children = nodes.map((node) => {
+    const index = unused.findIndex(({ nodeName }) => nodeName === node.nodeName);
+    return index < 0 ? node : unused.splice(index, 1)[0];
+  });
+  unused.forEach((child) => child.remove());
+  children.forEach((child, index) => {
+    updateNode(child, nodes[index]);
+    if (child !== parent.childNodes[index]) {
+      parent.insertBefore(child, parent.childNodes[index] ?? null);
+    }
+  });
 }
 
 /**
- * @param {ChildNode} node
+ * @param {Node} node
  * @param {Node} next
  */
 function updateNode(node, next) {
@@ -47,9 +56,7 @@ function updateNode(node, next) {
     return;
   }
 
-  if (node.nodeName !== next.nodeName) {
-    node.replaceWith(next);
-  } else if (node instanceof HTMLElement && next instanceof HTMLElement) {
+  if (node instanceof HTMLElement && next instanceof HTMLElement) {
     // Elements of one kind differ only in their data attributes, style, and content.
     assignChanged(node.dataset, next.dataset);
     assignChanged(node.style, { cssText: next.style.cssText });
