@@ -276,4 +276,13 @@ public sealed class QuestionBank : IQuestionSource
         return QuestionReader.Read(id, file, _content.Registers.Lenient).Question
             ?? throw new UnreadableQuestionException(file.Faults.ToImmutableArray()[0]);
     }
+
+    /// <summary>Splits the parsing of what a learner's pages need into short steps.</summary>
+    internal IEnumerable<Action> ListParseSteps() =>
+    [
+        .. _content.Questions.ListParseSteps(),
+        .. _content.Guides.ListParseSteps(),
+        .. _content.Mocks.ListParseSteps(),
+        .. _content.Lookups.ListParseSteps(),
+    ];
 }

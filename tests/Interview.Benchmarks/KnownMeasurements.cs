@@ -19,6 +19,7 @@ internal static class KnownMeasurements
         ("crowd", CircuitLoad.MeasureCrowd),
         ("bytes", PageBytes.Measure),
         ("start", StartTime.Measure),
+        ("visit", FirstVisit.Measure),
         ("writes", AnswerRate.Measure),
         ("exams", ExamRate.Measure),
         ("search", SearchTime.Measure),

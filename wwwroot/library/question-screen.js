@@ -2,6 +2,12 @@
 // Focus, scrolling, and announcements for QuestionScreen.razor. The stylesheet switches its tabs. This file has no
 // imports, because the service worker wouldn't save them.
 
+/**
+ * @typedef {object} BlazorEvents
+ * @property {(name: string, options: object) => void} registerCustomEventType
+ * @property {boolean} [hasAnswerSubmit]
+ */
+
 /** How long the main button ignores presses after Check, so that a double press doesn't skip the feedback. */
 const guardMs = 400;
 const scrollMargin = 14;
@@ -125,11 +131,21 @@ class QuestionScreen extends HTMLElement {
   }
 
   #showHint() {
+    this.#deselectRuledOut();
     this.#restoreFocus();
     const hint = findAll(this, ".question-hint").at(-1);
     if (hint) {
       this.#announce([hint]);
       this.#reveal(hint, hint);
+    }
+  }
+
+  /** The server doesn't know what's selected. The event tells the tab's draft. */
+  #deselectRuledOut() {
+    const input = /** @type {HTMLInputElement | undefined} */ (find(this, ".option[data-state=out] :checked"));
+    if (input) {
+      input.checked = false;
+      input.dispatchEvent(new Event("input", { bubbles: true }));
     }
   }
 
@@ -381,8 +397,22 @@ function moveInOverview(event) {
   candidates.find((other) => !isVertical || other.offsetLeft === cell.offsetLeft)?.focus();
 }
 
+/** @param {Event} event */
+function readSelection({ target }) {
+  const selected = findAll(/** @type {HTMLFormElement} */ (target), ".option [name=answer]:checked");
+  return { selection: selected.map((input) => /** @type {HTMLInputElement} */ (input).value).join(",") };
+}
+
 if (!customElements.get("question-screen")) {
   document.addEventListener("keydown", moveInOverview);
   customElements.define("question-screen", QuestionScreen);
   customElements.define("modal-opener", ModalOpener);
+}
+
+// In practice, the server learns the selection only from this event. It has its own guard, because a tab that was open
+// during an upgrade has already run an earlier release's script.
+const blazor = /** @type {{ Blazor?: BlazorEvents }} */ (window).Blazor;
+if (blazor && !blazor.hasAnswerSubmit) {
+  blazor.hasAnswerSubmit = true;
+  blazor.registerCustomEventType("answersubmit", { browserEventName: "submit", createEventArgs: readSelection });
 }

@@ -45,6 +45,10 @@ public sealed record DiagramLayout(ImmutableArray<PlacedPart> Parts, ImmutableAr
         return cache.GetValue(diagram, _ => ComputeBestLayout(diagram, screen));
     }
 
+    /// <summary>Returns the first layout that's tried, for a tenth of the work. Its labels may overlap.</summary>
+    public static DiagramLayout ComputeThumbnail(MockDiagram diagram, DiagramViewport screen) =>
+        BuildLayout(diagram, screen, GridPlacer.Place(diagram, screen, seed: 0).Cells, spread: 0).Layout;
+
     /// <summary>Routes arrows for the best placements, widening the gaps until every arrow and label fits.</summary>
     private static DiagramLayout ComputeBestLayout(MockDiagram diagram, DiagramViewport screen)
     {

@@ -19,7 +19,8 @@ internal sealed class GridPlacer
     private const double TemperatureDrop = 2.7;
 
     private readonly MockDiagram _diagram;
-    private readonly DiagramViewport _viewport;
+    private readonly bool _isWide;
+    private readonly int _columns;
     private readonly bool[] _isLabeled;
     private readonly Point[] _cellByPart;
     private readonly int[] _partByCell;
@@ -28,7 +29,8 @@ internal sealed class GridPlacer
     private GridPlacer(MockDiagram diagram, DiagramViewport screen, int seed)
     {
         _diagram = diagram;
-        _viewport = screen;
+        _isWide = screen.IsWide;
+        _columns = screen.Columns;
         _randomState = (uint)seed;
         _isLabeled = [.. diagram.Arrows.Select(arrow => DiagramTextMetrics.MeasureWidest(arrow.Mentions) > 0)];
         _cellByPart = new Point[diagram.Parts.Length];
@@ -134,8 +136,8 @@ internal sealed class GridPlacer
     {
         // People read from the top left, so requests begin there.
         var cell = _cellByPart[part];
-        var along = _viewport.IsWide ? cell.X : cell.Y;
-        var across = _viewport.IsWide ? cell.Y : cell.X;
+        var along = _isWide ? cell.X : cell.Y;
+        var across = _isWide ? cell.Y : cell.X;
         var cost = 0.0;
         if (_diagram.Parts[part].Shape == PartShape.Client)
         {
@@ -161,7 +163,7 @@ internal sealed class GridPlacer
         if (length == 1)
         {
             // Between two neighbors in a row, a phone has no room for a label.
-            if (down == 0 && _isLabeled[index] && !_viewport.IsWide)
+            if (down == 0 && _isLabeled[index] && !_isWide)
             {
                 cost += 4.5;
             }
@@ -193,12 +195,12 @@ internal sealed class GridPlacer
         var cost = 0.0;
         if (right < 0)
         {
-            cost += _viewport.IsWide ? 0.8 : 0.2;
+            cost += _isWide ? 0.8 : 0.2;
         }
 
         if (down < 0)
         {
-            cost += _viewport.IsWide ? 0.2 : 0.8;
+            cost += _isWide ? 0.2 : 0.8;
         }
 
         return cost;
@@ -253,7 +255,7 @@ internal sealed class GridPlacer
         return true;
     }
 
-    private int GetIndex(Point cell) => (cell.Y * _viewport.Columns) + cell.X;
+    private int GetIndex(Point cell) => (cell.Y * _columns) + cell.X;
 
     private void Swap(int first, int other)
     {
@@ -267,7 +269,7 @@ internal sealed class GridPlacer
         _partByCell[cell] = part;
         if (part >= 0)
         {
-            _cellByPart[part] = new Point(cell % _viewport.Columns, cell / _viewport.Columns);
+            _cellByPart[part] = new Point(cell % _columns, cell / _columns);
         }
     }
 

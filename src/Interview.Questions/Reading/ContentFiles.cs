@@ -38,6 +38,9 @@ internal sealed class ContentFiles<T>
     /// <summary>The result for one file, or null if there's no such file. No other file is parsed.</summary>
     public T? Find(string name) => _files.TryGetValue(name, out var file) ? file.Value.Result : null;
 
+    /// <summary>One action for each file, which parses it unless that has been done.</summary>
+    public IEnumerable<Action> ListParseSteps() => _files.Values.Select(file => (Action)(() => _ = file.Value));
+
     private static ParsedFile Parse(string name, BankFile file, Func<string, BankFile, T> parse)
     {
         // Everyone shares the result, so it can't depend on the locale of the visitor who needs it first.

@@ -89,6 +89,12 @@ internal static class TextLimits
     private static int TrackDepth(
         ReadOnlySpan<char> line, ReadOnlySpan<char> opening, ReadOnlySpan<char> closing, ref int depth)
     {
+        // Most lines have no brackets, and a search is much faster than the loop.
+        if (!line.ContainsAny(opening) && !line.ContainsAny(closing))
+        {
+            return depth;
+        }
+
         var deepest = depth;
         foreach (var c in line)
         {

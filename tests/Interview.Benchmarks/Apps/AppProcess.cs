@@ -58,15 +58,41 @@ internal sealed class AppProcess : IAsyncDisposable
     /// <param name="assembly">The published assembly.</param>
     /// <param name="core">The only core to run on, or null.</param>
     /// <param name="settings">Its configuration, as environment variables.</param>
-    public static async Task<AppProcess> Start(
+    public static Task<AppProcess> Start(
         string assembly, int? core, Dictionary<string, string> settings, CancellationToken cancel)
     {
-        var address = new Uri($"http://127.0.0.1:{FreePort().ToString(CultureInfo.InvariantCulture)}");
         settings["ASPNETCORE_ENVIRONMENT"] = "Production";
-        settings["ASPNETCORE_CONTENTROOT"] = Path.GetDirectoryName(assembly)!; // has the files that pages load
-        settings["ASPNETCORE_URLS"] = address.GetLeftPart(UriPartial.Authority);
         settings["DOTNET_gcServer"] = "0"; // as in the Dockerfile
         settings["DOTNET_GCgen0size"] = "0x4000000";
+        return Start(assembly, core, settings, LoadFirstPage, cancel);
+    }
+
+    /// <summary>Starts a Debug build as <c>dotnet run</c> does, and waits only until it listens.</summary>
+    public static Task<AppProcess> StartForDevelopment(
+        string assembly, Dictionary<string, string> settings, CancellationToken cancel)
+    {
+        settings["ASPNETCORE_ENVIRONMENT"] = "Development";
+        return Start(assembly, core: null, settings, Connect, cancel);
+    }
+
+    /// <inheritdoc/>
+    public ValueTask DisposeAsync()
+    {
+        Tool.End(_process);
+        _process.Dispose();
+        return ValueTask.CompletedTask;
+    }
+
+    private static async Task<AppProcess> Start(
+        string assembly,
+        int? core,
+        Dictionary<string, string> settings,
+        Func<Uri, CancellationToken, Task> probe,
+        CancellationToken cancel)
+    {
+        var address = new Uri($"http://127.0.0.1:{FreePort().ToString(CultureInfo.InvariantCulture)}");
+        settings["ASPNETCORE_CONTENTROOT"] = Path.GetDirectoryName(assembly)!; // has the files that pages load
+        settings["ASPNETCORE_URLS"] = address.GetLeftPart(UriPartial.Authority);
         var watch = Stopwatch.StartNew();
         var process = core is { } only
             ? Tool.Start("taskset", ["-c", only.ToString(CultureInfo.InvariantCulture), "dotnet", assembly], settings)
@@ -79,7 +105,7 @@ internal sealed class AppProcess : IAsyncDisposable
         process.BeginErrorReadLine();
         try
         {
-            await WaitForFirstPage(process, address, cancel);
+            await WaitUntilUp(process, stop => probe(address, stop), cancel);
             return new AppProcess(process, address, watch.Elapsed);
         }
         catch
@@ -90,34 +116,37 @@ internal sealed class AppProcess : IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
-    public ValueTask DisposeAsync()
-    {
-        Tool.End(_process);
-        _process.Dispose();
-        return ValueTask.CompletedTask;
-    }
-
-    private static async Task WaitForFirstPage(Process process, Uri address, CancellationToken cancel)
+    private static async Task WaitUntilUp(Process process, Func<CancellationToken, Task> probe, CancellationToken cancel)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         enough.CancelAfter(StartTimeout);
-        using var client = new HttpClient();
         while (!process.HasExited)
         {
             try
             {
-                using var page = await client.GetAsync(address, enough.Token);
-                page.EnsureSuccessStatusCode();
+                await probe(enough.Token);
                 return;
             }
-            catch (HttpRequestException refused) when (refused.InnerException is SocketException)
+            catch (Exception refused) when (refused.GetBaseException() is SocketException)
             {
                 await Task.Delay(PollInterval, enough.Token);
             }
         }
 
         throw new NotMeasuredException("The server ended before its first page.");
+    }
+
+    private static async Task LoadFirstPage(Uri address, CancellationToken cancel)
+    {
+        using var client = new HttpClient();
+        using var page = await client.GetAsync(address, cancel);
+        page.EnsureSuccessStatusCode();
+    }
+
+    private static async Task Connect(Uri address, CancellationToken cancel)
+    {
+        using var client = new TcpClient();
+        await client.ConnectAsync(IPAddress.Loopback, address.Port, cancel);
     }
 
     private static int FreePort()

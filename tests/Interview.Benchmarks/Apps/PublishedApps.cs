@@ -38,7 +38,7 @@ internal sealed class PublishedApps : IAsyncDisposable
         {
             ["Database__Provider"] = provider.ToString(),
             ["ConnectionStrings__Interview"] = connection,
-            ["Content__Path"] = content ?? Content,
+            ["Content__Path"] = content ?? "content", // the copy that was published with the app
         }, cancel);
     }
 

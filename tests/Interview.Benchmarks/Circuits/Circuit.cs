@@ -44,8 +44,6 @@ internal sealed class Circuit : IAsyncDisposable
     /// <summary>How many events have been sent.</summary>
     public int EventCount => _sent;
 
-    public Act? LastAct { get; private set; }
-
     /// <summary>What the page shows, if it's a quiz.</summary>
     public QuestionScreen Screen { get; } = new();
 
@@ -72,6 +70,8 @@ internal sealed class Circuit : IAsyncDisposable
         }
     }
 
+    public bool ListensTo(string name) => _listeners.Find(name) is not null;
+
     /// <summary>Sends an event, and waits until the server is done with it and has sent all that it rendered.</summary>
     /// <param name="act">The event and its target.</param>
     /// <returns>The texts that are new on the page.</returns>
@@ -81,7 +81,6 @@ internal sealed class Circuit : IAsyncDisposable
         var id = Interlocked.Increment(ref _sent).ToString(CultureInfo.InvariantCulture);
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _events[id] = done;
-        LastAct = act;
         var listener = _listeners.Find(act.Event, act.Index)
             ?? throw new NotMeasuredException($"{_page.Address} does not listen to {act.Event} {act.Index}.");
         var name = act.Event["on".Length..];

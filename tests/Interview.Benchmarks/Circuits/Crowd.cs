@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Net;
 
 namespace Interview.Benchmarks.Circuits;
@@ -29,12 +30,12 @@ internal sealed class Crowd(Uri site, Walk walk) : IAsyncDisposable
     /// <param name="turns">The number of actions per user.</param>
     /// <returns>The latency of each event.</returns>
     public Task<Timed> Act(int seconds, int turns, CancellationToken cancel) =>
-        Pace.Every(seconds, Acts(cancel), turns, cancel);
+        TimeEvents(acts => Pace.Every(seconds, acts, turns, cancel), cancel);
 
     /// <summary>Sends events for every user without pausing.</summary>
     /// <param name="turns">The number of actions per user.</param>
     /// <returns>The latency of each event.</returns>
-    public Task<Timed> Rush(int turns, CancellationToken cancel) => Pace.Rush(Acts(cancel), turns);
+    public Task<Timed> Rush(int turns, CancellationToken cancel) => TimeEvents(acts => Pace.Rush(acts, turns), cancel);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -51,17 +52,29 @@ internal sealed class Crowd(Uri site, Walk walk) : IAsyncDisposable
         var host = 1 + (Interlocked.Increment(ref _opened) / CircuitsPerAddress);
         using var visitor = new Visitor(site, new IPAddress([127, 0, 0, (byte)host]));
         var page = await walk.Load(visitor, cancel);
-        var circuit = await Circuit.Open(page, visitor, walk.FirstEvent, cancel);
+        var circuit = await Circuit.Open(page, visitor, Walk.FirstEvent, cancel);
         _circuits.Add(circuit);
         for (var i = 0; i < WarmUpEvents; i++)
         {
-            await SendNext(circuit, cancel);
+            await SendNext(circuit, times: null, cancel);
         }
     }
 
-    private Func<int, Task>[] Acts(CancellationToken cancel) =>
-        [.. _circuits.Select<Circuit, Func<int, Task>>(circuit => _ => SendNext(circuit, cancel))];
+    /// <summary>Leaves out the clicks that stay in the browser, which would flatter the percentiles.</summary>
+    private async Task<Timed> TimeEvents(Func<Func<int, Task>[], Task<Timed>> run, CancellationToken cancel)
+    {
+        var times = new ConcurrentQueue<double>();
+        var acts = _circuits.Select<Circuit, Func<int, Task>>(circuit => _ => SendNext(circuit, times, cancel));
+        return await run([.. acts]) with { Ms = [.. times] };
+    }
 
-    private async Task SendNext(Circuit circuit, CancellationToken cancel) =>
-        await circuit.Send(walk.ChooseAct(circuit), cancel);
+    private async Task SendNext(Circuit circuit, ConcurrentQueue<double>? times, CancellationToken cancel)
+    {
+        if (walk.ChooseAct(circuit) is { } act)
+        {
+            var start = Stopwatch.GetTimestamp();
+            await circuit.Send(act, cancel);
+            times?.Enqueue(Stopwatch.GetElapsedTime(start).TotalMilliseconds);
+        }
+    }
 }

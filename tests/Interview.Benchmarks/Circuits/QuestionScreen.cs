@@ -10,12 +10,19 @@ internal sealed class QuestionScreen
 
     public bool IsRevealed { get; private set; }
 
+    /// <summary>Whether an option is selected, and hasn't been checked.</summary>
+    public bool HasSelection { get; set; }
+
+    /// <summary>How many times a component has been rendered.</summary>
+    public int Renders { get; private set; }
+
     /// <summary>How often a wrong answer was shown with its run.</summary>
     public int MissesWithRun { get; private set; }
 
     /// <summary>Applies the changes in a render batch.</summary>
     public void Follow(RenderBatch batch)
     {
+        Renders += batch.ComponentCount;
         if (batch.FindAttribute("data-step")?.Split(' ') is not [var tries, var isRevealed, ..])
         {
             return;

@@ -21,6 +21,9 @@ internal readonly ref struct RenderBatch(ReadOnlySpan<byte> bytes)
 
     private readonly ReadOnlySpan<byte> _bytes = bytes;
 
+    /// <summary>The number of components that were rendered, even if nothing in them changed.</summary>
+    public int ComponentCount => Int(Part(0));
+
     /// <summary>The new listeners in the order of the page, component by component.</summary>
     public List<Listener> NewListeners()
     {

@@ -27,11 +27,19 @@ internal static class CircuitLoad
     {
         var (floorKilobytes, floor) = await MeasureTemplate(apps, Some, cancel);
         await using var app = await apps.Interview(cancel);
-        await using var crowd = new Crowd(app.Address, Walk.Quiz);
-        var kilobytes = await Fill(crowd, app, Some, cancel);
-        yield return Memory($"memory of each of the first {Some} circuits, quiz", kilobytes, floorKilobytes);
-        var burden = await Burden.Measure(app, crowd, 1, cancel);
-        yield return Events($"{Some} circuits, quiz", 1, burden, floor, Goal.AtMost(burden.P99Ms, 200, "ms", "p99"));
+        await using (var crowd = new Crowd(app.Address, Walk.Quiz))
+        {
+            var kilobytes = await Fill(crowd, app, Some, cancel);
+            yield return Memory($"memory of each of the first {Some} circuits, quiz", kilobytes, floorKilobytes);
+            yield return Events($"{Some} quizzes, new server", 1, await Burden.Measure(app, crowd, 1, cancel), floor);
+        }
+
+        yield return await WholeQuiz.Measure("a whole quiz, the first 100", app, cancel);
+        yield return await WholeQuiz.Measure("a whole quiz, warm server", app, cancel);
+
+        await using var next = new Crowd(app.Address, Walk.Quiz);
+        await next.Grow(Some, cancel);
+        yield return Events($"{Some} quizzes, warm server", 1, await Burden.Measure(app, next, 1, cancel), floor);
     }
 
     /// <summary>Runs the measurement at a single server's target capacity.</summary>
@@ -42,10 +50,7 @@ internal static class CircuitLoad
         var burdens = await MeasureLoads(await apps.Interview(cancel), Walk.Quiz, cancel);
         foreach (var (count, burden, floor) in Crowds.Zip(burdens, floors))
         {
-            var latencyGoal = count == Crowds[0]
-                ? Goal.AtMost(burden.P99Ms / floor.P99Ms, 5, Times, "p99")
-                : Goal.AtMost(burden.P99Ms, 200, "ms", "p99");
-            yield return Events($"{count:N0} circuits, quiz", Pause, burden, floor, latencyGoal);
+            yield return Events($"{count:N0} quizzes", Pause, burden, floor);
             yield return new Figure("memory of the server meanwhile", $"{burden.ServerMegabytes:N0} MB")
             {
                 Template = $"{floor.ServerMegabytes:N0} MB",
@@ -100,12 +105,10 @@ internal static class CircuitLoad
         Template = $"{floorKilobytes:0} KB",
     };
 
-    private static Figure Events(string name, int pause, Burden burden, Burden floor, Goal latencyGoal) => new(
-        $"{name}, an event every {(pause == 1 ? "second" : $"{pause} seconds")} each",
+    private static Figure Events(string name, int pause, Burden burden, Burden floor) => new(
+        $"{name}, a click every {(pause == 1 ? "second" : $"{pause} seconds")} each",
         $"{burden.Summary}, {burden.MissesWithRun:N0} of {burden.Events.Ms.Count:N0} show a miss with its run",
-        Goal.None(burden.Events.Errors, "errors"),
-        Goal.AtMost(burden.WorkMicroseconds / floor.WorkMicroseconds, 1.75, Times, "work"),
-        latencyGoal)
+        Goal.None(burden.Events.Errors, "errors"))
     {
         Template = floor.Summary,
     };

@@ -6,6 +6,7 @@ using Interview.Questions;
 using Interview.Web.Library.Search;
 using Interview.Web.Shared.Content;
 using Interview.Web.Site.Hosting;
+using Interview.Web.Site.Hosting.Warmup;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Identity;

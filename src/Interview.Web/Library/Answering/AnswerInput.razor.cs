@@ -75,18 +75,19 @@ public sealed partial class AnswerInput
 
     private EventCallback CreateHandler(MarkedOption marked, int place)
     {
-        // After the last try, the options only switch tabs, which the browser does without the server.
-        if (IsRevealed)
+        // Only an exam saves each selection. In practice, the form brings it.
+        if (!State.IsExam)
         {
             return default;
         }
 
+        // These have no receiver, since the parent's handler renders this component anyway.
         if (HasCheckboxes)
         {
-            return EventCallback.Factory.Create(this, () => Toggled.InvokeAsync(place));
+            return new EventCallback(receiver: null, () => Toggled.InvokeAsync(place));
         }
 
-        return EventCallback.Factory.Create(this, () => ValueChanged.InvokeAsync(marked.Option.Value));
+        return new EventCallback(receiver: null, () => ValueChanged.InvokeAsync(marked.Option.Value));
     }
 
     private Task HandleInput(ChangeEventArgs change) => ValueChanged.InvokeAsync(change.Value as string ?? "");

@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using Interview.Data.Sessions;
 using Interview.Playback.Answers;
 using Interview.Questions;
+using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Kinds.Open;
 using Interview.Questions.Runs;
 
@@ -26,6 +28,10 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
     public bool IsComparing => Question is OpenQuestion && (HasCompared || IsRevealed);
 
     public bool CanCheck => !IsExam && !Item.IsSettled && Item.CanBeAnswered;
+
+    /// <summary>Whether the server learns which options are selected only when they're checked.</summary>
+    public bool IsSelectedInBrowser =>
+        CanCheck && (Question is ChoiceQuestion or FixQuestion || OptionPositions.ListOptions(Item).Count > 0);
 
     public bool CanReveal => CanCheck && !IsComparing;
 

@@ -16,9 +16,10 @@ internal sealed class BankSearch : IContentIndex
 
     private readonly Lazy<ImmutableArray<SearchEntry>> _entries;
     private readonly Lazy<FrozenDictionary<string, SearchEntry>> _byId;
-    private readonly Lazy<(SearchIndex Pages, PassageIndex Passages)> _index;
     private readonly Lazy<ILookup<string, string>> _synonyms;
     private readonly bool _buildsOnDemand;
+    private readonly QuestionBank _bank;
+    private volatile Lazy<(SearchIndex Pages, PassageIndex Passages)> _index;
 
     public BankSearch(QuestionBank bank, IConfiguration? configuration = null)
         : this(bank, () => SearchEntries.ListAll(bank))
@@ -34,9 +35,8 @@ internal sealed class BankSearch : IContentIndex
             .DistinctBy(entry => entry.Id, StringComparer.Ordinal)
             .ToFrozenDictionary(entry => entry.Id!, StringComparer.Ordinal));
         _synonyms = new(() => IndexSynonyms(bank.Synonyms));
-        _index = new(() => (
-            new SearchIndex(Entries, topic => bank.FindTopic(topic)?.Title ?? topic),
-            new PassageIndex(Entries)));
+        _bank = bank;
+        _index = new(() => CreateIndex(beforeEntry: null));
     }
 
     /// <summary>Creates a search over questions that aren't in the bank.</summary>
@@ -57,6 +57,16 @@ internal sealed class BankSearch : IContentIndex
         if (!IsReady)
         {
             _ = _index.Value;
+        }
+    }
+
+    /// <summary>Builds the index with a callback before each entry, which may wait or throw.</summary>
+    public void Build(Action beforeEntry)
+    {
+        // Outside the Lazy, because a request that waits for its lock would in turn keep the callback waiting.
+        if (!IsReady)
+        {
+            _index = new(CreateIndex(beforeEntry));
         }
     }
 
@@ -107,6 +117,10 @@ internal sealed class BankSearch : IContentIndex
             select (term, synonym);
         return pairs.ToLookup(pair => pair.term, pair => pair.synonym, StringComparer.Ordinal);
     }
+
+    private (SearchIndex Pages, PassageIndex Passages) CreateIndex(Action? beforeEntry) => (
+        new SearchIndex(Entries, topic => _bank.FindTopic(topic)?.Title ?? topic, beforeEntry),
+        new PassageIndex(Entries, beforeEntry));
 
     /// <summary>Only titles and aliases count, because a design's text mentions many other systems.</summary>
     private bool HasDesign(SearchTerms terms) => Entries

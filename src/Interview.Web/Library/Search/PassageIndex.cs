@@ -12,7 +12,7 @@ internal sealed class PassageIndex
     private readonly ImmutableArray<(int Entry, SearchPassage Passage)> _passages;
     private readonly SearchIndex _index;
 
-    public PassageIndex(ImmutableArray<SearchEntry> entries)
+    public PassageIndex(ImmutableArray<SearchEntry> entries, Action? beforeEntry)
     {
         _passages =
         [
@@ -22,7 +22,7 @@ internal sealed class PassageIndex
                select (entry.Index, passage),
         ];
         var passageEntries = _passages.Select(pair => ToEntry(entries[pair.Entry], pair.Passage));
-        _index = new([.. passageEntries], getTopicTitle: topic => topic);
+        _index = new([.. passageEntries], getTopicTitle: topic => topic, beforeEntry);
     }
 
     /// <summary>Finds each entry's best passage, keyed by the entry's index.</summary>

@@ -33,7 +33,7 @@ internal sealed class SearchIndex
 
     private readonly IndexSearcher _searcher;
 
-    public SearchIndex(ImmutableArray<SearchEntry> entries, Func<string, string> getTopicTitle)
+    public SearchIndex(ImmutableArray<SearchEntry> entries, Func<string, string> getTopicTitle, Action? beforeEntry)
     {
         var directory = new RAMDirectory();
         var settings = new IndexWriterConfig(LuceneVersion.LUCENE_48, SearchAnalyzer.Instance)
@@ -48,6 +48,7 @@ internal sealed class SearchIndex
         {
             foreach (var entry in entries)
             {
+                beforeEntry?.Invoke();
                 writer.AddDocument(ListFields(entry, getTopicTitle));
             }
 

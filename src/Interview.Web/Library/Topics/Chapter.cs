@@ -9,13 +9,15 @@ namespace Interview.Web.Library.Topics;
 public sealed record Chapter(Module Module, ImmutableArray<ChapterSection> Sections)
 {
     /// <summary>The chapter's URL.</summary>
-    public string Address => $"/guides/{Module.Slug}";
+    public string Address => GetUrl(Module);
 
     /// <summary>The sections that have a guide.</summary>
     public IEnumerable<ChapterSection> Written => Sections.Where(section => section.Guide is not null);
 
     /// <summary>The summary of the chapter's first guide.</summary>
     public string? Summary => Written.FirstOrDefault()?.Guide!.Summary;
+
+    public static string GetUrl(Module module) => $"/guides/{module.Slug}";
 }
 
 /// <summary>A chapter's guide and questions for one topic.</summary>

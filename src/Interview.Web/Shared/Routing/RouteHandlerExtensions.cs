@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
 using Microsoft.AspNetCore.Http.Metadata;
 
 namespace Interview.Web.Shared.Routing;
@@ -37,7 +38,29 @@ internal static class RouteHandlerExtensions
         [StringSyntax("Route")] string pattern,
         IEnumerable<string> methods,
         MulticastDelegate handler) =>
-        RouteHandlerServices.Map(routes, pattern, handler, methods, RequestDelegateFactory.InferMetadata, CreateLazily);
+        RouteHandlerServices.Map(routes, pattern, handler, methods, InferMetadataOnce(), CreateLazily);
+
+    /// <summary>Routing and authorization each build the endpoints, and inferring is most of that work.</summary>
+    private static Func<MethodInfo, RequestDelegateFactoryOptions?, RequestDelegateMetadataResult> InferMetadataOnce()
+    {
+        object[]? inferred = null;
+        return (method, options) =>
+        {
+            var metadata = options!.EndpointBuilder!.Metadata;
+            if (inferred is null)
+            {
+                var earlierCount = metadata.Count;
+                RequestDelegateFactory.InferMetadata(method, options);
+                inferred = [.. metadata.Skip(earlierCount)];
+            }
+            else
+            {
+                Array.ForEach(inferred, metadata.Add);
+            }
+
+            return new RequestDelegateMetadataResult { EndpointMetadata = [.. metadata] };
+        };
+    }
 
     private static RequestDelegateResult CreateLazily(
         Delegate handler, RequestDelegateFactoryOptions options, RequestDelegateMetadataResult? _)

@@ -1,5 +1,6 @@
 using Interview.Data;
 using Interview.Web.Shared.Configuration;
+using Interview.Web.Site.Hosting.Warmup;
 using Interview.Web.Site.Operating.Users;
 
 namespace Interview.Web.Site.Hosting;
@@ -110,6 +111,7 @@ internal static class AppLauncher
             _ = source.Endpoints;
         }
 
+        app.Services.GetServices<IHostedService>().OfType<WarmupService>().SingleOrDefault()?.RunUntil(databaseTask);
         await databaseTask;
         await app.StartListening();
         await app.WaitForShutdownAsync();

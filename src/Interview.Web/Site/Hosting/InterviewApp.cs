@@ -18,6 +18,7 @@ using Interview.Web.Simulations;
 using Interview.Web.Simulations.Embedding;
 using Interview.Web.Simulations.Widgets;
 using Interview.Web.Site.Hosting.Draining;
+using Interview.Web.Site.Hosting.Warmup;
 using Interview.Web.Site.Layout;
 using Interview.Web.Study.Preferences;
 using Microsoft.AspNetCore.HttpOverrides;
@@ -55,7 +56,7 @@ internal static class InterviewApp
             .AddAccounts(builder.Configuration, builder.Environment)
             .AddSingleton<CircuitLimitMiddleware>()
             .AddFeatures(builder.Configuration)
-            .AddHostedService<WarmupService>()
+            .AddWarmup()
             .AddAntiforgery(antiforgery =>
             {
                 antiforgery.Cookie = HostCookie.Antiforgery;
@@ -74,6 +75,7 @@ internal static class InterviewApp
         // Load eagerly, so that a missing folder fails at startup instead of on the first request.
         _ = app.Services.GetRequiredService<QuestionBank>();
 
+        app.UseWarmup();
         UseHeaders(app);
         app.UseMiddleware<HeadRequestMiddleware>();
         app.UseMiddleware<UnbufferedEventStreams>();

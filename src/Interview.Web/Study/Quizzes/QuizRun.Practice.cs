@@ -59,6 +59,24 @@ public sealed partial class QuizRun
         return Task.CompletedTask;
     });
 
+    public void DismissNotice() => Notice = null;
+
+    private async Task CheckAnswer(string? selection)
+    {
+        if (selection is not null && Card.IsSelectedInBrowser)
+        {
+            // A hint may have been on its way when the form was sent.
+            Draft = Card.DeselectRuledOut(selection);
+        }
+
+        Notice = Try.Validate();
+        _isComparing |= Notice == QuizNotice.ConfirmPoints;
+        if (Notice is null)
+        {
+            await Save();
+        }
+    }
+
     /// <summary>
     /// Returns whether there's a next item. In adaptive practice, this chooses the next question.
     /// </summary>

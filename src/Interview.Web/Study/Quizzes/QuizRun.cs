@@ -125,7 +125,8 @@ public sealed partial class QuizRun(
     /// Handles the primary button: checks a practice answer, or moves to the next item. After the last item, practice
     /// finishes and an exam opens its overview.
     /// </summary>
-    public Task Proceed(int index, bool revealed) => Enqueue(index, async () =>
+    /// <param name="selection">The options that are selected in the browser.</param>
+    public Task Proceed(int index, bool revealed, string? selection = null) => Enqueue(index, async () =>
     {
         // The button has changed its meaning since this click, as after the first half of a double click.
         if (revealed != IsRevealed)
@@ -135,7 +136,7 @@ public sealed partial class QuizRun(
 
         if (Card.CanCheck)
         {
-            await CheckAnswer();
+            await CheckAnswer(selection);
             return;
         }
 
@@ -199,16 +200,6 @@ public sealed partial class QuizRun(
         if (deadline > Session.Deadline)
         {
             Session = Session with { Deadline = deadline };
-        }
-    }
-
-    private async Task CheckAnswer()
-    {
-        Notice = Try.Validate();
-        _isComparing |= Notice == QuizNotice.ConfirmPoints;
-        if (Notice is null)
-        {
-            await Save();
         }
     }
 

@@ -11,7 +11,7 @@ using Microsoft.JSInterop;
 namespace Interview.Web.Study.Quizzes;
 
 /// <summary>The interactive quiz. Focus, scrolling, and tabs are left to question-screen.js.</summary>
-public sealed partial class QuizRunner : IDisposable
+public sealed partial class QuizRunner : IHandleEvent, IDisposable
 {
     private const string RetryReason = "You missed this one earlier. It won't change your score.";
 
@@ -38,8 +38,6 @@ public sealed partial class QuizRunner : IDisposable
     private QuizRun? _run;
     private ITimer? _deadlineTimer;
     private DateTimeOffset? _scheduledDeadline;
-    private int _renderedChanges;
-    private bool _isProceeding;
 
     private bool AcceptsAnswer => _run is { IsRevealed: false, IsFinished: false };
 
@@ -62,6 +60,11 @@ public sealed partial class QuizRunner : IDisposable
 
     /// <summary>An assessment has no way out, because its candidate has nowhere else to go.</summary>
     private string? CloseUrl => Owner is null ? SessionLinks.GetOrigin(_run!.Session).Url : null;
+
+    /// <summary>A selection in practice sends no event, unless it has a warning to dismiss.</summary>
+    private EventCallback DismissWarning => _run is { Notice.IsWarning: true, Card.IsSelectedInBrowser: true }
+        ? EventCallback.Factory.Create(this, _run.DismissNotice)
+        : default;
 
     /// <summary>Applies a deadline that was moved after the session was loaded.</summary>
     public void ExtendDeadline(DateTimeOffset? deadline) => _run?.ExtendDeadline(deadline);
@@ -112,39 +115,34 @@ public sealed partial class QuizRunner : IDisposable
         }
     }
 
-    /// <summary>
-    /// Skips Blazor's extra render when an event handler first awaits, since nothing has changed yet.
-    /// </summary>
-    protected override bool ShouldRender()
+    /// <summary>Renders once for each event. Blazor would also render when its handler first awaits.</summary>
+    async Task IHandleEvent.HandleEventAsync(EventCallbackWorkItem item, object? arg)
     {
-        var acknowledgedChanges = _run?.AcknowledgedChanges ?? 0;
-        var hasNewAcknowledgment = acknowledgedChanges > _renderedChanges;
-        _renderedChanges = acknowledgedChanges;
-        return !_isProceeding || hasNewAcknowledgment || _run?.Notice == QuizNotice.NotYetSaved;
+        await item.InvokeAsync(arg);
+        StateHasChanged();
     }
 
-    /// <summary>Counts each section's questions. Adaptive practice has only one section.</summary>
-    private static List<int> ListSectionSizes(Session session)
+    private void OpenOverview() => _run!.IsOverviewOpen = true;
+
+    private EventCallback CreateSubmitHandler(QuestionCardState card)
     {
-        if (session.Wishes is not null)
+        if (card.IsSelectedInBrowser)
         {
-            return [session.Length + session.RetryCount];
+            return default;
         }
 
-        return [.. session.Items.CountBy(item => item.Section, StringComparer.Ordinal).Select(size => size.Value)];
+        return EventCallback.Factory.Create(this, () => _run!.Proceed(card.Item.Index, card.IsRevealed));
     }
 
-    private async Task Proceed(int index, bool revealed)
+    private EventCallback<AnswerSubmitEventArgs> CreateSelectionHandler(QuestionCardState card)
     {
-        _isProceeding = true;
-        try
+        if (!card.IsSelectedInBrowser)
         {
-            await _run!.Proceed(index, revealed);
+            return default;
         }
-        finally
-        {
-            _isProceeding = false;
-        }
+
+        return EventCallback.Factory.Create<AnswerSubmitEventArgs>(
+            this, submit => _run!.Proceed(card.Item.Index, revealed: false, submit.Selection));
     }
 
     /// <summary>Only an exam's answer can be cleared, so practice gets no handler.</summary>

@@ -6,7 +6,7 @@ using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Interview.Web.Site.Hosting;
+namespace Interview.Web.Site.Hosting.Warmup;
 
 /// <summary>
 /// In a cluster, a node listens only after warming up. Until then, connections are refused, so every proxy tries
@@ -39,12 +39,11 @@ internal sealed class PrewarmedServer(IServer server, IServiceProvider services)
         ];
         foreach (var page in pages)
         {
-            await Render(application, page);
+            await services.GetRequiredService<WarmupClient>().Get(page);
         }
 
         // Query a nonexistent learner, to compile the queries that the first requests need.
         await services.GetRequiredService<QuizSessions>().Find(Guid.Empty, Guid.Empty, cancellationToken);
-        await services.GetRequiredService<DayReader>().Load(Guid.Empty, cancellationToken);
         await indexTask;
         await server.StartAsync(application, cancellationToken);
     }
@@ -54,19 +53,4 @@ internal sealed class PrewarmedServer(IServer server, IServiceProvider services)
 
     /// <inheritdoc/>
     public void Dispose() => server.Dispose();
-
-    private static async Task Render<TContext>(IHttpApplication<TContext> application, string path)
-        where TContext : notnull
-    {
-        var http = new DefaultHttpContext { Request = { Method = "GET", Scheme = "http", Path = path } };
-        http.Request.Host = new HostString("localhost");
-        http.Features.Set(AccountCookieFeature.Present); // a site that requires a sign-in warms its pages, too
-        var context = application.CreateContext(http.Features);
-        await application.ProcessRequestAsync(context);
-        application.DisposeContext(context, exception: null);
-        if (http.Features.Get<IServiceProvidersFeature>() is IAsyncDisposable scope)
-        {
-            await scope.DisposeAsync();
-        }
-    }
 }
