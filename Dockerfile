@@ -18,7 +18,7 @@ USER $APP_UID
 ENV ASPNETCORE_HTTP_PORTS=8080 \
     ConnectionStrings__Interview="Data Source=/data/interview.db" \
     DOTNET_gcServer=0 \
-    DOTNET_GCgen0size=0x4000000
+    DOTNET_GCgen0size=0x1000000
 VOLUME /data
 EXPOSE 8080
 HEALTHCHECK --start-period=10s CMD curl --fail --silent --output /dev/null http://localhost:8080/healthz

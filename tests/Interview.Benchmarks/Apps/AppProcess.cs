@@ -63,7 +63,7 @@ internal sealed class AppProcess : IAsyncDisposable
     {
         settings["ASPNETCORE_ENVIRONMENT"] = "Production";
         settings["DOTNET_gcServer"] = "0"; // as in the Dockerfile
-        settings["DOTNET_GCgen0size"] = "0x4000000";
+        settings["DOTNET_GCgen0size"] = "0x1000000";
         return Start(assembly, core, settings, LoadFirstPage, cancel);
     }
 

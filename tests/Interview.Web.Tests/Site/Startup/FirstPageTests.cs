@@ -8,12 +8,13 @@ namespace Interview.Web.Tests.Site.Startup;
 public sealed class FirstPageTests
 {
     [Fact]
-    public async Task The_home_page_parses_only_the_questions_of_its_quiz()
+    public async Task The_home_page_and_its_offline_page_parse_only_the_questions_of_the_quiz()
     {
         await using var app = new AppWithOwnBank();
         using var client = app.CreateClient();
 
         await client.GetStringAsync(new Uri("/", UriKind.Relative), TestContext.Current.CancellationToken);
+        await client.GetStringAsync(new Uri("/offline", UriKind.Relative), TestContext.Current.CancellationToken);
 
         var bank = app.Services.GetRequiredService<QuestionBank>();
         Assert.Equal(bank.FindQuiz(MainQuiz.Slug)!.Questions.Length, bank.ParsedCount);

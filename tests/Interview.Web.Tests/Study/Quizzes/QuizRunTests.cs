@@ -29,6 +29,29 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
+    public async Task Practice_checks_the_selection_that_comes_with_the_form()
+    {
+        var run = await Start(QuizMode.Practice);
+        await run.GoTo(1);
+        var order = run.Item.OptionOrder;
+
+        await run.Proceed(1, revealed: false, selection: $"{order.IndexOf(0)},{order.IndexOf(2)}");
+
+        Assert.Equal(("0,2", 1), (run.Item.Answer!.Response, run.Item.Answer.Score));
+    }
+
+    [Theory, InlineData(""), InlineData("9"), InlineData("-1"), InlineData("0,1"), InlineData("<b>")]
+    public async Task A_selection_that_is_not_one_option_costs_no_try(string selection)
+    {
+        var run = await Start(QuizMode.Practice);
+
+        await run.Proceed(0, revealed: false, selection);
+
+        Assert.Null(run.Item.Answer);
+        Assert.True(run.Notice!.IsWarning);
+    }
+
+    [Fact]
     public async Task Boxes_that_are_ticked_faster_than_they_are_saved_are_all_ticked()
     {
         var run = await Start(QuizMode.Exam);

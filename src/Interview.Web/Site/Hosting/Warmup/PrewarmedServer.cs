@@ -1,8 +1,6 @@
 using Interview.Data.Sessions;
 using Interview.Questions;
-using Interview.Web.Accounts.Access;
 using Interview.Web.Library.Search;
-using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -39,7 +37,7 @@ internal sealed class PrewarmedServer(IServer server, IServiceProvider services)
         ];
         foreach (var page in pages)
         {
-            await services.GetRequiredService<WarmupClient>().Get(page);
+            await services.GetRequiredService<WarmupClient>().GetAsLearner(page);
         }
 
         // Query a nonexistent learner, to compile the queries that the first requests need.

@@ -29,18 +29,21 @@ internal sealed class WarmupSteps(IServiceProvider services, WarmupClient client
         .. Bank.ListParseSteps(),
     ];
 
+    /// <summary>All steps, for an app that has started.</summary>
     /// <param name="yieldToRequests">Lets a long step wait for requests.</param>
     public IEnumerable<Action> ListAll(Action yieldToRequests) =>
     [
-        Get("/"),
+        Wait(() => client.Get("/")),
         Get(MainQuiz.Url),
-        () => services.GetRequiredService<QuizSessions>().Find(Guid.Empty, Guid.Empty).GetAwaiter().GetResult(),
+        Wait(() => services.GetRequiredService<QuizSessions>().Find(Guid.Empty, Guid.Empty)),
         () => RunAnswers(QuizQuestions.Take(1)),
         .. Bank.ListParseSteps(),
         Get("/progress"),
         Get("/scenarios"),
+        Get("/scenarios/quorum"),
         Get("/mock"),
         () => services.GetRequiredService<BankSearch>().Build(yieldToRequests),
+        Get("/search?q=quorum"),
         CheckContent,
         .. QuizQuestions.Skip(1).Select(question => (Action)(() => RunAnswers([question]))),
         TrainInterviewer,
@@ -48,7 +51,9 @@ internal sealed class WarmupSteps(IServiceProvider services, WarmupClient client
         ReleaseMemory,
     ];
 
-    private Action Get(string path) => () => client.Get(path).GetAwaiter().GetResult();
+    private static Action Wait(Func<Task> step) => () => step().GetAwaiter().GetResult();
+
+    private Action Get(string url) => Wait(() => client.GetAsLearner(url));
 
     private void DrawHomeWidget() => services.GetRequiredService<WidgetFrameCache>()
         .CreateModel(FrameKey.Parse(ScenarioCatalog.Find("quorum")!, ""));
