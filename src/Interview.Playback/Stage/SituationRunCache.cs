@@ -13,13 +13,6 @@ internal sealed class SituationRunCache
 
     private readonly ConcurrentDictionary<(string Scenario, string Settings), ScenarioRun> _runs = new();
 
-    /// <summary>One step per scenario, which computes its first situation: the page that most users open.</summary>
-    public IEnumerable<Action> ListWarmupSteps(QuestionBank bank) =>
-        from story in bank.Stories
-        let scenario = ScenarioCatalog.Find(story.Slug)
-        where scenario is not null
-        select (Action)(() => GetRun(scenario, story.Situations[0]));
-
     /// <summary>The run of a situation, computed once.</summary>
     public ScenarioRun GetRun(IScenario scenario, Situation situation) => _runs.GetOrAdd(
         (scenario.Id, situation.Settings),

@@ -119,7 +119,10 @@ internal sealed class MarkdownBody
         }
 
         var html = CaptureHtml(() => _renderer.WriteChildren(words));
-        return new RichText(html, PlainText.Extract(words).Trim());
+        var plain = PlainText.Extract(words).Trim();
+
+        // The bank has thousands of labels without any markup, and one string is enough for each.
+        return new RichText(html, plain == html ? html : plain);
     }
 
     private static MarkdownPipeline NewPipeline()

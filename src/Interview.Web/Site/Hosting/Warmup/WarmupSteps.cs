@@ -22,12 +22,7 @@ internal sealed class WarmupSteps(IServiceProvider services, WarmupClient client
 
     /// <summary>The steps that can run before the app has started. Repeating them later costs little.</summary>
     public IEnumerable<Action> ListWithoutDatabase() =>
-    [
-        () => _ = QuizQuestions,
-        DrawHomeWidget,
-        () => RunAnswers(QuizQuestions.Take(1)),
-        .. Bank.ListParseSteps(),
-    ];
+        [() => _ = QuizQuestions, DrawHomeWidget, .. Bank.ListParseSteps()];
 
     /// <summary>All steps, for an app that has started.</summary>
     /// <param name="yieldToRequests">Lets a long step wait for requests.</param>
@@ -47,7 +42,6 @@ internal sealed class WarmupSteps(IServiceProvider services, WarmupClient client
         CheckContent,
         .. QuizQuestions.Skip(1).Select(question => (Action)(() => RunAnswers([question]))),
         TrainInterviewer,
-        .. services.GetRequiredService<SituationRunCache>().ListWarmupSteps(Bank),
         ReleaseMemory,
     ];
 
