@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Interview.Playback.Runs;
-using Interview.Questions;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios;
 

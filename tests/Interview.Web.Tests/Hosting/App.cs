@@ -5,7 +5,6 @@ using Interview.Data.Tests.Databases;
 using Interview.Questions;
 using Interview.Web.Library.Search;
 using Interview.Web.Shared.Content;
-using Interview.Web.Site.Hosting;
 using Interview.Web.Site.Hosting.Warmup;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Hosting;

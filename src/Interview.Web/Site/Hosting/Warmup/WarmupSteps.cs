@@ -1,6 +1,5 @@
 using Interview.Data.Sessions;
 using Interview.Playback.Answers;
-using Interview.Playback.Stage;
 using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Simulation.Scenarios;
