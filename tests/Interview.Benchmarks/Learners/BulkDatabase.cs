@@ -27,6 +27,18 @@ internal abstract class BulkDatabase : IAsyncDisposable
         return values;
     }
 
+    /// <summary>Gives every learner a new revision, as the app's own writes do, so that no cache hides a row.</summary>
+    public async Task ChangeRevisions(CancellationToken cancel)
+    {
+        await using var command = Connection.CreateCommand();
+        command.CommandText = "UPDATE users SET revision = @revision";
+        var revision = command.CreateParameter();
+        revision.ParameterName = "revision";
+        revision.Value = Guid.NewGuid();
+        command.Parameters.Add(revision);
+        await command.ExecuteNonQueryAsync(cancel);
+    }
+
     /// <summary>Runs the maintenance that the database would eventually run on its own.</summary>
     public async Task Analyze(CancellationToken cancel)
     {

@@ -49,14 +49,15 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
             cancel);
 
     /// <summary>Writes an answer that each learner has just given, as another node would.</summary>
-    public Task AddAnswer(BulkDatabase database, IEnumerable<Guid> learners, CancellationToken cancel)
+    public async Task AddAnswer(BulkDatabase database, IEnumerable<Guid> learners, CancellationToken cancel)
     {
         var question = bank.Questions[(int)(_ids % bank.Questions.Length)];
-        return database.Add("attempts", AttemptColumns, learners.Select(learner => new object?[]
+        await database.Add("attempts", AttemptColumns, learners.Select(learner => new object?[]
         {
             NextId(), learner, null, null, question.Id, question.ContentHash, 0L, 1, "0", 1.0, null,
             DateTimeOffset.UtcNow, 0, null, true,
         }), cancel);
+        await database.ChangeRevisions(cancel);
     }
 
     /// <summary>Inserts a learner's history, for a year by default.</summary>

@@ -93,13 +93,6 @@ public sealed partial class PracticeCard(
         }
     }
 
-    /// <summary>
-    /// Whether this is a bank question in its initial state, which is the same for all visitors. Drills are excluded
-    /// because they can be interactive.
-    /// </summary>
-    private bool IsUntouched =>
-        ContentHash is null && Question is not DrillQuestion && ReferenceEquals(bank.Find(Question.Id), Question);
-
     private string NextVariantUrl => $"/questions/{Question.Id}?variant={(uint)Question.Seed + 1}";
 
     /// <inheritdoc/>

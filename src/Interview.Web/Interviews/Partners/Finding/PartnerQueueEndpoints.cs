@@ -77,11 +77,11 @@ internal static class PartnerQueueEndpoints
 
         if (seconds <= 60)
         {
-            return "In under a minute, the app interviews you.";
+            return "In under a minute, you practice alone instead.";
         }
 
         var minutesRoundedUp = (seconds + 59) / 60;
-        return $"In {minutesRoundedUp} minutes, the app interviews you.";
+        return $"In {minutesRoundedUp} minutes, you practice alone instead.";
     }
 
     private static async Task<IResult> Leave([FromForm] string? _, PartnerQueue queue, HttpContext context)
