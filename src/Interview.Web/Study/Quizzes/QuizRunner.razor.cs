@@ -66,6 +66,10 @@ public sealed partial class QuizRunner : IHandleEvent, IDisposable
         ? EventCallback.Factory.Create(this, _run.DismissNotice)
         : default;
 
+    /// <summary>Only an exam's drafts are answers. Practice would get this event for every selection.</summary>
+    private EventCallback SyncTypedAnswer =>
+        _run!.IsExam ? EventCallback.Factory.Create(this, _run.SyncTypedAnswer) : default;
+
     /// <summary>Applies a deadline that was moved after the session was loaded.</summary>
     public void ExtendDeadline(DateTimeOffset? deadline) => _run?.ExtendDeadline(deadline);
 
