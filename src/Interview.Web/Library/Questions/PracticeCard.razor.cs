@@ -3,7 +3,6 @@ using Interview.Data.Sessions;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
-using Interview.Questions.Kinds.Drills;
 using Interview.Web.Library.Answering;
 using Interview.Web.Library.Answering.Parts;
 using Interview.Web.Shared;
