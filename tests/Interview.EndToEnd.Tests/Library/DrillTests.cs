@@ -103,13 +103,13 @@ public sealed class DrillTests(Chromium chromium, AppProcess app) : BrowserTest(
     [Fact]
     public async Task A_prediction_counts()
     {
-        const string Id = "concurrency/predict-three-increments";
+        const string Id = "concurrency/drill-attempts-with-limit";
         await Page.GotoAsync($"/questions/{Id}");
-        await Page.GetByLabel("Your prediction").FillAsync("6");
+        await Page.GetByLabel("Your prediction").FillAsync("105"); // 20 + 19 + 18 + 17 + 16 + 15
         await Check();
 
         await Expect(Verdict).ToHaveTextAsync("Correct");
-        await IsSolved(Id, "lost-update");
+        await IsSolved(Id, "version-check");
     }
 
     [Fact]
