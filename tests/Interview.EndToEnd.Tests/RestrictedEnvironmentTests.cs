@@ -29,7 +29,7 @@ public sealed class RestrictedEnvironmentTests(Chromium chromium, RestrictedEnvi
         await Page.AddInitScriptAsync("delete Crypto.prototype.randomUUID; delete Crypto.prototype.subtle;");
         await QuizPage.Start(Page);
         await Page.GotoAsync("/practice/offline");
-        var form = Page.Locator("offline-session form");
+        var form = Page.Locator("offline-session form.question");
         var question = Repository.Bank.Find((await form.GetAttributeAsync("data-id"))!)!;
         await new QuizPage(Page, form).FillIn(question, isRight: true);
 

@@ -116,7 +116,8 @@ internal sealed class AppProcess : IAsyncDisposable
         }
     }
 
-    private static async Task WaitUntilUp(Process process, Func<CancellationToken, Task> probe, CancellationToken cancel)
+    private static async Task WaitUntilUp(
+        Process process, Func<CancellationToken, Task> probe, CancellationToken cancel)
     {
         using var enough = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         enough.CancelAfter(StartTimeout);

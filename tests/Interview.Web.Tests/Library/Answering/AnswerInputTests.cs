@@ -68,7 +68,7 @@ public sealed class AnswerInputTests : ReadPage
     }
 
     [Fact]
-    public void A_pick_replaces_the_last_one_and_a_box_says_only_which_it_is()
+    public void In_an_exam_a_pick_replaces_the_last_one_and_a_box_says_only_which_it_is()
     {
         Assert.Equal("2", Picked(Single, [2, 0, 1], value: "0", place: 2));
         Assert.Equal("box 0", Picked(Several, [0, 1, 2, 3], value: "2", place: 0));
@@ -76,11 +76,20 @@ public sealed class AnswerInputTests : ReadPage
         Assert.Equal("false", Picked(Claim, [], value: "true", place: 1));
     }
 
-    private string? Picked(Question question, int[] order, string value, int place)
+    [Fact]
+    public void In_practice_a_pick_sends_nothing_to_the_server()
+    {
+        foreach (var (question, order) in new[] { (Single, new[] { 0, 1, 2 }), (Several, [0, 1, 2, 3]), (Claim, []) })
+        {
+            Assert.Throws<MissingEventHandlerException>(() => Picked(question, order, "", place: 0, isExam: false));
+        }
+    }
+
+    private string? Picked(Question question, int[] order, string value, int place, bool isExam = true)
     {
         string? picked = null;
         var input = Render<AnswerInput>(answer => answer
-            .Add(it => it.State, Answers.CreateState(question, order))
+            .Add(it => it.State, Answers.CreateState(question, order) with { IsExam = isExam })
             .Add(it => it.Value, value)
             .Add(it => it.ValueChanged, now => picked = now)
             .Add(it => it.Toggled, box => picked = $"box {box}"));

@@ -24,7 +24,7 @@ public sealed class DrillInputTests : BunitContext
         typed.Find("input").Change("6");
         Assert.Equal("6", _value);
 
-        var chosen = Show("kind: predict\nscenario: quorum?n=3&w=2&r=2&down=2\nask: works");
+        var chosen = Show("kind: predict\nscenario: quorum?n=3&w=2&r=2&down=2\nask: works", isExam: true);
         chosen.FindAll("input")[3].Change("on");
         Assert.Equal("neither", _value);
         Assert.Equal("neither", chosen.FindAll(".choice-text")[3].TextContent.Trim());
@@ -33,7 +33,7 @@ public sealed class DrillInputTests : BunitContext
     [Fact]
     public void Fixes_are_boxes_named_by_their_labels()
     {
-        var input = Show(DrillSamples.Fix);
+        var input = Show(DrillSamples.Fix, isExam: true);
 
         Assert.Equal(
             ["Renew the lease", "Check the token", "Announce it"],
@@ -45,7 +45,7 @@ public sealed class DrillInputTests : BunitContext
     [Fact]
     public void A_history_is_a_timeline_that_says_the_same_in_words()
     {
-        var input = Show(DrillSamples.History, DrillSamples.Block);
+        var input = Show(DrillSamples.History, DrillSamples.Block, isExam: true);
 
         Assert.Equal(
             "A: write x 1 (0 to 100). B: read x → 1 (10 to 30). C: read x → 0 (40 to 60).",
@@ -159,9 +159,10 @@ public sealed class DrillInputTests : BunitContext
     private static Question Read(string keys, string prompt = "What is asked?") =>
         Samples.Read(DrillSamples.File(keys, prompt));
 
-    private IRenderedComponent<AnswerInput> Show(string keys, string prompt = "What is asked?", string value = "") =>
+    private IRenderedComponent<AnswerInput> Show(
+        string keys, string prompt = "What is asked?", string value = "", bool isExam = false) =>
         Render<AnswerInput>(input => input
-            .Add(it => it.State, Answers.CreateState(Read(keys, prompt)))
+            .Add(it => it.State, Answers.CreateState(Read(keys, prompt)) with { IsExam = isExam })
             .Add(it => it.Value, value)
             .Add(it => it.ValueChanged, now => _value = now)
             .Add(it => it.Toggled, place => _toggled = place));
