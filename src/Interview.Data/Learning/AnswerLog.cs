@@ -8,6 +8,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Practice;
 using Interview.Practice.Learning;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Microsoft.EntityFrameworkCore;
@@ -129,7 +130,7 @@ public sealed class AnswerLog
         var questions = await _questions.LoadAll(db, keys.Distinct(), cancel);
         return attempts.Select(attempt => IsPartial(attempt) ? AddThreshold(attempt) : attempt);
 
-        static bool IsPartial(LoggedAttempt attempt) => attempt.Answer.FirstScore is >= SkillRecord.Remembered and < 1;
+        static bool IsPartial(LoggedAttempt attempt) => attempt.Answer.FirstScore is >= SkillRecord.DefaultMinCorrectScore and < 1;
 
         LoggedAttempt AddThreshold(LoggedAttempt attempt)
         {
@@ -237,7 +238,7 @@ public sealed class AnswerLog
             question,
             at,
             score,
-            FirstTry.GetScore(score, hints),
+            FirstTry.ToScore(score, hints),
             certainty > 0 ? (Certainty)certainty : null,
             tookMs >= 0 ? TimeSpan.FromMilliseconds(tookMs) : null,
             movesSchedule)

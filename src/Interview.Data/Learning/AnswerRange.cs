@@ -1,4 +1,5 @@
 using Interview.Practice.Learning;
+using Interview.Practice.Scoring;
 
 namespace Interview.Data.Learning;
 
@@ -54,13 +55,14 @@ internal sealed class AnswerRange
 
         var (index, lastTry) = _places[item];
         var answer = Answers[index];
-        if (tryNumber > lastTry)
+        var isLatest = tryNumber > lastTry;
+        if (FirstTry.Counts(tryNumber, isLatest, attempt.IsInExam))
         {
-            Answers[index] = attempt.IsInExam ? attempt with { At = answer.At } : answer with { Score = attempt.Score };
+            Answers[index] = isLatest ? attempt with { At = answer.At } : attempt with { Score = answer.Score };
         }
-        else if (tryNumber == 1 && !attempt.IsInExam)
+        else if (isLatest)
         {
-            Answers[index] = attempt with { Score = answer.Score };
+            Answers[index] = answer with { Score = attempt.Score };
         }
 
         _times[index] = (_times[index].First, attempt.At);

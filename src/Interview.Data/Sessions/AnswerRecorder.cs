@@ -4,6 +4,7 @@ using Interview.Data.Outages;
 using Interview.Data.Startup;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Drills;
@@ -57,7 +58,7 @@ internal sealed class AnswerRecorder(
             Seed = item.Seed,
             Try = submission.Try,
             Response = response,
-            Score = AnswerRules.ComputeCredit(session.Mode, score, submission.Try, item.Hints),
+            Score = FirstTry.ToPoints(score, submission.Try, item.Hints, session.Mode == QuizMode.Exam),
             Certainty = session.AsksCertainty ? submission.Certainty : null,
             At = now,
             Hints = item.Hints,

@@ -78,20 +78,7 @@ internal static class AnswerRules
 
     /// <summary>Determines whether a try is good enough that it needs no other.</summary>
     public static bool IsAccepted(Question question, GivenAnswer answer) =>
-        FirstTry.IsCorrect(question, answer) || question.Mark(answer.Response).Score >= 1;
-
-    /// <summary>Computes an attempt's stored points. Earlier tries and a second hint reduce them.</summary>
-    public static double ComputeCredit(QuizMode mode, double score, int attempt, int hints)
-    {
-        if (mode == QuizMode.Exam)
-        {
-            return score;
-        }
-
-        var earlierTries = attempt - 1;
-        var extraHints = Math.Max(0, hints - 1);
-        return SeveralTries.Score(score, earlierTries + extraHints);
-    }
+        answer.IsCorrect(question) || question.Mark(answer.Response).Score >= 1;
 
     /// <summary>Returns the error for an invalid confidence level, or null. An answer counts without one.</summary>
     public static string? ValidateConfidence(Certainty? certainty) =>

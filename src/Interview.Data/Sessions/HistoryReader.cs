@@ -49,11 +49,14 @@ internal sealed class HistoryReader(
         var skip = (int)Math.Min((page - 1L) * size, int.MaxValue);
 
         // Only sorting by score needs the scores of other pages.
-        var scored = filter.Order == HistoryOrder.Score ? runs : Sort(db, runs, filter, []).Skip(skip).Take(size);
-        var accepted = await db.ListAcceptedPartialAttempts(scored, questions, cancel);
-        var entries = await LoadEntries(db, Sort(db, runs, filter, accepted).Skip(skip).Take(size), accepted, cancel);
+        var scored = filter.Order == HistoryOrder.Score ? runs : SelectPage(db.Attempts);
+        var correct = await db.QueryCorrectAttempts(scored, questions, cancel);
+        var entries = await LoadEntries(db, SelectPage(correct), correct, cancel);
         var total = await runs.CountAsync(cancel);
         return new HistoryPage(entries, total);
+
+        IQueryable<SessionRow> SelectPage(IQueryable<AttemptRow> counted) =>
+            Sort(db, runs, filter, counted).Skip(skip).Take(size);
     }
 
     /// <summary>Lists the quizzes that the learner has taken, by slug, each with the title of its latest run.</summary>
@@ -92,23 +95,20 @@ internal sealed class HistoryReader(
             .OrderByDescending(session => db.Attempts
                 .Where(attempt => attempt.SessionId == session.Id)
                 .Max(attempt => (DateTimeOffset?)attempt.At) ?? session.StartedAt);
-        var latest = await LoadEntries(db, running.Take(1), accepted: [], cancel); // It has no score yet.
+        var latest = await LoadEntries(db, running.Take(1), db.Attempts, cancel); // Its score isn't used yet.
         return latest.Count == 0 ? null : latest[0];
     }
 
     /// <summary>Sorts runs. Ties are listed newest first, in a stable order.</summary>
     private IQueryable<SessionRow> Sort(
-        InterviewDb db, IQueryable<SessionRow> runs, HistoryFilter filter, List<Guid> accepted)
+        InterviewDb db, IQueryable<SessionRow> runs, HistoryFilter filter, IQueryable<AttemptRow> correct)
     {
         var now = time.GetNow();
         var items = db.QueryScoredItems();
-        var correctInExam = db.QueryCorrectAttempts(QuizMode.Exam, accepted);
-        var correctInPractice = db.QueryCorrectAttempts(QuizMode.Practice, accepted);
         Expression<Func<SessionRow, double>> scoreFraction = run =>
             run.FinishedAt == null && (run.Deadline == null || run.Deadline > now)
             ? UnfinishedScore
-            : (double)(correctInExam.Count(attempt => attempt.SessionId == run.Id && run.Mode == QuizMode.Exam)
-                    + correctInPractice.Count(attempt => attempt.SessionId == run.Id && run.Mode != QuizMode.Exam))
+            : (double)correct.Count(attempt => attempt.SessionId == run.Id)
                 / items.Count(item => item.SessionId == run.Id);
         var sorted = (filter.Order, filter.IsAscending) switch
         {
@@ -123,12 +123,10 @@ internal sealed class HistoryReader(
     }
 
     private async Task<List<HistoryEntry>> LoadEntries(
-        InterviewDb db, IQueryable<SessionRow> sessions, List<Guid> accepted, CancellationToken cancel)
+        InterviewDb db, IQueryable<SessionRow> sessions, IQueryable<AttemptRow> correct, CancellationToken cancel)
     {
         var items = db.QueryScoredItems();
         var scoredAttempts = db.QueryScoredAttempts();
-        var correctInExam = db.QueryCorrectAttempts(QuizMode.Exam, accepted);
-        var correctInPractice = db.QueryCorrectAttempts(QuizMode.Practice, accepted);
 
         // Retries use Count instead of Any, because PostgreSQL may run Any by scanning all users' items.
         var retries = db.SessionItems.Where(item => item.Reason == ChosenQuestion.RetryReason);
@@ -139,9 +137,7 @@ internal sealed class HistoryReader(
                 items.Where(item => item.SessionId == session.Id).Select(item => item.QuestionId).Distinct().Count(),
                 retries.Count(item => item.SessionId == session.Id),
                 scoredAttempts.Count(attempt => attempt.SessionId == session.Id),
-                session.Mode == QuizMode.Exam
-                    ? correctInExam.Count(attempt => attempt.SessionId == session.Id)
-                    : correctInPractice.Count(attempt => attempt.SessionId == session.Id)))
+                correct.Count(attempt => attempt.SessionId == session.Id)))
             .ToListAsync(cancel);
         var now = time.GetNow();
         return runs.ConvertAll(run => run.ToEntry(now));

@@ -2,6 +2,7 @@ using Interview.Data.Learning;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Interview.Practice;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Microsoft.EntityFrameworkCore;
@@ -133,7 +134,7 @@ public sealed class PracticeCards
 
         var credited = attempt with
         {
-            Score = AnswerRules.ComputeCredit(QuizMode.Practice, attempt.Score, attempt.Try, attempt.Hints),
+            Score = FirstTry.ToPoints(attempt.Score, attempt.Try, attempt.Hints, isExam: false),
         };
         await QuestionSnapshots.Save(db, question);
         await AttemptLog.Add(db, credited);

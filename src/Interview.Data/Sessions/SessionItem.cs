@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Drafts;
 using Interview.Judge;
 using Interview.Practice;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 
 namespace Interview.Data.Sessions;
@@ -52,16 +53,16 @@ public sealed record SessionItem(
     /// <summary>Whether the item was answered or its answer was revealed.</summary>
     public bool IsAnswered => Answer is not null || IsSettled;
 
-    /// <summary>The try that decides the score: the first one, or an exam's final answer.</summary>
+    /// <summary>The try that decides the score, by <see cref="FirstTry.Counts"/>.</summary>
     public GivenAnswer? CountedAnswer => FirstAnswer ?? Answer;
 
     /// <summary>Whether <see cref="CountedAnswer"/> is correct by the rule of the question's kind.</summary>
-    public bool IsCorrect => CountedAnswer is { } answer && FirstTry.IsCorrect(Question, answer);
+    public bool IsCorrect => CountedAnswer is { } answer && answer.IsCorrect(Question);
 
     /// <summary>Whether the item was answered incorrectly. Undecided code is neither correct nor missed.</summary>
     public bool WasMissed => IsAnswered && !IsCorrect && Answer is not { IsUndecided: true };
 
-    /// <summary>The first of <see cref="EarlierTries"/>, if any.</summary>
+    /// <summary>The try that counts, if a later one has followed it.</summary>
     internal GivenAnswer? FirstAnswer { get; init; }
 
     /// <summary>Whether the question is usable. False if it's from an earlier release and can't be displayed.</summary>
@@ -71,7 +72,7 @@ public sealed record SessionItem(
     public SessionItem WithTry(string response, DateTimeOffset at)
     {
         var number = (Answer?.Try ?? 0) + 1;
-        var score = AnswerRules.ComputeCredit(QuizMode.Practice, Question.Mark(response).Score, number, Hints);
+        var score = FirstTry.ToPoints(Question.Mark(response).Score, number, Hints, isExam: false);
         var answer = new GivenAnswer(number, response, score, Certainty: null, at) { Hints = Hints };
         return WithAnswer(answer, AnswerRules.IsSettled(QuizMode.Practice, Question, answer, isShown: false));
     }
@@ -102,4 +103,6 @@ public sealed record GivenAnswer(int Try, string Response, double Score, Certain
 
     /// <summary>Whether it's code that the judge hasn't decided: it's neither right nor wrong.</summary>
     public bool IsUndecided { get; init; }
+
+    internal bool IsCorrect(Question question) => question.IsCorrect(FirstTry.ToScore(Score, Hints));
 }

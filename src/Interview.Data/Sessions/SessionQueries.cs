@@ -33,7 +33,7 @@ internal static class SessionQueries
             .SetProperty(row => row.CompensatedOutages, session.CompensatedOutages));
     }
 
-    /// <summary>Queries the answers that count: each item's last attempt.</summary>
+    /// <summary>Queries each item's last attempt.</summary>
     public static IQueryable<AttemptRow> QueryLatestAttempts(this InterviewDb db) =>
         db.Attempts.Where(attempt => !db.Attempts.Any(later => later.SessionId == attempt.SessionId
             && later.Place == attempt.Place

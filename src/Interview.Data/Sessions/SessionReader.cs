@@ -1,5 +1,6 @@
 using Interview.Data.Drafts;
 using Interview.Data.Model;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
@@ -64,6 +65,8 @@ internal sealed class SessionReader(
     {
         var current = tries.LastOrDefault()?.ToGivenAnswer();
         var earlier = mode == QuizMode.Exam ? [] : tries.SkipLast(1).ToList();
+        var counted = tries.SkipLast(1)
+            .FirstOrDefault(attempt => FirstTry.Counts(attempt.Try, isLatest: false, mode == QuizMode.Exam));
         var seed = unchecked((ulong)item.Seed);
         var question = frozen.Draw(seed);
         return new SessionItem(
@@ -79,7 +82,7 @@ internal sealed class SessionReader(
             Reason = item.Reason,
             IsSingleTry = mode == QuizMode.SingleTry,
             EarlierTries = [.. earlier.Select(attempt => attempt.Response)],
-            FirstAnswer = earlier.FirstOrDefault()?.ToGivenAnswer(),
+            FirstAnswer = counted?.ToGivenAnswer(),
             Hints = item.Hints,
             Draft = item.Draft is { } typed ? new Draft(typed, item.DraftNumber) : null,
             FailedCode = item.FailedCode,

@@ -55,9 +55,9 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
             return new(SessionOutcome.StillRunning);
         }
 
-        var accepted = await db.ListAcceptedPartialAttempts(
+        var correct = await db.QueryCorrectAttempts(
             db.Sessions.Where(row => row.Id == session), questions, CancellationToken.None);
-        var correctPlaces = db.QueryCorrectAttempts(ended.Mode, accepted)
+        var correctPlaces = correct
             .Where(attempt => attempt.SessionId == session)
             .Select(attempt => attempt.Place);
         var missedItems = await db.QueryScoredItems()

@@ -2,6 +2,7 @@ using Interview.Data.Learning;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds.Cloze;
 using Interview.Questions.Kinds.Numeric;
@@ -94,7 +95,7 @@ internal static class NumericAnswerRepair
             }
 
             var mode = row.Mode ?? QuizMode.SingleTry;
-            var credit = AnswerRules.ComputeCredit(mode, regraded.Score, attempt.Try, attempt.Hints);
+            var credit = FirstTry.ToPoints(regraded.Score, attempt.Try, attempt.Hints, mode == QuizMode.Exam);
             if (credit > attempt.Score)
             {
                 var isFromCandidate =

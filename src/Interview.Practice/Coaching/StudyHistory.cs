@@ -117,11 +117,19 @@ internal sealed record Gap(DateOnly Day, GapKind Kind, string Subject)
     /// <summary>The time that it takes to close a gap.</summary>
     public const int Minutes = 5;
 
+    private const int MaxStagesPerMock = 2;
+
     /// <summary>The gap's zero-based position among the findings of one report.</summary>
     public int Rank { get; init; }
 
     /// <summary>Whether the gap is closed by reading a guide rather than by answering aloud.</summary>
     public bool IsRead => Kind == GapKind.Advice;
+
+    /// <summary>Returns the indexes of a mock's stages that become gaps: the weakest that lost points.</summary>
+    public static IEnumerable<int> ChooseStages(IReadOnlyList<Tally> stages) => Enumerable.Range(0, stages.Count)
+        .Where(index => stages[index].Share < 1)
+        .OrderBy(index => stages[index].Share)
+        .Take(MaxStagesPerMock);
 }
 
 /// <summary>The sorts of gaps, in the order in which they're closed.</summary>

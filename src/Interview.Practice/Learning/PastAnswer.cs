@@ -39,7 +39,7 @@ public sealed record PastAnswer(
     internal (string Response, string ContentHash)? Miss { get; init; }
 
     /// <summary>The lowest score that the question's kind counts as correct.</summary>
-    internal double MinCorrectScore { get; init; } = SkillRecord.Remembered;
+    internal double MinCorrectScore { get; init; } = SkillRecord.DefaultMinCorrectScore;
 
     /// <summary>Whether the first attempt was correct. Unless its question's kind is known, that takes 80%.</summary>
     public bool WasKnown => FirstScore >= MinCorrectScore;

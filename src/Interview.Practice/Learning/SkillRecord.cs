@@ -12,8 +12,8 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
     /// <summary>How early a review may be taken, so that studying a bit earlier the next day still counts.</summary>
     public static readonly TimeSpan Early = TimeSpan.FromHours(12);
 
-    /// <summary>The minimum score that counts as remembered, where the question's kind isn't known.</summary>
-    internal const double Remembered = 0.8;
+    /// <summary>The minimum score that counts as correct, where the question's kind isn't known.</summary>
+    internal const double DefaultMinCorrectScore = 0.8;
 
     /// <summary>Whether the last answer was correct: see <see cref="PastAnswer.WasKnown"/>.</summary>
     public bool WasRemembered => (FirstTryScore ?? LastScore) >= MinCorrectScore;
@@ -27,7 +27,7 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
     /// <summary>What the last answer's first try was worth, if a later try changed its score.</summary>
     private double? FirstTryScore { get; init; }
 
-    private double MinCorrectScore { get; init; } = Remembered;
+    private double MinCorrectScore { get; init; } = DefaultMinCorrectScore;
 
     /// <summary>Whether it is time for the next review.</summary>
     /// <param name="now">The current time.</param>

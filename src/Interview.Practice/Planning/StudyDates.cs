@@ -100,6 +100,8 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
         return compressed.MoveToImmutable();
     }
 
+    internal bool IsStudyDay(DateOnly date) => Week.HasFlag(ToWeekday(date.DayOfWeek));
+
     private static Weekdays RequireWeekday(Weekdays week, string name)
     {
         var weekdays = week & Weekdays.All;
@@ -130,7 +132,7 @@ public sealed record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until =
     {
         for (var date = from; ; date = date.AddDays(1))
         {
-            if (Week.HasFlag(ToWeekday(date.DayOfWeek)))
+            if (IsStudyDay(date))
             {
                 yield return date;
             }

@@ -3,6 +3,7 @@ using Interview.Data.Model;
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Practice;
+using Interview.Practice.Scoring;
 
 namespace Interview.Data.Teams.Assessing;
 
@@ -24,11 +25,13 @@ internal sealed class GradedAttempt(AttemptMetadata metadata, ImmutableArray<Att
     /// <summary>Whether this is a colleague's trial attempt.</summary>
     public bool IsTrial { get; } = metadata.Candidate?.IsColleague == true;
 
+    public CandidateScore Score { get; } = SumScores(items);
+
     /// <summary>The total points earned on graded answers.</summary>
-    public double Points { get; } = items.Sum(item => (item.Score ?? 0) * item.Points);
+    public double Points => Score.Points;
 
     /// <summary>The maximum points available on graded answers.</summary>
-    public double MaxPoints { get; } = items.Sum(item => item.Score is null ? 0 : item.Points);
+    public double MaxPoints => Score.MaxPoints;
 
     /// <summary>Whether every answer has at least a provisional score.</summary>
     public bool IsScored { get; } = items.All(item => item.Score is not null);
@@ -59,6 +62,9 @@ internal sealed class GradedAttempt(AttemptMetadata metadata, ImmutableArray<Att
     /// <summary>A copy without reviewers' scores, for a member who still has to grade the answers.</summary>
     public GradedAttempt Unreviewed => field ??= new GradedAttempt(
         Metadata, [.. Items.Select(item => item.TakesMarks ? item with { Score = null } : item)]);
+
+    public static CandidateScore SumScores(IEnumerable<AttemptItem> items) =>
+        CandidateScore.Sum(items.Select(item => (item.Score, item.Points)));
 
     /// <summary>Returns the answers that need a grade and that the member can still grade.</summary>
     public IEnumerable<AttemptItem> ListAwaitingGrade(Guid member) => Items.Where(item => item.MarksMissing > 0

@@ -8,6 +8,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
 using Interview.Judge;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 
 namespace Interview.Data.Teams.Assessing;
@@ -75,10 +76,7 @@ internal sealed record StoredAttempts(
         });
     }
 
-    /// <summary>
-    /// Removes excluded questions' points. A candidate who drew an excluded question keeps the same total as everyone
-    /// else.
-    /// </summary>
+    /// <summary>Removes excluded questions' points.</summary>
     private static ImmutableArray<AttemptItem> ApplyExclusions(List<AttemptItem> items)
     {
         var keptPoints = items.Where(item => !item.IsLeftOut).Sum(item => item.Points);
@@ -92,8 +90,7 @@ internal sealed record StoredAttempts(
                 return item with { Points = 0, Score = item.Score ?? 0, IsBeingJudged = false };
             }
 
-            var points = keptPoints > 0 ? item.Points * (keptPoints + lostPoints) / keptPoints : 0;
-            return item with { Points = points };
+            return item with { Points = CandidateScore.Reweight(item.Points, keptPoints, lostPoints) };
         }
     }
 

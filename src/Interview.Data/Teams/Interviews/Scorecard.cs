@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
+using Interview.Practice.Scoring;
 
 namespace Interview.Data.Teams.Interviews;
 
@@ -52,8 +53,7 @@ public sealed record ScorecardAnswer(ImmutableArray<int>? Found, string Notes = 
             return null;
         }
 
-        var points = item.Points * found.Length / item.Criteria;
-        return IsPartial ? points / 2 : points;
+        return CandidateScore.ScoreByRubric(item.Points, found.Length, item.Criteria, IsPartial);
     }
 
     /// <summary>Determines whether each rubric point exists, and is listed only once.</summary>

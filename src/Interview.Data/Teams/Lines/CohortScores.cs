@@ -51,7 +51,7 @@ internal sealed class CohortScores
             return null;
         }
 
-        return Compare(attempt) switch
+        return attempt.Score.CompareWithPassingScore(Precision, ComputeAdjustment(attempt), TypedPassingScore) switch
         {
             null => null,
             > 0 => ScoreGroup.Above,
@@ -77,21 +77,4 @@ internal sealed class CohortScores
         var samples = Array.ConvertAll(columns, column => new Sample(column));
         return Reliability.Of(attempts.Count, samples, new Sample(totals));
     }
-
-    /// <summary>
-    /// Compares an attempt with the passing score. A typed passing score may be within the margin of error of zero or
-    /// of the maximum, so those two scores are compared without the margin.
-    /// </summary>
-    private int? Compare(GradedAttempt attempt)
-    {
-        if (TypedPassingScore is { } typed && IsZeroOrPerfect(attempt))
-        {
-            return Math.Round(attempt.Points, 2).CompareTo(typed);
-        }
-
-        return Precision.SideOf(attempt.Points + ComputeAdjustment(attempt));
-    }
-
-    private static bool IsZeroOrPerfect(GradedAttempt attempt) =>
-        attempt.Points <= 0 || attempt.Points >= attempt.MaxPoints;
 }

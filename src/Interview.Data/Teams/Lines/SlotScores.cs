@@ -15,7 +15,7 @@ internal sealed class SlotScores
         var counted = attempt.Items.RemoveAll(item => item.IsLeftOut || item.Slot is null);
 
         // An excluded drawn question is given the attempt's average score.
-        _averageShare = attempt.MaxPoints > 0 ? Math.Min(1, attempt.Points / attempt.MaxPoints) : 0;
+        _averageShare = attempt.Score.Share;
         _shares = new double[counted.IsEmpty ? 0 : counted.Max(item => item.Slot!.Number) + 1];
         Array.Fill(_shares, _averageShare);
         foreach (var item in counted)

@@ -20,26 +20,11 @@ internal sealed class AnswerFigures(GradedAttempt attempt, AttemptItem item)
     public bool IsMisscored { get; } = item.Scoring.IsMisscored;
 
     /// <summary>The fraction of points that the candidate earned on all other graded questions.</summary>
-    public double RestScore { get; } = ComputeRestScore(attempt, item);
+    public double RestScore { get; } =
+        GradedAttempt.SumScores(attempt.Items.Where(other => other.Place != item.Place)).Share;
 
     /// <summary>The options by text, because an answer that a correction couldn't migrate has other indexes.</summary>
     public ImmutableArray<RichText> ChosenOptions { get; } = [.. GetChosenOptions(item)];
-
-    private static double ComputeRestScore(GradedAttempt attempt, AttemptItem item)
-    {
-        var points = 0.0;
-        var maxPoints = 0.0;
-        foreach (var other in attempt.Items)
-        {
-            if (other.Place != item.Place && other.Score is { } score)
-            {
-                points += score * other.Points;
-                maxPoints += other.Points;
-            }
-        }
-
-        return maxPoints > 0 ? Math.Min(1, points / maxPoints) : 0;
-    }
 
     private static IEnumerable<RichText> GetChosenOptions(AttemptItem item)
     {

@@ -4,6 +4,7 @@ using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Marking;
 using Interview.Practice.Hiring;
+using Interview.Practice.Scoring;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -14,9 +15,6 @@ namespace Interview.Data.Teams.Reports;
 /// </remarks>
 internal sealed class Scoreboard
 {
-    /// <summary>Shares of the points that are equal to this many decimal places tie in the ranking.</summary>
-    private const int ShareDecimals = 9;
-
     private readonly TeamContext _reader;
     private readonly bool _isBlindGrader;
     private readonly TimeSpan _limit;
@@ -53,7 +51,7 @@ internal sealed class Scoreboard
     private IReadOnlyList<RankedCandidate> CachedRanking => _view.Ranking ??=
     [
         .. Attempts.Select(Summarize)
-            .OrderByDescending(GetRoundedShare)
+            .OrderByDescending(ranked => new CandidateScore(ranked.Points, ranked.Highest).RankingShare)
             .ThenBy(ranked => ranked.Highest > 0) // An ungraded attempt ranks above one that scored zero.
             .ThenBy(ranked => ranked.Number),
     ];
@@ -86,9 +84,6 @@ internal sealed class Scoreboard
 
     public RankedCandidate Rank(GradedAttempt attempt) => HideDecisionIfUnscored(Summarize(attempt));
 
-    private static double GetRoundedShare(RankedCandidate ranked) =>
-        ranked.Highest > 0 ? Math.Round(ranked.Points / ranked.Highest, ShareDecimals) : 0;
-
     private RankedCandidate HideDecisionIfUnscored(RankedCandidate candidate) => _unscored.Contains(candidate.Id)
         ? candidate with { Decision = Decision.Open, SentDecision = null, NeedsScorecard = true }
         : candidate;
@@ -104,7 +99,7 @@ internal sealed class Scoreboard
         {
             Name = isNamed ? ranked.Name : null,
             Email = isNamed ? ranked.Email : null,
-            LikelyPoints = visible.IsScored ? ComputeLikelyPoints(ranked, total) : ranked.LikelyPoints,
+            LikelyPoints = visible.IsScored ? visible.Score.GetLikelyRange(total, Scale.Margin) : ranked.LikelyPoints,
             Adjustment = total - ranked.Points,
             Group = Cohort.CohortScores.FindGroup(visible),
             IsFinal = attempt.IsFinal,
@@ -113,13 +108,5 @@ internal sealed class Scoreboard
             IsHasty = !ranked.HasWithdrawn
                 && Haste.IsTooFast(ranked.Answers, attempt.Items.Length, ranked.Took, _limit),
         };
-    }
-
-    /// <summary>Returns the margin of error around the adjusted total, widened to include the earned points.</summary>
-    private (double Low, double High) ComputeLikelyPoints(RankedCandidate ranked, double adjustedTotal)
-    {
-        var low = Math.Clamp(adjustedTotal - Scale.Margin, 0, ranked.Points);
-        var high = Math.Max(ranked.Points, Math.Min(adjustedTotal + Scale.Margin, ranked.Highest));
-        return (low, high);
     }
 }

@@ -63,7 +63,7 @@ internal sealed class DayReader(
         var rounds = await ListEndedMocks(user, cancel);
         var (timed, advice, scored) = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
         var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);
-        var goal = BuildGoal(plan, planLog, settings, today) with { Schedule = emptySummary.Schedule };
+        var goal = ReadChoices(plan, planLog, settings).ToGoal(today) with { Schedule = emptySummary.Schedule };
         var start = new StudyProgress(ownSyllabus, goal);
         var (answers, history) = await projection.Read(user, emptySummary, start, planLog.MadeAt, own, cancel);
         var marks = await ListReadMarks(user, emptySummary.GetDay, cancel);
@@ -94,7 +94,7 @@ internal sealed class DayReader(
     private CoachedDay PlanForNewcomer()
     {
         var today = TimeText.ToStudyDay(time.GetUtcNow());
-        var goal = new Goal(today, [], DifficultyLevels.GetTarget(null), Goal.ShortDay) { IsDesignRound = false };
+        var goal = new PlanChoices(DifficultyLevels.GetTarget(null)).ToGoal(today);
         return Coach.Plan(syllabus.WithOwnQuestions([]), goal, new StudyHistory([], [], []), today);
     }
 
@@ -125,43 +125,17 @@ internal sealed class DayReader(
         return marks;
     }
 
-    private Goal BuildGoal(FollowedPlan? plan, PlanLog planLog, LearnerSettings settings, DateOnly today)
-    {
-        var first = plan?.Dates.First ?? today;
-        ImmutableArray<DateOnly> interviews = [];
-        if (plan is not null && settings.InterviewOn is { } interview && interview >= first)
+    private PlanChoices ReadChoices(FollowedPlan? plan, PlanLog planLog, LearnerSettings settings) =>
+        new(DifficultyLevels.GetTarget(settings.Level))
         {
-            interviews = [interview, .. planLog.ListDates(PlanLog.Interview)];
-        }
-
-        var preset = bank.FindPreset(plan?.Plan);
-
-        // Days are short, unless an interview is still ahead or the learner follows a preset without a date.
-        var hasFullDays = interviews.IsEmpty ? preset is not null : interviews.Any(date => date >= today);
-        var minutes = Goal.ShortDay;
-        if (hasFullDays)
-        {
-            minutes = plan?.Minutes ?? preset?.GetMinutes() ?? Goal.UsualDay;
-        }
-
-        var daysOff = planLog.ListDates(PlanLog.DayOff).ToHashSet();
-        var week = plan?.Dates.Week ?? Weekdays.All;
-
-        // Up to data format 3, a preset could be scheduled to start later. It starts now.
-        var start = first < today ? first : today;
-        return new Goal(start, interviews, DifficultyLevels.GetTarget(settings.Level), minutes)
-        {
+            Dates = plan?.Dates,
+            Interview = settings.InterviewOn,
+            OtherInterviews = [.. planLog.ListDates(PlanLog.Interview)],
+            DaysOff = [.. planLog.ListDates(PlanLog.DayOff)],
+            Minutes = plan?.Minutes,
+            PresetMinutes = bank.FindPreset(plan?.Plan)?.GetMinutes(),
             IsDesignRound = planLog.Round == RoundKind.Design,
-            IsOff = date => daysOff.Contains(date) || !week.HasFlag(GetWeekday(date)),
         };
-    }
-
-    private static Weekdays GetWeekday(DateOnly date)
-    {
-        // The flags of Weekdays start with Monday, but DayOfWeek starts with Sunday.
-        var daysSinceMonday = ((int)date.DayOfWeek + 6) % 7;
-        return (Weekdays)(1 << daysSinceMonday);
-    }
 
     private IEnumerable<StudyAction> ListActivities(
         PlanLog planLog,

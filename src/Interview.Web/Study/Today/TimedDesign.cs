@@ -3,6 +3,7 @@ using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 using Interview.Practice;
+using Interview.Practice.Coaching;
 using Interview.Questions.Mocks;
 
 namespace Interview.Web.Study.Today;
@@ -13,15 +14,9 @@ namespace Interview.Web.Study.Today;
 /// <param name="Stages">Each stage's graded and met rubric points. Empty for a reviewed solo round.</param>
 internal sealed record TimedDesign(MockInterview Mock, DateOnly Day, ImmutableArray<Tally> Stages)
 {
-    private const int MaxWeakestStages = 2;
-
     /// <summary>The weakest stages, to practice aloud again, by question ID.</summary>
-    public IEnumerable<(string Question, Tally Points)> Weakest => Mock.Stages
-        .Zip(Stages, (stage, points) => (Stage: stage, Points: points))
-        .Where(graded => graded.Points.Share < 1)
-        .OrderBy(graded => graded.Points.Share)
-        .Take(MaxWeakestStages)
-        .Select(graded => (StageIds.GetQuestionId(Mock, graded.Stage), graded.Points));
+    public IEnumerable<(string Question, Tally Points)> Weakest =>
+        Gap.ChooseStages(Stages).Select(index => (StageIds.GetQuestionId(Mock, Mock.Stages[index]), Stages[index]));
 
     /// <summary>Builds the result from a round's review or grades, or returns null if it has neither.</summary>
     public static TimedDesign? Of(
