@@ -11,6 +11,7 @@ internal sealed class RunBuilder(IScenario scenario, Settings settings, ulong se
 {
     private readonly Dictionary<string, Fact> _facts = new(StringComparer.Ordinal);
     private readonly Dictionary<string, InvariantVerdict> _verdicts = new(StringComparer.Ordinal);
+    private object? _result;
 
     /// <summary>Sets the value of a fact that the scenario declares.</summary>
     public RunBuilder Fact(string name, FactValue value, params ImmutableArray<FormulaStep> steps) =>
@@ -33,10 +34,20 @@ internal sealed class RunBuilder(IScenario scenario, Settings settings, ulong se
         return this;
     }
 
+    /// <summary>Sets <see cref="ScenarioRun.Result"/>.</summary>
+    public RunBuilder Result(object result)
+    {
+        _result = result;
+        return this;
+    }
+
     /// <summary>Builds the run. Every declared fact and verdict must have been set.</summary>
     public ScenarioRun Build(Trace trace, params ImmutableArray<ushort> choices) => new(
         new RunId(scenario.Id, scenario.Version, settings.Query, seed, choices),
         [.. scenario.Facts.Select(fact => _facts[fact.Name])],
         [.. scenario.Invariants.Select(invariant => _verdicts[invariant.Name])],
-        trace);
+        trace)
+    {
+        Result = _result,
+    };
 }

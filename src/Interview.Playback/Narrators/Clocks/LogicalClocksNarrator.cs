@@ -9,18 +9,17 @@ using static Interview.Playback.Narrators.Clocks.ClocksScene;
 
 namespace Interview.Playback.Narrators.Clocks;
 
-internal sealed class LogicalClocksNarrator : Narrator
+/// <summary>Describes and draws events with their Lamport or vector timestamps.</summary>
+internal sealed class LogicalClocksNarrator : Narrator<LogicalClocksModel>
 {
     protected override ImmutableArray<StageRow> Rows => StageActionReader.ReadStage("P1 | P2 | P3");
 
-    private LogicalClocksModel Model => field ??= new LogicalClocksModel(Settings);
-
-    private EventSelection Selected => field ??= new EventSelection(Model, Selection);
+    private EventSelection Selected => field ??= new EventSelection(Result, Selection);
 
     public override ScenarioResult Summarize()
     {
         var (sentence, formula) = Selected.Describe();
-        var outcome = JudgeDesign(isSafe: Model.ComparesVectors);
+        var outcome = JudgeDesign(isSafe: Result.ComparesVectors);
         if (outcome == Outcome.Lucky && Selected.Text.Length == 0)
         {
             sentence = "Lamport timestamps work here, but only because no concurrent events got different ones.";
@@ -30,9 +29,9 @@ internal sealed class LogicalClocksNarrator : Narrator
             outcome,
             sentence,
             formula,
-            new KeyFigure("Ordered pairs", $"{GetFact("ordered")}"),
-            new KeyFigure("Concurrent pairs", $"{GetFact("concurrent")}"),
-            new KeyFigure("Misleading pairs", $"{Model.Wrong.Length}"))
+            new KeyFigure("Ordered pairs", $"{Result.Pairs.Length - Result.Concurrent.Length}"),
+            new KeyFigure("Concurrent pairs", $"{Result.Concurrent.Length}"),
+            new KeyFigure("Misleading pairs", $"{Result.Wrong.Length}"))
         {
             Hint = "Tap a dot to add an event. Drag to add a message.",
             Selection = Selected.Text,
@@ -41,20 +40,19 @@ internal sealed class LogicalClocksNarrator : Narrator
     }
 
     public override StageScene Draw(Situation situation) =>
-        CreateScene(Model, Events, GetTime) with { End = Events.Count, Selected = Selected.Draw() };
+        CreateScene(Result, Events, GetTime) with { End = Events.Count, Selected = Selected.Draw() };
 
     /// <summary>Draws the events and messages without their timestamps.</summary>
     public override StageScene DrawStart()
     {
-        var scene = CreateScene(Model, Events, GetTime);
+        var scene = CreateScene(Result, Events, GetTime);
         return scene with { End = Events.Count, Events = [.. scene.Events.Select(item => item with { Stamp = "" })] };
     }
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
         var events = RunEvent.CreateAll(run.Raw);
-        var model = new LogicalClocksModel(
-            Settings, message => message.IsSwitchedOff(Settings) || FindDrop(events, message) is not null);
+        var model = Result.WithLost(message => FindDrop(events, message) is not null);
         return CreateScene(model, events, run.GetSceneTime) with { End = run.Length };
     }
 
@@ -65,18 +63,18 @@ internal sealed class LogicalClocksNarrator : Narrator
         NarrateAt(
             -1,
             "Three processes each stamp their events.",
-            Model.ComparesVectors
+            Result.ComparesVectors
                 ? "Each keeps a count for every process, not only for itself."
                 : "Each has one counter."),
-        .. Model.Script.Execution.Select(NarrateEvent),
+        .. Result.Script.Execution.Select(NarrateEvent),
         NarrateEnding(),
     ];
 
     private static RunEvent? FindEvent(IEnumerable<RunEvent> events, DiagramEvent item) =>
-        events.FirstOrDefault(runEvent => runEvent.Text.StartsWith($"{item.Name}: ", StringComparison.Ordinal));
+        events.FirstOrDefault(runEvent => item.Equals(runEvent.Data));
 
-    private static RunEvent? FindDrop(IEnumerable<RunEvent> events, DiagramMessage message) => events.FirstOrDefault(
-        runEvent => runEvent.Kind == TraceEventKind.Drop && runEvent.Mentions($"{message.Name} "));
+    private static RunEvent? FindDrop(IEnumerable<RunEvent> events, DiagramMessage message) =>
+        events.FirstOrDefault(runEvent => message.Equals(runEvent.Data));
 
     private ClocksScene CreateScene(LogicalClocksModel model, IReadOnlyList<RunEvent> events, Func<int, double> getTime)
     {
@@ -88,7 +86,7 @@ internal sealed class LogicalClocksNarrator : Narrator
             message.Name,
             message.From,
             message.To,
-            message.IsSwitchedOff(Settings) ? grid[message.From].At : FindTime(FindDrop(events, message))));
+            Result.IsSwitchedOff(message) ? grid[message.From].At : FindTime(FindDrop(events, message))));
         return new ClocksScene(grid, [.. messages]) { Begin = -1 };
 
         double? FindTime(RunEvent? runEvent) => runEvent is null ? null : getTime(runEvent.Number);
@@ -96,15 +94,15 @@ internal sealed class LogicalClocksNarrator : Narrator
 
     private Moment NarrateEvent(int index)
     {
-        var item = Model.Diagram.Events[index];
+        var item = Result.Diagram.Events[index];
         var runEvent = FindEvent(Events, item)!;
-        var stamp = Model.FormatStamp(index);
-        if (Model.Script.Sendings[index] is { } sender)
+        var stamp = Result.FormatStamp(index);
+        if (Result.Script.Sendings[index] is { } sender)
         {
             return NarrateAt(
                 runEvent,
-                $"At {item.Name}, {runEvent.Lane} receives a message stamped {Model.FormatStamp(sender)}.",
-                Model.ComparesVectors
+                $"At {item.Name}, {runEvent.Lane} receives a message stamped {Result.FormatStamp(sender)}.",
+                Result.ComparesVectors
                     ? $"It takes the larger of each count, adds 1 to its own, and gets {stamp}."
                     : $"It takes the larger of that and its own counter, adds 1, and gets {stamp}.");
         }
@@ -130,6 +128,6 @@ internal sealed class LogicalClocksNarrator : Narrator
         }
 
         return "A smaller timestamp doesn't make an event the cause. "
-            + $"The timestamps mislead you for {Prose.FormatCount(Model.Wrong.Length, "pair")}.";
+            + $"The timestamps mislead you for {Prose.FormatCount(Result.Wrong.Length, "pair")}.";
     }
 }

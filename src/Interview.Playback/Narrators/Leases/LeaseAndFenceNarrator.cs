@@ -7,7 +7,8 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Leases;
 
-internal sealed class LeaseAndFenceNarrator : Narrator
+/// <summary>Describes and draws two workers' leases, and what storage does with their writes.</summary>
+internal sealed class LeaseAndFenceNarrator : Narrator<LeaseResult>
 {
     /// <summary>What each event adds to the scene's clock, so that simultaneous events appear in turn.</summary>
     private const double EventDuration = 0.05;
@@ -18,12 +19,9 @@ internal sealed class LeaseAndFenceNarrator : Narrator
     protected override ImmutableArray<StageRow> Rows =>
         StageActionReader.ReadStage("Worker A | Worker B / Lock service | Storage");
 
-    private LeaseStory Story => field ??= LeaseStory.Of(Settings);
+    private LeaseStory Story => Result.Story;
 
-    /// <summary>The run, continued to the end of the axis. With a long TTL, it would stop before B's turn.</summary>
-    private IReadOnlyList<RunEvent> Timeline => field ??=
-        RunEvent.CreateAll(
-            LeaseAndFenceTrace.Build(LeaseStory.Create(Settings, LeaseSceneBuilder.GetDurationMs(Story))));
+    private IReadOnlyList<RunEvent> Timeline => field ??= RunEvent.CreateAll(Result.FullTrace);
 
     private RunEvent[] Writes => field ??= [.. Timeline.Where(runEvent => runEvent.Data is LeaseEvent.WriteResult)];
 
@@ -36,7 +34,7 @@ internal sealed class LeaseAndFenceNarrator : Narrator
     /// <summary>Why nothing is lost. A late write is harmless while B is still waiting to start.</summary>
     private string HarmlessWrite => Lateness < 0 ? "A writes in time" : "A writes late, before B reads";
 
-    private double Lateness => GetFact("a-writes") - GetFact("lease-ends");
+    private double Lateness => Result.WriteSeconds - Result.ExpirySeconds;
 
     public override IReadOnlyList<Slot> Slots => [Actor, Item, Store];
 
@@ -56,23 +54,23 @@ internal sealed class LeaseAndFenceNarrator : Narrator
         FormatWriteTime(),
         CreateLatenessFigure(),
         new KeyFigure(Story.GivesUp ? "Unsafe after a no" : "Unsafe pauses", FormatUnsafePauses()),
-        new KeyFigure("Failover wait", $"Up to {GetInt("ttl") + (Story.WaitOfBMs / 1000)} s"))
+        new KeyFigure("Failover wait", $"Up to {Result.FailoverSeconds} s"))
     {
         Hint = "A longer TTL outlasts more pauses, but slows failover.",
     };
 
     public override StageScene Draw(Situation situation) =>
-        new LeaseSceneBuilder(Story, Timeline, GetTime, Labels).Build();
+        new LeaseSceneBuilder(Result, Timeline, GetTime, Labels).Build();
 
     /// <summary>Stops when B gets the lock. Both workers' tokens are part of that.</summary>
     public override StageScene DrawStart()
     {
         var events = Timeline.TakeWhile(runEvent => runEvent.Data is not LeaseEvent.Request).ToList();
-        return new LeaseSceneBuilder(Story, events, GetTime, Labels with { ShowsTokens = true }).Build();
+        return new LeaseSceneBuilder(Result, events, GetTime, Labels with { ShowsTokens = true }).Build();
     }
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps) =>
-        new LeaseSceneBuilder(Story, RunEvent.CreateAll(run.Raw), run.GetSceneTime, Labels).Build();
+        new LeaseSceneBuilder(Result, RunEvent.CreateAll(run.Raw), run.GetSceneTime, Labels).Build();
 
     public override double GetTime(int number) => Timeline[number].Seconds + (number * EventDuration);
 
@@ -80,8 +78,8 @@ internal sealed class LeaseAndFenceNarrator : Narrator
     [
         NarrateAt(
             Events[BWaitsEvent],
-            $"A gets the lock for {Prose.FormatTime(GetInt("ttl"))}, with token 33. B has to wait.",
-            HasSetting("fencing")
+            $"A gets the lock for {Prose.FormatTime(Result.TtlSeconds)}, with token 33. B has to wait.",
+            Story.Fences
                 ? "Storage rejects a token that's lower than one it has seen."
                 : "Storage doesn't look at the tokens."),
         .. Timeline.Select(NarrateEvent).OfType<Moment>(),
@@ -111,17 +109,17 @@ internal sealed class LeaseAndFenceNarrator : Narrator
         { Lost: null, Announces: false } => $"{HarmlessWrite}, but fencing only takes effect once B has written.",
         { Lost: null } when Lateness >= 0 => $"{HarmlessWrite}, so nothing is lost.",
         { Lost: null } => "A writes while it still holds the lease, so nothing is lost.",
-        { Lost: "B" } => $"A writes after its lease has expired and overwrites B's {Item}.",
+        { Lost: LeaseLanes.B } => $"A writes after its lease has expired and overwrites B's {Item}.",
         { Fences: true } => $"A's write gets in before {StoreInSentence} sees token 34, and is lost.",
         _ => "A writes after B has read, so B overwrites a write it never saw.",
     };
 
     private string FormatWriteTime()
     {
-        var expiry = $"[ttl|{FormatSeconds(GetFact("lease-ends"))}]";
+        var expiry = $"[ttl|{FormatSeconds(Result.ExpirySeconds)}]";
         if (Story.GivesUp)
         {
-            return $"A asks at {GetInt("pause-start")} s, and its lease expires at {expiry}";
+            return $"A asks at {Result.PauseStartSeconds} s, and its lease expires at {expiry}";
         }
 
         var relation = Lateness switch
@@ -130,10 +128,11 @@ internal sealed class LeaseAndFenceNarrator : Narrator
             > 0 => $"after expiry at {expiry}",
             _ => "just as the [ttl|lease] expires",
         };
-        return $"A writes at {GetInt("pause-start")} + [pause|{GetInt("pause")}] = {GetFact("a-writes")} s, {relation}";
+        return $"A writes at {Result.PauseStartSeconds} + [pause|{Result.PauseSeconds}] = "
+            + $"{Result.WriteSeconds} s, {relation}";
     }
 
-    private string FormatUnsafePauses() => LeaseStory.FindUnsafePauses(Settings) switch
+    private string FormatUnsafePauses() => Result.UnsafePauses switch
     {
         [] => "None",
         [var only] => $"{only} s",
@@ -151,15 +150,15 @@ internal sealed class LeaseAndFenceNarrator : Narrator
 
         if (runEvent.Kind == TraceEventKind.Pause)
         {
-            var reason = HasSetting("renewal")
+            var reason = Result.Renews
                 ? "The thread that renews its lease pauses, too."
                 : "It can't tell that time is passing.";
-            return NarrateWithTime(runEvent, $"A pauses for {Prose.FormatTime(GetInt("pause"))}.", reason);
+            return NarrateWithTime(runEvent, $"A pauses for {Prose.FormatTime(Result.PauseSeconds)}.", reason);
         }
 
         if (runEvent == ReadOfB)
         {
-            var reason = HasSetting("announce")
+            var reason = Story.Announces
                 ? "B shows its token, 34, to storage before it reads."
                 : "B has token 34, and reads the file.";
             var start = Story.WaitOfBMs > 0 ? "has waited one more TTL" : "gets the lock";
@@ -180,7 +179,7 @@ internal sealed class LeaseAndFenceNarrator : Narrator
                 $"{worker} never saw that write. A didn't know its lease had expired, and the lock couldn't stop it.");
         }
 
-        if (worker == "A" && !Story.StepOfA.Applied)
+        if (worker == LeaseLanes.A && !Story.StepOfA.Applied)
         {
             return NarrateWithTime(
                 write, "A writes, and storage rejects it.", "Its token is 33, and storage has seen 34.");
@@ -188,8 +187,8 @@ internal sealed class LeaseAndFenceNarrator : Narrator
 
         var reason = worker switch
         {
-            "A" when Lateness >= 0 => "Its lease has expired, but storage accepts the write.",
-            "B" when isLastWrite => "It has seen every earlier write, so nothing is lost.",
+            LeaseLanes.A when Lateness >= 0 => "Its lease has expired, but storage accepts the write.",
+            LeaseLanes.B when isLastWrite => "It has seen every earlier write, so nothing is lost.",
             _ => "It holds the lock, so that's fine.",
         };
         return NarrateWithTime(write, $"{worker} writes.", reason);

@@ -7,21 +7,18 @@ namespace Interview.Playback.Narrators.Leases;
 
 /// <summary>Draws a trace of the lease scenario, whether or not it was steered.</summary>
 internal sealed class LeaseSceneBuilder(
-    LeaseStory story, IReadOnlyList<RunEvent> events, Func<int, double> getTime, LeaseLabels labels)
+    LeaseResult result, IReadOnlyList<RunEvent> events, Func<int, double> getTime, LeaseLabels labels)
 {
     private const int LockLane = 0;
     private const int WorkerALane = 1;
     private const int StorageLane = 2;
     private const int WorkerBLane = 3;
-    private const long MinDurationMs = 25_000;
 
-    private double Duration => GetDurationMs(story) / 1000.0;
+    private LeaseStory Story => result.Story;
 
-    private RunEvent? Expiry => Find("locks", TraceEventKind.Timer);
+    private double Duration => result.DurationMs / 1000.0;
 
-    /// <summary>The length of the axis, which leaves room after the last write.</summary>
-    public static long GetDurationMs(LeaseStory story) =>
-        Math.Max(MinDurationMs, Math.Max(story.WriteOfAMs, story.WriteOfBMs) * 5 / 4);
+    private RunEvent? Expiry => Find(LeaseLanes.Locks, TraceEventKind.Timer);
 
     public LeaseScene Build()
     {
@@ -41,7 +38,7 @@ internal sealed class LeaseSceneBuilder(
 
     private static bool IsDrawnRequest(RunEvent arrival)
     {
-        if (arrival.Lane != "storage" || arrival.Cause?.Data is not LeaseEvent.Request request)
+        if (arrival.Lane != LeaseLanes.Storage || arrival.Cause?.Data is not LeaseEvent.Request request)
         {
             return false;
         }
@@ -50,9 +47,9 @@ internal sealed class LeaseSceneBuilder(
         return request.Kind != StorageStepKind.Announce || arrival.Kind == TraceEventKind.Drop;
     }
 
-    private static int GetLane(RunEvent worker) => worker.Lane == "A" ? WorkerALane : WorkerBLane;
+    private static int GetLane(RunEvent worker) => worker.Lane == LeaseLanes.A ? WorkerALane : WorkerBLane;
 
-    private static Style GetStyle(string worker) => worker == "A" ? Style.WorkerA : Style.WorkerB;
+    private static Style GetStyle(string worker) => worker == LeaseLanes.A ? Style.WorkerA : Style.WorkerB;
 
     private string[] ListLeaseLabels(string worker, long token) => labels.ShowsTokens
         ? [$"{worker}'s lease, token {token}", $"{worker}, token {token}", $"{worker}: {token}", worker]
@@ -60,7 +57,7 @@ internal sealed class LeaseSceneBuilder(
 
     private Instant GetInstant(RunEvent runEvent) => new(getTime(runEvent.Number), runEvent.Seconds);
 
-    private double GetLeaseEnd(RunEvent grant) => Math.Min(Duration, grant.Seconds + (story.Granted.TtlMs / 1000.0));
+    private double GetLeaseEnd(RunEvent grant) => Math.Min(Duration, grant.Seconds + result.TtlSeconds);
 
     private RunEvent? Find(string lane, TraceEventKind kind) =>
         events.FirstOrDefault(runEvent => runEvent.Lane == lane && runEvent.Kind == kind);
@@ -68,10 +65,10 @@ internal sealed class LeaseSceneBuilder(
     private IEnumerable<Bar> ListBarsForA()
     {
         var start = GetInstant(events[0]);
-        var pause = Find("A", TraceEventKind.Pause);
-        var write = events.FirstOrDefault(runEvent => runEvent is { Lane: "A", Data: LeaseEvent.Request });
-        var stop = story.GivesUp ? story.PausedAtMs / 1000.0 : Duration;
-        var end = (write ?? Find("A", TraceEventKind.Crash))?.Seconds ?? stop;
+        var pause = Find(LeaseLanes.A, TraceEventKind.Pause);
+        var write = events.FirstOrDefault(runEvent => runEvent is { Lane: LeaseLanes.A, Data: LeaseEvent.Request });
+        var stop = Story.GivesUp ? result.PauseStartSeconds : Duration;
+        var end = (write ?? Find(LeaseLanes.A, TraceEventKind.Crash))?.Seconds ?? stop;
         var renewal = events.LastOrDefault(runEvent => runEvent.Data is LeaseEvent.Renewal);
         var leaseEnd = GetLeaseEnd(renewal ?? events[0]);
         yield return new Bar(LockLane, start, leaseEnd, Style.WorkerA, ListLeaseLabels("A", LeaseStory.TokenOfA));
@@ -105,10 +102,10 @@ internal sealed class LeaseSceneBuilder(
         }
 
         // B keeps its lease alive while it waits.
-        var wait = story.WaitOfBMs / 1000.0;
+        var wait = Story.WaitOfBMs / 1000.0;
         var start = GetInstant(expiry);
         var leaseEnd = Math.Min(Duration, GetLeaseEnd(expiry) + wait);
-        var end = Find("B", TraceEventKind.Crash)?.Seconds ?? leaseEnd;
+        var end = Find(LeaseLanes.B, TraceEventKind.Crash)?.Seconds ?? leaseEnd;
         yield return new Bar(LockLane, start, leaseEnd, Style.WorkerB, ListLeaseLabels("B", LeaseStory.TokenOfB));
         if (wait > 0)
         {
@@ -123,7 +120,7 @@ internal sealed class LeaseSceneBuilder(
     private IEnumerable<Bar> ListStoredData()
     {
         var writes = events.Where(runEvent => runEvent.Data is LeaseEvent.WriteResult { IsApplied: true }).ToList();
-        var hasLoss = Find("storage", TraceEventKind.Violation) is not null;
+        var hasLoss = Find(LeaseLanes.Storage, TraceEventKind.Violation) is not null;
         foreach (var (index, write) in writes.Index())
         {
             var worker = write.Cause!.Lane;
@@ -152,10 +149,10 @@ internal sealed class LeaseSceneBuilder(
 
         var request = arrival.Cause!;
         var data = (LeaseEvent.Request)request.Data!;
-        var token = story.Fences ? $" ({data.Token})" : "";
+        var token = Story.Fences ? $" ({data.Token})" : "";
         if (data.Kind == StorageStepKind.Read)
         {
-            return (Style.Read, story.Announces ? $"read{token}" : "read");
+            return (Style.Read, Story.Announces ? $"read{token}" : "read");
         }
 
         if (arrival.Data is LeaseEvent.WriteResult { IsApplied: false })
@@ -163,7 +160,7 @@ internal sealed class LeaseSceneBuilder(
             return (Style.Rejected, $"rejected{token}");
         }
 
-        if (request.Lane == "A" && arrival.Number > Expiry?.Number)
+        if (request.Lane == LeaseLanes.A && arrival.Number > Expiry?.Number)
         {
             return (Style.Late, $"late write{token}");
         }
@@ -173,14 +170,15 @@ internal sealed class LeaseSceneBuilder(
 
     private Mark? CreateMark(RunEvent runEvent) => runEvent switch
     {
-        { Kind: TraceEventKind.Timer } when story.Precaution == LeaseAndFenceScenario.Revoke =>
+        { Kind: TraceEventKind.Timer } when Story.Precaution == LeaseAndFenceScenario.Revoke =>
             new Mark(LockLane, GetInstant(runEvent), Style.Expired, $"revokes {LeaseStory.TokenOfA}"),
         { Kind: TraceEventKind.Timer } => new Mark(
             LockLane, GetInstant(runEvent), Style.Expired, $"expires at {Prose.FormatNumber(runEvent.Seconds)} s"),
         { Kind: TraceEventKind.Crash } => new Mark(GetLane(runEvent), GetInstant(runEvent), Style.Crashed, "crashed"),
         { Cause.Data: LeaseEvent.Check } => new Mark(
-            LockLane, GetInstant(runEvent), Style.Renewed, story.GivesUp ? "asks: expired" : "asks: still current"),
-        { Lane: "locks", Cause.Lane: "A" } => new Mark(LockLane, GetInstant(runEvent), Style.Renewed, "renewed"),
+            LockLane, GetInstant(runEvent), Style.Renewed, Story.GivesUp ? "asks: expired" : "asks: still current"),
+        { Lane: LeaseLanes.Locks, Cause.Lane: LeaseLanes.A } =>
+            new Mark(LockLane, GetInstant(runEvent), Style.Renewed, "renewed"),
         _ => null,
     };
 }

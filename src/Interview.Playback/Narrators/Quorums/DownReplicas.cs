@@ -36,24 +36,4 @@ internal sealed record DownReplicas(int Total, ImmutableSortedSet<int> Numbers)
             .Select(number => this with { Numbers = Numbers.SymmetricExcept([number]) })
             .Select(next => $"down={next.Numbers.Count}&selected={next.Selection}"),
     ];
-
-    /// <summary>Rearranges a run so that these replicas are down, and the quorums overlap the least.</summary>
-    public QuorumPlacement ArrangeWorstCase(QuorumPlacement placement)
-    {
-        var live = Enumerable.Range(1, Total).Except(Numbers).ToList();
-        var holders = live.Take(placement.Holders).ToList();
-        var reachable = live.Skip(placement.HoldersDown).ToList();
-        if (placement.HaveReturned)
-        {
-            reachable.AddRange(Numbers);
-        }
-
-        var asked = reachable.TakeLast(placement.Replicas.Count(replica => replica.IsAsked)).ToList();
-        var replicas = Enumerable.Range(1, Total).Select(number => new ReplicaPlacement(
-            placement.Replicas[number - 1].Name,
-            Numbers.Contains(number),
-            holders.Contains(number),
-            asked.Contains(number)));
-        return placement with { Replicas = [.. replicas] };
-    }
 }

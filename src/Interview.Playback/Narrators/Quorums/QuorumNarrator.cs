@@ -7,27 +7,31 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Quorums;
 
-internal sealed class QuorumNarrator : Narrator
+/// <summary>Describes and draws a quorum write, and the read that follows it.</summary>
+internal sealed class QuorumNarrator : Narrator<QuorumResult>
 {
     private const int MaxListedNames = 3;
 
     /// <summary>The run's events, with the replicas that the picture shows.</summary>
-    public override Trace Trace => QuorumTrace.Build(Placement);
+    public override Trace Trace => Shown.Trace;
 
     public override IEnumerable<KeyValuePair<string, string>> SteeredNames => Down.ModelNames;
 
     protected override ImmutableArray<StageRow> Rows => StageActionReader.ReadStage(
         $"Writer | Reader / {string.Join(" | ", Scene.Replicas.Concat(Scene.StandIns).Select(node => node.Name))}");
 
-    private int N => GetInt("n");
+    private int N => Result.System.Replicas;
 
-    private int W => GetInt("w");
+    private int W => Result.System.WriteQuorum;
 
-    private int R => GetInt("r");
+    private int R => Result.System.ReadQuorum;
 
-    private DownReplicas Down => field ??= DownReplicas.Parse(Selection, N, GetInt("down"));
+    private DownReplicas Down => field ??= DownReplicas.Parse(Selection, N, N - Result.Placement.Live);
 
-    private QuorumPlacement Placement => field ??= Down.ArrangeWorstCase(QuorumModel.Place(Settings, Run.Id.Seed));
+    /// <summary>The result, with the replicas down that the user tapped.</summary>
+    private QuorumResult Shown => field ??= Result.Rearrange(Down.Numbers);
+
+    private QuorumPlacement Placement => Shown.Placement;
 
     private QuorumScene Scene =>
         field ??= new QuorumSceneBuilder(Placement.System, Trace, GetTime).Build(Down.ListToggles());
@@ -36,7 +40,7 @@ internal sealed class QuorumNarrator : Narrator
 
     private bool IsRefused => Placement.Outcome is QuorumOutcome.WriteRefused or QuorumOutcome.ReadRefused;
 
-    private bool IsSloppy => HasSetting("sloppy");
+    private bool IsSloppy => Result.IsSloppy;
 
     private Outcome Judgment => IsRefused ? Outcome.Unavailable : JudgeDesign(isSafe: !IsSloppy);
 
@@ -68,7 +72,7 @@ internal sealed class QuorumNarrator : Narrator
         Writer = Placement.WriteWorks ? Scene.Writer : Scene.Writer with { Result = null },
         Reader = Scene.Reader with { Result = new(At: 0, "sees ?") },
         Replicas = [.. Scene.Replicas.Select(replica => replica with { ReadAt = null, Change = null })],
-        End = GetEvents(TraceEventKind.Send, "reader").FirstOrDefault()?.Number ?? Scene.End,
+        End = GetEvents(TraceEventKind.Send, QuorumLanes.Reader).FirstOrDefault()?.Number ?? Scene.End,
     };
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
@@ -94,7 +98,7 @@ internal sealed class QuorumNarrator : Narrator
 
         string[] holders = [.. ListNames(replica => replica.HoldsWrite), .. Scene.StandIns.Select(node => node.Name)];
         yield return NarrateAt(
-            Events.First(runEvent => runEvent.Event.Name == "is done"),
+            Events.First(runEvent => runEvent.Data is QuorumEvent.WriteAcknowledged),
             $"{Prose.FormatList(holders, "stores", "store")} the new value, and the writer sees \"saved\".",
             Placement.StandIns > 0
                 ? "A stand-in keeps the value for a replica that's down. Reads don't ask stand-ins."
@@ -126,7 +130,7 @@ internal sealed class QuorumNarrator : Narrator
         if (Placement.HaveReturned)
         {
             yield return NarrateAt(
-                Events.Last(runEvent => runEvent.Event.Name == "is back"),
+                Events.Last(runEvent => runEvent.Data is QuorumEvent.ReplicaReturned),
                 $"{Prose.FormatList(DownNames, "comes", "come")} back with the old value.",
                 $"The write hasn't reached {(DownNames.Length == 1 ? "it" : "them")} yet.");
         }
@@ -208,21 +212,24 @@ internal sealed class QuorumNarrator : Narrator
         return $"[n|{N}] − {N - Placement.LiveAtRead} down = {Placement.LiveAtRead} up, fewer than {quorums}";
     }
 
-    private KeyFigure[] ListFigures()
+    private KeyFigure[] ListFigures() =>
+    [
+        new(IsSloppy ? "For reads" : "For reads and writes", $"Tolerates {Result.ToleratedCrashes} down"),
+        new("A saved write survives", Prose.FormatCount(W - 1, "lost disk")),
+        CreateStaleFigure(),
+    ];
+
+    private KeyFigure CreateStaleFigure()
     {
-        var tolerated = IsSloppy
-            ? GetFact("read-tolerates")
-            : Math.Min(GetFact("read-tolerates"), GetFact("write-tolerates"));
-        var isAfterRecovery = Placement is { HaveReturned: true, HoldersDown: 0 };
-        var staleChance = GetFact(isAfterRecovery ? "miss-after-return" : "miss-now");
-        return
-        [
-            new(IsSloppy ? "For reads" : "For reads and writes", $"Tolerates {tolerated} down"),
-            new("A saved write survives", Prose.FormatCount(W - 1, "lost disk")),
-            new(
-                isAfterRecovery ? "Stale after recovery" : "Stale read chance",
-                IsRefused ? "n/a" : Prose.FormatPercent(Math.Round(staleChance, 2))),
-        ];
+        if (IsRefused)
+        {
+            return new KeyFigure("Stale read chance", "n/a");
+        }
+
+        var (label, chance) = Placement is { HaveReturned: true, HoldersDown: 0 }
+            ? ("Stale after recovery", Result.GetMissChanceAfterReturn())
+            : ("Stale read chance", Result.GetMissChanceNow());
+        return new KeyFigure(label, Prose.FormatPercent(Math.Round(chance.Value.ToDouble(), 2)));
     }
 
     private string[] ListNames(Func<ReplicaPlacement, bool> predicate) =>

@@ -1,4 +1,5 @@
 using Interview.Simulation.Formulas.Quorums;
+using Interview.Simulation.Scenarios.Quorum;
 using Interview.Simulation.Traces;
 using static Interview.Playback.Narrators.Quorums.QuorumScene;
 
@@ -7,18 +8,15 @@ namespace Interview.Playback.Narrators.Quorums;
 /// <summary>Draws a trace of the quorum scenario, whether or not it was steered.</summary>
 internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<int, double> getTime)
 {
-    private const string Writer = "writer";
-    private const string Reader = "reader";
-
     private readonly IReadOnlyList<RunEvent> _events = RunEvent.CreateAll(trace);
 
     /// <summary>Builds the scene.</summary>
     /// <param name="taps">For each replica, the query that a tap on it applies. May be empty.</param>
     public QuorumScene Build(IReadOnlyList<string> taps)
     {
-        var replicas = ListLanes("replica")
+        var replicas = ListLanes(QuorumLanes.ReplicaRole)
             .Select((id, index) => CreateReplica(id, id, taps.ElementAtOrDefault(index)));
-        var standIns = ListLanes("stand-in")
+        var standIns = ListLanes(QuorumLanes.StandInRole)
             .Select((id, index) => CreateReplica(id, index == 0 ? "Stand-in" : $"Stand-in {index + 1}", change: null));
         return new QuorumScene(
             new Client("Writer", system.WriteQuorum, FindWriteResult()),
@@ -32,7 +30,7 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
     }
 
     private static bool StartsOrEndsOutage(RunEvent runEvent) =>
-        runEvent.Kind is TraceEventKind.Crash or TraceEventKind.Restart || runEvent.Event.Name == "is back";
+        runEvent.Kind is TraceEventKind.Crash or TraceEventKind.Restart || runEvent.Data is QuorumEvent.ReplicaReturned;
 
     private IEnumerable<string> ListLanes(string role) =>
         trace.Lanes.Where(lane => lane.Role == role).Select(lane => lane.Id);
@@ -45,8 +43,8 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
         var outages = _events.Where(runEvent => runEvent.Lane == id && StartsOrEndsOutage(runEvent));
         return new Replica(
             name,
-            FindArrival(id, Writer),
-            FindArrival(id, Reader),
+            FindArrival(id, QuorumLanes.Writer),
+            FindArrival(id, QuorumLanes.Reader),
             [.. outages.Select(fault => getTime(fault.Number))],
             change);
     }
@@ -59,15 +57,15 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
 
     private OperationResult? FindWriteResult()
     {
-        var lastReply = ListReceipts(Writer).ElementAtOrDefault(system.WriteQuorum - 1);
-        return lastReply is null ? FindFailure(Writer) : new OperationResult(getTime(lastReply.Number), "saved");
+        var lastReply = ListReceipts(QuorumLanes.Writer).ElementAtOrDefault(system.WriteQuorum - 1);
+        return lastReply is null ? FindFailure(QuorumLanes.Writer) : new OperationResult(getTime(lastReply.Number), "saved");
     }
 
     private OperationResult? FindReadResult()
     {
-        if (ListReceipts(Reader).Count() < system.ReadQuorum)
+        if (ListReceipts(QuorumLanes.Reader).Count() < system.ReadQuorum)
         {
-            return FindFailure(Reader);
+            return FindFailure(QuorumLanes.Reader);
         }
 
         return trace.FirstViolation() is { } violation
@@ -77,7 +75,7 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
 
     private OperationResult? FindFailure(string client)
     {
-        var refusal = _events.FirstOrDefault(runEvent => runEvent.Lane == client && runEvent.Mentions("is refused"));
+        var refusal = _events.FirstOrDefault(item => item.Lane == client && item.Data is QuorumEvent.Refused);
         return refusal is null ? null : new OperationResult(getTime(refusal.Number), "failed", Outcome.Unavailable);
     }
 }

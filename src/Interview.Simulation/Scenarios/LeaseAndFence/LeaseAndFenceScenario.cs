@@ -132,6 +132,7 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario
                 $"max(20, {Text(story.WriteOfAMs)} + 5) = {Text(story.HorizonMs)} s"))
             .Verdict("tokens-in-order", !story.AppliesSmallerAfterLarger, ExplainOrder(story))
             .Verdict("no-lost-write", story.Lost is null, ExplainLoss(story))
+            .Result(new LeaseResult(settings, story))
             .Build(LeaseAndFenceTrace.Build(story));
     }
 

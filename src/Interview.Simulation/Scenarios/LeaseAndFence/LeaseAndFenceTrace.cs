@@ -14,8 +14,10 @@ internal sealed class LeaseAndFenceTrace
     private readonly LeaseStory _story;
     private readonly TraceBuilder _trace = new(
     [
-        new Lane("locks", "lock service"), new Lane("A", "client"), new Lane("B", "client"),
-        new Lane("storage", "storage"),
+        new Lane(LeaseLanes.Locks, "lock service"),
+        new Lane(LeaseLanes.A, "client"),
+        new Lane(LeaseLanes.B, "client"),
+        new Lane(LeaseLanes.Storage, "storage"),
     ]);
 
     private LeaseAndFenceTrace(LeaseStory story)

@@ -145,13 +145,6 @@ public sealed class LeaseStory
         return story;
     }
 
-    /// <summary>Tries every pause, and returns those that lose a write, in seconds.</summary>
-    internal static ImmutableArray<int> FindUnsafePauses(Settings settings) =>
-    [
-        .. Enumerable.Range(0, LeaseAndFenceScenario.MaxPause + 1)
-            .Where(pause => Of(settings.With(LeaseAndFenceScenario.Pause, $"{pause}").Settings).Lost is not null),
-    ];
-
     private IEnumerable<(long AtMs, long Token, StorageStepKind Kind)> Plan()
     {
         List<(long AtMs, long Token, StorageStepKind Kind)> plan = [];

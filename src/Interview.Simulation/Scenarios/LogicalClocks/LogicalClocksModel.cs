@@ -8,6 +8,7 @@ namespace Interview.Simulation.Scenarios.LogicalClocks;
 /// <summary>A script's timestamps, and the true and inferred order of each pair of events.</summary>
 internal sealed class LogicalClocksModel
 {
+    private readonly Settings _settings;
     private readonly ImmutableArray<long> _lamport;
     private readonly ImmutableArray<VectorClock> _vectors;
 
@@ -19,6 +20,7 @@ internal sealed class LogicalClocksModel
     /// <summary>Initializes the model, overriding which messages the settings drop.</summary>
     public LogicalClocksModel(Settings settings, Func<DiagramMessage, bool> isLost)
     {
+        _settings = settings;
         Diagram = EventDiagram.FromSettings(settings);
         Script = Diagram.ToScript(isLost);
         Order = CausalOrder.Of(Script);
@@ -123,15 +125,18 @@ internal sealed class LogicalClocksModel
         if (FindReceived(index) is { } received)
         {
             writer.Receive(process, received.Name, $"{Describe(index)}.");
+            writer.SetData(Diagram.Events[index]);
         }
         else if (!Diagram.ListOutgoing(index).Any())
         {
             writer.AddEvent(process, $"{Describe(index)}.");
+            writer.SetData(Diagram.Events[index]);
         }
 
         foreach (var sent in Diagram.ListOutgoing(index))
         {
             writer.Send(process, sent.Name, $"{FormatActor(index)} sends {sent.Name}.");
+            writer.SetData(Diagram.Events[index]);
         }
     }
 
@@ -153,6 +158,12 @@ internal sealed class LogicalClocksModel
 
     public DiagramMessage? FindReceived(int index) =>
         Script.Sendings[index] is null ? null : Diagram.FindIncoming(index);
+
+    public bool IsSwitchedOff(DiagramMessage message) => message.IsSwitchedOff(_settings);
+
+    /// <summary>Returns the timestamps of a steered run, which can lose more messages than the settings do.</summary>
+    public LogicalClocksModel WithLost(Func<DiagramMessage, bool> isLost) =>
+        new(_settings, message => IsSwitchedOff(message) || isLost(message));
 
     public long GetLamport(int index) => _lamport[index];
 

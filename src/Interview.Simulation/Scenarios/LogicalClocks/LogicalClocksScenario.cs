@@ -111,6 +111,7 @@ public sealed class LogicalClocksScenario : IPlayableScenario
             .Verdict("effects-are-larger", model.EffectsAreLarger, $"Checked in all {ordered} ordered pairs.")
             .Verdict("vectors-are-causality", model.VectorsAreCausality, $"Checked in all {all} pairs.")
             .Verdict("conclusion-holds", model.Wrong.IsEmpty, model.Conclusion)
+            .Result(model)
             .Build(model.Trace());
     }
 

@@ -91,7 +91,7 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
             model.Record(writer, index);
             foreach (var sent in _diagram.ListOutgoing(index).Where(message => message.IsSwitchedOff(_settings)))
             {
-                writer.Drop(_diagram.Events[sent.To].Process, sent.Name, $"With these settings, {sent.Name} is lost.");
+                RecordLoss(writer, sent, $"With these settings, {sent.Name} is lost.");
             }
         });
     }
@@ -99,5 +99,11 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
     private GuardedCommand<ScriptState> Lose(ScriptState state, DiagramMessage message) => Can(
         $"{message.Name} is lost",
         state with { Lost = state.Lost | Bit(message) },
-        writer => writer.Drop(_diagram.Events[message.To].Process, message.Name, $"{message.Name} is lost."));
+        writer => RecordLoss(writer, message, $"{message.Name} is lost."));
+
+    private void RecordLoss(TraceWriter writer, DiagramMessage message, string text)
+    {
+        writer.Drop(_diagram.Events[message.To].Process, message.Name, text);
+        writer.SetData(message);
+    }
 }

@@ -59,22 +59,22 @@ internal static class QuorumFacts
     private static readonly WordValue NoRead = new("no read");
 
     /// <summary>Computes all facts of a run, in definition order.</summary>
-    public static ImmutableArray<Fact> Compute(QuorumPlacement placement, ulong seed)
+    public static ImmutableArray<Fact> Compute(QuorumResult result, ulong seed)
     {
-        var system = placement.System;
+        var system = result.System;
         return
         [
             Explain(Overlap, system.Overlap, value => new WholeValue(value)),
             Explain(WriteTolerates, system.WriteCrashesTolerated, value => new WholeValue(value)),
             Explain(ReadTolerates, system.ReadCrashesTolerated, value => new WholeValue(value)),
             Explain(WriteSetsMeet, system.WriteQuorumsIntersect, value => new YesNoValue(value)),
-            WhatWorks(placement),
+            WhatWorks(result.Placement),
             Explain(Miss, system.MissProbability, value => new FractionValue(value)) with
             {
                 Sampled = system.SampleMissProbability(Trials, new Xoshiro256(seed)),
             },
-            ChanceNow(placement),
-            ChanceAfterReturn(placement),
+            ChanceNow(result),
+            ChanceAfterReturn(result),
         ];
     }
 
@@ -91,22 +91,16 @@ internal static class QuorumFacts
             Works, new WordValue(word), [ExplainWriteQuorum(placement), ExplainReadQuorum(placement)], Sampled: null);
     }
 
-    private static Fact ChanceNow(QuorumPlacement placement) => placement switch
+    private static Fact ChanceNow(QuorumResult result) => result.Placement switch
     {
-        { WriteWorks: false } => NotApplicable(MissNow, NoWrite, ExplainWriteQuorum(placement)),
-        { ReadWorks: false } => NotApplicable(MissNow, NoRead, ExplainReadQuorum(placement)),
-        _ => Chance(MissNow, placement, placement.LiveAtRead, placement.Holders - placement.HoldersDown),
+        { WriteWorks: false } => NotApplicable(MissNow, NoWrite, ExplainWriteQuorum(result.Placement)),
+        { ReadWorks: false } => NotApplicable(MissNow, NoRead, ExplainReadQuorum(result.Placement)),
+        _ => Explain(MissNow, result.GetMissChanceNow(), value => new FractionValue(value)),
     };
 
-    private static Fact ChanceAfterReturn(QuorumPlacement placement) => placement.WriteWorks
-        ? Chance(MissAfterReturn, placement, placement.System.Replicas, placement.Holders)
-        : NotApplicable(MissAfterReturn, NoWrite, ExplainWriteQuorum(placement));
-
-    private static Fact Chance(FactDefinition definition, QuorumPlacement placement, int replicas, int holders) =>
-        Explain(
-            definition,
-            QuorumSystem.Miss(replicas, holders, placement.System.ReadQuorum),
-            value => new FractionValue(value));
+    private static Fact ChanceAfterReturn(QuorumResult result) => result.Placement.WriteWorks
+        ? Explain(MissAfterReturn, result.GetMissChanceAfterReturn(), value => new FractionValue(value))
+        : NotApplicable(MissAfterReturn, NoWrite, ExplainWriteQuorum(result.Placement));
 
     private static Fact NotApplicable(FactDefinition definition, WordValue reason, FormulaStep step) =>
         new(definition, reason, [step], Sampled: null);

@@ -114,10 +114,14 @@ public sealed class QuorumScenario : IPlayableScenario
     public ScenarioRun Run(Settings settings, ulong seed)
     {
         var placement = QuorumModel.Place(settings, seed);
+        var result = new QuorumResult(placement, settings.IsOn(Sloppy), QuorumTrace.Build(placement));
         return new ScenarioRun(
             new RunId(Id, Version, settings.Query, seed, []),
-            QuorumFacts.Compute(placement, seed),
+            QuorumFacts.Compute(result, seed),
             [QuorumVerdict.Evaluate(Invariants[0], placement)],
-            QuorumTrace.Build(placement));
+            result.Trace)
+        {
+            Result = result,
+        };
     }
 }

@@ -113,10 +113,10 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         var standIns = settings.IsOn(QuorumScenario.Sloppy) ? settings.Whole(QuorumScenario.WriteQuorum) : 0;
         return
         [
-            new("writer", "client"),
-            .. Enumerable.Range(1, settings.Whole(QuorumScenario.Replicas)).Select(i => new Lane($"S{i}", "replica")),
-            .. Enumerable.Range(1, standIns).Select(i => new Lane($"H{i}", "stand-in")),
-            new("reader", "client"),
+            new(QuorumLanes.Writer, "client"),
+            .. Enumerable.Range(1, settings.Whole(QuorumScenario.Replicas)).Select(i => new Lane($"S{i}", QuorumLanes.ReplicaRole)),
+            .. Enumerable.Range(1, standIns).Select(i => new Lane($"H{i}", QuorumLanes.StandInRole)),
+            new(QuorumLanes.Reader, "client"),
         ];
     }
 

@@ -18,10 +18,10 @@ internal sealed class QuorumTrace
         _placement = placement;
         _lanes =
         [
-            new Lane("writer", "client"),
-            .. placement.Replicas.Select(replica => new Lane(replica.Name, "replica")),
-            .. Enumerable.Range(1, placement.StandIns).Select(i => new Lane($"H{i}", "stand-in")),
-            new Lane("reader", "client"),
+            new Lane(QuorumLanes.Writer, "client"),
+            .. placement.Replicas.Select(replica => new Lane(replica.Name, QuorumLanes.ReplicaRole)),
+            .. Enumerable.Range(1, placement.StandIns).Select(i => new Lane($"H{i}", QuorumLanes.StandInRole)),
+            new Lane(QuorumLanes.Reader, "client"),
         ];
         _trace = new TraceBuilder(_lanes);
     }
@@ -75,6 +75,7 @@ internal sealed class QuorumTrace
             $"The write is acknowledged: W = {System.WriteQuorum} "
             + $"{(System.WriteQuorum == 1 ? "answer is" : "answers are")} in.");
         _trace.Name("is done");
+        _trace.SetData(QuorumEvent.WriteAcknowledged);
     }
 
     private void ChangeOutages()
@@ -85,6 +86,7 @@ internal sealed class QuorumTrace
             {
                 _trace.Add(lane, TraceEventKind.Local, $"{_lanes[lane].Id} is back, still without the new value.");
                 _trace.Name("is back");
+                _trace.SetData(QuorumEvent.ReplicaReturned);
             }
         }
 
@@ -131,10 +133,14 @@ internal sealed class QuorumTrace
         _trace.Receive(client, answered, $"The {clientName} gets {answer} from {serverName}.");
     }
 
-    private void Refuse(int client, string operation, int needed, int live) => _trace.Add(
-        client,
-        TraceEventKind.Local,
-        $"The {operation} is refused: it needs {needed} of the replicas, and {live} can be reached.");
+    private void Refuse(int client, string operation, int needed, int live)
+    {
+        _trace.Add(
+            client,
+            TraceEventKind.Local,
+            $"The {operation} is refused: it needs {needed} of the replicas, and {live} can be reached.");
+        _trace.SetData(QuorumEvent.Refused);
+    }
 
     /// <summary>Returns the lanes of the matching replicas. S1 is lane 1.</summary>
     private IEnumerable<int> Replicas(Func<ReplicaPlacement, bool> predicate) =>

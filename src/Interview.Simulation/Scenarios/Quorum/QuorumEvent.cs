@@ -1,0 +1,11 @@
+namespace Interview.Simulation.Scenarios.Quorum;
+
+/// <summary>The data of the scenario's trace events.</summary>
+internal enum QuorumEvent
+{
+    WriteAcknowledged,
+    ReplicaReturned,
+
+    /// <summary>A write or a read finds too few replicas.</summary>
+    Refused,
+}
