@@ -19,7 +19,7 @@ namespace Interview.Questions;
 /// but the file is kept. If <c>topics.yaml</c> or <c>sources.yaml</c> has errors, questions that refer to missing
 /// entries are also kept, so one typo can't empty the bank.
 /// </remarks>
-public sealed class QuestionBank : IQuestionSource
+public sealed partial class QuestionBank : IQuestionSource
 {
     private readonly BankContent _content;
     private readonly FrozenDictionary<string, Topic> _topics;
@@ -240,20 +240,6 @@ public sealed class QuestionBank : IQuestionSource
     /// <summary>The topic with a given slug, or null.</summary>
     /// <param name="slug">A slug such as <c>replication/quorum</c>.</param>
     public Topic? FindTopic(string slug) => _topics.GetValueOrDefault(slug);
-
-    /// <summary>Converts a topic's guide to an open question to answer aloud, or returns null if it has none.</summary>
-    /// <param name="topic">A slug such as <c>replication/quorum</c>.</param>
-    public Question? GuideAsQuestion(string topic)
-    {
-        var knownTopic = FindTopic(topic);
-        if (knownTopic is null)
-        {
-            return null;
-        }
-
-        var guide = Guides.FirstOrDefault(guide => guide.Topic == topic);
-        return guide is null ? null : GuideQuestion.Create(guide, knownTopic, _content.Registers.Lenient);
-    }
 
     /// <summary>Returns the display names of a scenario's settings and values, from its story.</summary>
     public SettingWords WordsOf(IScenario scenario) => _content.Registers.GetWords(scenario);

@@ -12,6 +12,8 @@ public class AreaTests
     private static readonly string[] Areas =
         ["Shared", "Accounts", "Simulations", "Library", "Interviews", "Study", "Hiring", "Site"];
 
+    private static readonly string[] AllFiles = [.. Repository.Files(Web, "*.cs"), .. Repository.Files(Web, "*.razor")];
+
     [Fact]
     public void An_area_uses_only_the_areas_below_it() => Repository.AssertNone(
         from higher in Areas.Index()
@@ -27,18 +29,22 @@ public class AreaTests
     [Fact]
     public void All_source_is_in_an_area() => Assert.Equal(
         ["Program.cs", "_Imports.razor"],
-        SourceFiles("").Select(Repository.Relative).Except(Areas.SelectMany(SourceFiles).Select(Repository.Relative))
-            .Select(Path.GetFileName));
+        AllFiles.Except(Areas.SelectMany(SourceFiles)).Select(Path.GetFileName));
 
     [Fact]
     public void Namespaces_follow_folders() => Repository.AssertNone(
-        from file in Areas.SelectMany(area => Repository.Files($"{Web}/{area}", "*.cs"))
-        let expected = string.Join('.', Repository.Relative(file).Split('/')[1..^1])
+        from file in Areas.SelectMany(SourceFiles)
+        where Path.GetExtension(file) == ".cs"
+        let expected = string.Join('.', ListFolders(file))
         where !File.ReadLines(file).Contains($"namespace {expected};")
         select $"{Repository.Relative(file)} isn't in {expected}");
 
     private static IEnumerable<string> SourceFiles(string area) =>
-        Repository.Files($"{Web}/{area}", "*.cs").Concat(Repository.Files($"{Web}/{area}", "*.razor"));
+        AllFiles.Where(file => ListFolders(file).ElementAtOrDefault(1) == area);
+
+    /// <summary>The project and the folders below it. A Compatibility folder mirrors its project.</summary>
+    private static IEnumerable<string> ListFolders(string file) =>
+        Repository.Relative(file).Split('/')[1..^1].Where(folder => folder != "Compatibility");
 
     /// <summary>Matches the area's namespace, and partly qualified names such as <c>Study.Plans</c>.</summary>
     private static Regex ReferenceTo(string area)

@@ -9,14 +9,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Sessions;
 
 /// <summary>Keeps the questions that devices save, so that an answer is graded against the text it was for.</summary>
-/// <remarks>
-/// The release with data format 4 didn't keep them. <c>format-4-questions.json.gz</c> has the texts that it could save
-/// offline, by question ID, and never changes.
-/// </remarks>
 public sealed class OfflineSnapshots
 {
-    private static readonly Lazy<Dictionary<string, string>> Format4Sources = new(ReadFormat4Sources);
-
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly ITransactionRunner _transactions;
     private readonly QuestionSnapshots _snapshots;
@@ -54,19 +48,12 @@ public sealed class OfflineSnapshots
 
         await using var db = await _contexts.CreateDbContextAsync();
         var stored = await db.Contents.SingleOrDefaultAsync(row => row.Hash == hash && row.QuestionId == current.Id);
-        var source = stored?.Source ?? Format4Sources.Value.GetValueOrDefault(current.Id);
+        var source = stored?.Source ?? LegacyOfflineQuestions.FindSource(current.Id);
         if (source is null || QuestionReader.ComputeHash(source) != hash)
         {
             return null;
         }
 
         return _snapshots.Restore(new() { Hash = hash, QuestionId = current.Id, Source = source, ReaderVersion = 1 });
-    }
-
-    private static Dictionary<string, string> ReadFormat4Sources()
-    {
-        using var resource = typeof(OfflineSnapshots).Assembly.GetManifestResourceStream("format-4-questions")!;
-        using var json = new GZipStream(resource, CompressionMode.Decompress);
-        return JsonSerializer.Deserialize<Dictionary<string, string>>(json)!;
     }
 }

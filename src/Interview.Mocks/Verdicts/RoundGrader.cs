@@ -7,6 +7,7 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Verdicts;
 
 /// <summary>Grades a solo conversation from data format 6 or earlier, by its tests and its stored review.</summary>
+/// <remarks>It also selects the points that an AI reviews in a partner's round.</remarks>
 internal sealed class RoundGrader
 {
     /// <summary>The fewest words that count as an answer to a deep dive, or as a model's quote.</summary>

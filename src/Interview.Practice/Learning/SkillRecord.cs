@@ -7,7 +7,7 @@ namespace Interview.Practice.Learning;
 /// <param name="LastAt">When it was answered last.</param>
 /// <param name="LastScore">What the last answer was worth, from 0 to 1.</param>
 /// <param name="Memory">The state of its reviews; null if it was only crammed.</param>
-public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double LastScore, MemoryState? Memory)
+public sealed partial record SkillRecord(int Answers, DateTimeOffset LastAt, double LastScore, MemoryState? Memory)
 {
     /// <summary>How early a review may be taken, so that studying a bit earlier the next day still counts.</summary>
     public static readonly TimeSpan Early = TimeSpan.FromHours(12);
@@ -29,19 +29,6 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
 
     private double MinCorrectScore { get; init; } = DefaultMinCorrectScore;
 
-    /// <summary>Whether it is time for the next review.</summary>
-    /// <param name="now">The current time.</param>
-    public bool IsDue(DateTimeOffset now) => Memory is { } memory && now >= DueFrom(memory);
-
-    /// <summary>Returns the expected current score: the last score times the recall probability.</summary>
-    /// <param name="schedule">The learner's schedule.</param>
-    /// <param name="now">The current time.</param>
-    public double Known(SpacedRepetition schedule, DateTimeOffset now)
-    {
-        var recallChance = Memory is null ? 1 : schedule.Retrievability(Memory, now);
-        return LastScore * recallChance;
-    }
-
     /// <summary>The record after one more answer.</summary>
     internal static SkillRecord After(SkillRecord? before, PastAnswer answer, SpacedRepetition schedule)
     {
@@ -59,12 +46,6 @@ public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double Last
             FirstTryScore = answer.FirstScore == answer.Score ? null : answer.FirstScore,
             EarlierBestScore = earlierBest > answer.Score ? earlierBest : null,
         };
-    }
-
-    private static DateTimeOffset DueFrom(MemoryState memory)
-    {
-        var interval = memory.DueAt - memory.LastReviewAt;
-        return interval > Early ? memory.DueAt - Early : memory.DueAt;
     }
 
     private static MemoryState Review(MemoryState? before, PastAnswer answer, SpacedRepetition schedule)

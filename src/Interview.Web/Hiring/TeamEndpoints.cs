@@ -25,6 +25,7 @@ internal static class TeamEndpoints
         team.MapKeys();
         team.MapWebhooks();
         team.MapLegacyRoutes();
+        team.MapLegacySets();
         team.MapLegacyImports();
         routes.MapGet($"/quiz/{SetTrial.Slug}", () => TypedResults.LocalRedirect("/teams"));
         routes.MapGet(

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Lines;
@@ -97,7 +98,7 @@ internal static class TeamRefusals
         TeamOutcome.Unreachable => "We can't email one of these candidates. Add their address, or tell them yourself.",
         TeamOutcome.ScorecardRequired => "You're interviewing this candidate. Submit your scorecard first.",
         TeamOutcome.NotesTooLong =>
-            $"Notes can have up to {Numbers.FormatCount(CandidateMocks.MaxNotesLength)} characters.",
+            $"Notes can have up to {Numbers.FormatCount(Scorecards.MaxNotesLength)} characters.",
         TeamOutcome.InvalidLifetime => $"A link can last 1 to {ReportLinks.MaxDays} days.",
         TeamOutcome.InvalidKeyName => $"Enter a name of up to {ApiKeys.MaxNameLength} characters.",
         TeamOutcome.InvalidScopes => "Choose what the key can do.",

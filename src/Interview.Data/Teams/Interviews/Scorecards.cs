@@ -9,6 +9,9 @@ namespace Interview.Data.Teams.Interviews;
 /// <summary>Stores scorecards, and hides them from an interviewer until they submit their own.</summary>
 public sealed class Scorecards
 {
+    /// <summary>The maximum length of an interviewer's notes, in characters.</summary>
+    public const int MaxNotesLength = 50_000;
+
     private readonly TeamAuthorizer _authorizer;
     private readonly WrittenAnswers _written;
 
@@ -117,7 +120,7 @@ public sealed class Scorecards
     private static TeamOutcome? FindRefusal(Scorecard scorecard, LiveInterviewRow interview)
     {
         var texts = scorecard.Answers.Select(answer => answer.Notes).Append(scorecard.Summary);
-        if (texts.Any(text => text.Length > CandidateMocks.MaxNotesLength))
+        if (texts.Any(text => text.Length > MaxNotesLength))
         {
             return TeamOutcome.NotesTooLong;
         }

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Formulas.Leases;
 /// M. Kleppmann, "How to do distributed locking", 2016; sequencers in M. Burrows, "The Chubby Lock Service", OSDI 2006,
 /// section 2.4. What counts is the highest token that the storage has seen, not the highest that was issued.
 /// </remarks>
-public sealed record FencedStorage(string? Value, long? HighestToken, bool Compares)
+public sealed partial record FencedStorage(string? Value, long? HighestToken, bool Compares)
 {
     /// <summary>An empty store that checks fencing tokens.</summary>
     public static FencedStorage Fenced { get; } = new(null, null, Compares: true);
@@ -30,12 +30,4 @@ public sealed record FencedStorage(string? Value, long? HighestToken, bool Compa
     /// <summary>Returns the store after a write, or unchanged if the token is rejected.</summary>
     public FencedStorage Write(long token, string value) =>
         Accepts(token) ? RecordToken(token) with { Value = value } : this;
-
-    /// <summary>The earlier name of <see cref="RecordToken"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public FencedStorage After(long token) => RecordToken(token);
-
-    /// <summary>The earlier name of <see cref="Write"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public FencedStorage After(long token, string value) => Write(token, value);
 }

@@ -10,7 +10,7 @@ namespace Interview.Simulation.Formulas.Leases;
 /// Models the commands in "Distributed Locks with Redis", redis.io: SET NX PX, and delete only if the caller owns the
 /// key. Unlike Redis, it also numbers its grants, as Chubby and etcd do.
 /// </remarks>
-public sealed record LockServer(string? Holder, long EndsAtMs, long AheadMs)
+public sealed partial record LockServer(string? Holder, long EndsAtMs, long AheadMs)
 {
     /// <summary>A server with no lock and an accurate clock.</summary>
     public static LockServer Empty { get; } = new(null, 0, 0);
@@ -76,22 +76,9 @@ public sealed record LockServer(string? Holder, long EndsAtMs, long AheadMs)
     public LockServer AdvanceClock(long byMs) =>
         this with { AheadMs = AheadMs + Required.Within(byMs, 0, int.MaxValue) };
 
-    /// <summary>Like <see cref="Acquire"/>, but it issues no fencing token.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public LockServer Asked(string client, int ttlMs, long nowMs) =>
-        Acquire(client, ttlMs, nowMs) with { FencingToken = FencingToken };
-
     /// <summary>The earlier name of <see cref="Release"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public LockServer Released(string client) => Release(client);
-
-    /// <summary>The earlier name of <see cref="Restart"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public LockServer Forgetful() => Restart();
-
-    /// <summary>The earlier name of <see cref="AdvanceClock"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public LockServer Jumped(long byMs) => AdvanceClock(byMs);
 
     private long GetExpiry(int ttlMs, long nowMs)
     {

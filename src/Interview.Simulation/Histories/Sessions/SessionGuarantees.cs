@@ -7,17 +7,12 @@ namespace Interview.Simulation.Histories.Sessions;
 /// D. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994, section 3, for a store that
 /// totally orders its writes. A read only has to reflect writes to its own key.
 /// </remarks>
-public static class SessionGuarantees
+public static partial class SessionGuarantees
 {
     /// <summary>Checks all four session guarantees, in <see cref="SessionGuarantee"/> order.</summary>
     /// <param name="operations">The operations, with each client's in session order.</param>
     public static ImmutableArray<SessionVerdict> CheckAll(IReadOnlyList<SessionOperation> operations) =>
         [.. Enum.GetValues<SessionGuarantee>().Select(guarantee => Check(guarantee, operations))];
-
-    /// <summary>Checks all four session guarantees. An older name for <see cref="CheckAll"/>.</summary>
-    /// <param name="operations">The operations, with each client's in session order.</param>
-    public static ImmutableArray<SessionVerdict> Check(IReadOnlyList<SessionOperation> operations) =>
-        CheckAll(operations);
 
     /// <summary>Checks one session guarantee.</summary>
     /// <param name="operations">The operations, with each client's in session order.</param>

@@ -14,7 +14,10 @@ namespace Interview.Simulation.Scenarios.LeaseAndFence;
 /// reads first, then A acts, then B writes.
 /// </remarks>
 internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
-    new Lane("locks", "lock service"), new Lane("A", "client"), new Lane("B", "client"), new Lane("storage", "storage"))
+    new Lane(LeaseLanes.Locks, "lock service"),
+    new Lane(LeaseLanes.A, "client"),
+    new Lane(LeaseLanes.B, "client"),
+    new Lane(LeaseLanes.Storage, "storage"))
 {
     private const int Locks = 0;
     private const int A = 1;

@@ -11,55 +11,11 @@ internal static class AssessmentReportEndpoints
 {
     public static void MapAssessmentReports(this IEndpointRouteBuilder assessment)
     {
-        assessment.MapPost("/candidates/{candidate:guid}/report/marks", SaveGrades);
-        assessment.MapPost("/candidates/{candidate:guid}/report/decision", Decide);
         assessment.MapPost("/candidates/{candidate:guid}/report/delete", DeleteCandidate);
         assessment.MapPost("/questions/correct", ApplyCorrection);
         assessment.MapPost("/questions/undo", UndoCorrection);
         assessment.MapPost("/questions/replace", ReplaceQuestion);
         assessment.MapPost("/share/{link:guid}/withdraw", WithdrawLink);
-    }
-
-    /// <summary>Handles the form from earlier releases, which posts all of a candidate's grades.</summary>
-    private static async Task<IResult> SaveGrades(
-        Guid organization,
-        Guid assessment,
-        Guid candidate,
-        [AsParameters] LegacyGradesInput input,
-        [FromForm] string? comment,
-        CandidateReviews reviews,
-        HttpContext context)
-    {
-        if (input.ToGrades() is not { } marks)
-        {
-            return TypedResults.NotFound();
-        }
-
-        var outcome = await reviews.Submit(
-            context.GetMemberId(), organization, candidate, marks, FormText.NormalizeLines(comment));
-        return outcome.RedirectOrNotFound(
-            $"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report", comment);
-    }
-
-    /// <summary>Handles the form from earlier releases. <see cref="DecisionCard"/> now handles its own posts.</summary>
-    private static async Task<IResult> Decide(
-        Guid organization,
-        Guid assessment,
-        Guid candidate,
-        [FromForm] string? decision,
-        [FromForm] string? reason,
-        CandidateDecisions decisions,
-        HttpContext context)
-    {
-        if (FormText.ParseEnum<Decision>(decision) is not { } chosen)
-        {
-            return TypedResults.NotFound();
-        }
-
-        var outcome = await decisions.Decide(
-            context.GetMemberId(), organization, candidate, chosen, FormText.NormalizeLines(reason));
-        return outcome.RedirectOrNotFound(
-            $"{GetAssessmentUrl(organization, assessment)}/candidates/{candidate}/report", reason);
     }
 
     private static async Task<IResult> DeleteCandidate(

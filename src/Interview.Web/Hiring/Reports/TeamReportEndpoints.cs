@@ -13,6 +13,7 @@ internal static class TeamReportEndpoints
         assessment.MapAssessmentReports();
         assessment.MapGrading();
         assessment.MapEstimates();
+        assessment.MapLegacyReports();
         assessment.MapCandidateInterviews();
         routes.MapOpenerGrades();
         assessment.MapExports();

@@ -6,23 +6,11 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Sets;
 
-/// <summary>Creates question sets, configures who approves them, and serves them as files.</summary>
+/// <summary>Serves question sets as files.</summary>
 internal static class QuestionSetEndpoints
 {
-    public static void MapSets(this IEndpointRouteBuilder team)
-    {
-        team.MapPost("/sets", Create);
+    public static void MapSets(this IEndpointRouteBuilder team) =>
         team.MapGet("/sets/{set:guid}/folder.zip", Export);
-        team.MapPost("/sets/reviews", SetReviewPolicy);
-    }
-
-    /// <summary>Handles the form from earlier releases. <see cref="NewSetForm"/> now handles its own posts.</summary>
-    private static async Task<IResult> Create(
-        Guid organization, [FromForm] string? title, QuestionSets sets, HttpContext context)
-    {
-        var set = await sets.Create(context.GetMemberId(), organization, title ?? "");
-        return set.Outcome.RedirectOrNotFound($"/teams/{organization}/sets/{set.Value}");
-    }
 
     private static async Task<IResult> Export(
         Guid organization, Guid set, SetFolders folders, AuditLog log, HttpContext context)
@@ -38,12 +26,5 @@ internal static class QuestionSetEndpoints
         return outcome == TeamOutcome.Succeeded
             ? TypedResults.File(zip, "application/zip", "question-set.zip")
             : TypedResults.NotFound();
-    }
-
-    private static async Task<IResult> SetReviewPolicy(
-        Guid organization, [FromForm] string? reviews, Organizations organizations, HttpContext context)
-    {
-        var outcome = await organizations.RequireSetApproval(context.GetMemberId(), organization, reviews == "on");
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
     }
 }

@@ -62,16 +62,6 @@ internal static class RoomCommandEndpoints
         return TypedResults.LocalRedirect(command.Act == "end" ? GetUrlAfterEnd(session) : RoomEndpoints.GetUrl(id));
     }
 
-    /// <summary>Pages of earlier releases poll for the interviewer's turn. The room says that none will come.</summary>
-    public static async Task<IResult> RedirectTurn(
-        Guid id, [FromForm] string? _, MockSessions sessions, HttpContext context)
-    {
-        var session = await sessions.Find(context.User.GetVisitorId(), id, context.RequestAborted);
-        return session is { IsAlone: true }
-            ? TypedResults.LocalRedirect(RoomEndpoints.GetUrl(id))
-            : TypedResults.NotFound();
-    }
-
     private static string GetUrlAfterEnd(MockSession session)
     {
         if (session is { Match: { } match, Role: MockRole.Interviewer })
@@ -158,7 +148,8 @@ internal static class RoomCommandEndpoints
             "option" when place is not null => round => FixOptions.Choose(round, place, command.Option ?? ""),
             "continue" => SoloRound.Continue,
             "run-design" => RecordedRun.Record,
-            "end" when loadedRound.Session.IsStarted && RoundGrader.CanGrade(loadedRound.Session) => EndConversation,
+            "end" when loadedRound.Session.IsStarted && RoundGrader.CanGrade(loadedRound.Session) =>
+                LegacyRoomCommands.EndConversation,
             "stage" when FormText.ParseInt(command.Stage) is { } stage && stage >= 0 && stage < mock.Stages.Length =>
                 round => stage == round.Stage ? [] : RoundAgenda.BeginStage(stage),
             "ask" when mock.FindPrompt(place) is not null => _ => [RoundAgenda.Ask(place!.Stage, place.Number)],
@@ -176,13 +167,6 @@ internal static class RoomCommandEndpoints
             _ => null,
         };
     }
-
-    /// <summary>Ends a conversation that has no interviewer, and stores its result.</summary>
-    private static NewMockEvent[] EndConversation(Round round) =>
-    [
-        new(MockRole.Interviewer, MockEventKind.Ended),
-        .. RoundVerdict.Compute(round, new ReviewLog(round.Session.Events)).ToEvents(round),
-    ];
 
     private static Func<Round, NewMockEvent[]> CreateCandidateHandler(MockEventKind kind, object content) =>
         _ => [new(MockRole.Candidate, kind, $"{content}")];

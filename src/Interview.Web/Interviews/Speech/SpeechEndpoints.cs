@@ -25,7 +25,7 @@ internal static class SpeechEndpoints
         // Audio is sent with PUT, which a page on another site can't send. A posted form would be buffered on disk.
         routes.MapPut("/mock/sessions/{id:guid}/transcription", TranscribeInRound);
         routes.MapPut("/speak/transcription", Transcribe);
-        routes.MapPost("/mock/sessions/{id:guid}/speech", Speak);
+        routes.MapPost("/mock/sessions/{id:guid}/speech", LegacySpeechEndpoint.Speak);
     }
 
     private static async Task<IResult> TranscribeInRound(
@@ -74,64 +74,6 @@ internal static class SpeechEndpoints
         return CreateErrorResult(StatusCodes.Status502BadGateway);
     }
 
-    /// <summary>
-    /// Synthesizes an interviewer's line. It takes a line number instead of text, so callers can synthesize only their
-    /// own round.
-    /// </summary>
-    private static async Task<IResult> Speak(
-        Guid id,
-        [FromForm] string? line,
-        SpeechClient endpoint,
-        SpeechRateLimiter limits,
-        QuestionBank bank,
-        MockSessions sessions,
-        HttpContext context)
-    {
-        var cancel = context.RequestAborted;
-        if (!endpoint.CanSynthesize)
-        {
-            return CreateErrorResult(StatusCodes.Status404NotFound);
-        }
-
-        var words = await FindLineText(id, line, bank, sessions, context);
-        if (string.IsNullOrEmpty(words))
-        {
-            return CreateErrorResult(StatusCodes.Status404NotFound);
-        }
-
-        if (!limits.TryAcquire(context, clips: 1))
-        {
-            return CreateErrorResult(StatusCodes.Status429TooManyRequests);
-        }
-
-        if (await endpoint.Synthesize(words, cancel) is { } sound)
-        {
-            return TypedResults.Bytes(sound, "audio/mpeg");
-        }
-
-        return CreateErrorResult(StatusCodes.Status502BadGateway);
-    }
-
-    /// <summary>The text of a line in the visitor's own solo round. Null or empty if there's none to speak.</summary>
-    private static async Task<string?> FindLineText(
-        Guid id, string? line, QuestionBank bank, MockSessions sessions, HttpContext context)
-    {
-        var session = await sessions.Find(context.User.GetVisitorId(), id, context.RequestAborted);
-        if (session is not { IsAlone: true })
-        {
-            return null;
-        }
-
-        var mock = bank.FindMock(session);
-        var number = FormText.ParseInt(line) ?? 0;
-        if (mock is null || number <= 0)
-        {
-            return null;
-        }
-
-        return await SpeechText.Render(mock, session, number, context.RequestServices);
-    }
-
     /// <summary>Includes a body so that an error page doesn't replace the response.</summary>
-    private static ContentHttpResult CreateErrorResult(int status) => TypedResults.Text("", statusCode: status);
+    public static ContentHttpResult CreateErrorResult(int status) => TypedResults.Text("", statusCode: status);
 }

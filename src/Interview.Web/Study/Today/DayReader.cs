@@ -143,8 +143,7 @@ internal sealed class DayReader(
         ImmutableArray<MockSummary> rounds,
         Func<DateTimeOffset, DateOnly> dayOf) =>
     [
-        .. planLog.ListActivities(),
-        .. planLog.ListLegacyActivities(bank, dayOf),
+        .. planLog.ListActivities(bank, dayOf),
         .. timed.Select(design => new StudyAction(design.Day, StudyActionKind.Timed, design.Mock.Slug)),
         .. rounds.Where(summary => summary.Role == MockRole.Interviewer)
             .Select(summary => new StudyAction(dayOf(summary.CreatedAt), StudyActionKind.ReadDesign, summary.Mock)),
