@@ -122,15 +122,8 @@ public sealed class PracticeSessions
             return FindHelpRefusal(row, asked, _time.GetNow()) ?? SessionOutcome.NoHintsLeft;
         }, cancel);
 
-    /// <summary>Records that the answer was revealed, which ends the item's tries.</summary>
+    /// <summary>Reveals the answer, which ends the item's tries, and returns an updated copy of the item.</summary>
     /// <remarks>Revealing without trying first counts as a wrong answer in the review schedule.</remarks>
-    public async Task<SessionOutcome> Show(Guid user, Guid session, int place, CancellationToken cancel = default)
-    {
-        var result = await _transactions.Run(db => SaveShown(db, user, session, place), cancel);
-        return result.Outcome;
-    }
-
-    /// <summary>Reveals the answer like <see cref="Show"/>, and returns an updated copy of the item.</summary>
     /// <returns>Null if it was refused or the copy is outdated. Then the session has to be reloaded.</returns>
     public async Task<SessionItem?> Reveal(
         Guid user, Guid session, SessionItem item, CancellationToken cancel = default)

@@ -6,6 +6,7 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
@@ -66,7 +67,7 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
     {
         var people = Enumerable.Range(_invited + 1, count)
             .Select(number => new NewCandidate($"Candidate {number}", $"candidate-{number}@example.org"));
-        foreach (var link in (await GetService<Candidates>().Invite(
+        foreach (var link in (await GetService<IdempotentInvitations>().InviteAll(
             _members[0], _team, _assessment, [.. people], cancel)).Value!)
         {
             await TakeAssessment(link.Key);

@@ -2,8 +2,10 @@ using Interview.Benchmarks.Apps;
 using Interview.Data;
 using Interview.Data.Accounts;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Microsoft.AspNetCore.Identity;
@@ -38,7 +40,7 @@ internal static class HiringTeam
         var people = Enumerable.Range(1, candidates)
             .Select(number => new NewCandidate($"Candidate {number}", $"candidate-{number}@example.org"))
             .ToArray();
-        var links = (await services.GetRequiredService<Candidates>().Invite(
+        var links = (await services.GetRequiredService<IdempotentInvitations>().InviteAll(
             owner, team, assessment, people, cancel)).Value
             ?? throw new NotMeasuredException("The candidates were not invited.");
         return [.. links.Select(link => $"/assess/{link.Key}")];

@@ -9,6 +9,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Planning;

@@ -6,6 +6,7 @@ using Interview.Data.Partners;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams;
 using Interview.Mocks.Rounds;
 using static Interview.Data.Tests.Partners.Club;
@@ -144,7 +145,7 @@ public abstract class SafetyTests(Database database)
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(asked.Id)));
 
         var invited = new NewCandidate("Some Name", byAddress ? address.ToUpperInvariant() : "other@example.org");
-        var link = (await database.Candidates.Invite(
+        var link = (await database.Repeatable.InviteAll(
             team.Curator, team.Id, assessment, [invited], Cancel)).Value!.Single();
         await (byAddress ? Task.CompletedTask : database.Seats.Start(link.Key, applicant, Cancel));
         await club.Tick();

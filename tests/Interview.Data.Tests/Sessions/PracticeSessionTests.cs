@@ -8,6 +8,12 @@ namespace Interview.Data.Tests.Sessions;
 
 public abstract class PracticeSessionTests(Database database)
 {
+    private async Task<SessionItem?> Reveal(Learner learner, int index, Guid? user = null)
+    {
+        var item = (await learner.GetSession()).Items[index];
+        return await database.Practice.Reveal(user ?? learner.User, learner.Session, item, Learner.Cancel);
+    }
+
     private static readonly Module Module = new("tests", "Tests");
 
     [Fact]
@@ -86,8 +92,7 @@ public abstract class PracticeSessionTests(Database database)
         Assert.True((await learner.Answers(0, "0.2", attempt: 3)).IsSettled);
 
         await Ask(learner, "shown");
-        Assert.Equal(
-            SessionOutcome.Succeeded, await database.Practice.Show(learner.User, learner.Session, 1, Learner.Cancel));
+        Assert.NotNull(await Reveal(learner, 1));
         Assert.Equal(AnswerOutcome.AnsweredElsewhere, (await learner.Answers(1, "1")).Outcome);
         Assert.True((await learner.GetSession()).Items[1].IsSettled);
     }
@@ -96,10 +101,10 @@ public abstract class PracticeSessionTests(Database database)
     public async Task Who_has_the_answer_shown_before_any_try_did_not_know_it()
     {
         var learner = await Practising("unknown", length: 2);
-        await database.Practice.Show(learner.User, learner.Session, 0, Learner.Cancel);
+        await Reveal(learner, 0);
         await Ask(learner, "tried");
         await learner.Answers(1, "0.5");
-        await database.Practice.Show(learner.User, learner.Session, 1, Learner.Cancel);
+        await Reveal(learner, 1);
 
         var answers = await database.Log.ListForUser(learner.User, Learner.Cancel);
 
@@ -135,8 +140,8 @@ public abstract class PracticeSessionTests(Database database)
 
         Assert.Equal(
             SessionOutcome.NotFound, await database.Practice.RecordHint(stranger, learner.Session, 0, Learner.Cancel));
-        Assert.Equal(
-            SessionOutcome.NotFound, await database.Practice.Show(stranger, learner.Session, 0, Learner.Cancel));
+        Assert.Null(await Reveal(learner, 0, stranger));
+        Assert.False((await learner.GetSession()).Items[0].IsSettled);
         await learner.Answers(0, "1");
         Assert.Equal(SessionOutcome.NotFound, await database.Practice.Ask(
             stranger, await learner.GetSession(), Chosen("theirs"), Learner.Cancel));

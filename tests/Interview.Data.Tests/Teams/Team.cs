@@ -6,6 +6,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Writing;
 using Interview.Questions;
 using Microsoft.AspNetCore.Identity;
@@ -152,7 +153,7 @@ internal sealed class Team
     public async Task<CandidateLink> Invites(Guid assessment, int extraMinutes = 0)
     {
         var person = new NewCandidate("Some Name", "name@example.org", extraMinutes);
-        return (await Database.Candidates.Invite(Curator, Id, assessment, [person], Learner.Cancel)).Value!.Single();
+        return (await Database.Repeatable.InviteAll(Curator, Id, assessment, [person], Learner.Cancel)).Value!.Single();
     }
 
     /// <summary>Returns the candidates table as a member sees it.</summary>

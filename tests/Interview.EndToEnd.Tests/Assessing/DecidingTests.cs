@@ -1,6 +1,7 @@
 using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;

@@ -8,10 +8,12 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Partners;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Pages;
@@ -98,7 +100,7 @@ internal sealed partial class Tour(IServiceProvider services)
     }
 
     /// <summary>Invites a candidate to an open-ended and a numeric question, and returns their link.</summary>
-    public async Task<CandidateLink> Invite() => (await GetService<Candidates>().Invite(
+    public async Task<CandidateLink> Invite() => (await GetService<IdempotentInvitations>().InviteAll(
         _owner, _team, _assessment, [new NewCandidate("Some Name", $"{Guid.NewGuid():n}@example.org")], Cancel))
         .Value![0];
 

@@ -20,6 +20,7 @@ using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Webhooks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Mocks.Rounds;
 using Interview.Questions;
@@ -118,7 +119,7 @@ internal sealed class Company(IServiceProvider services)
     private async Task CountGroups(Guid owner, Guid team, Guid assessment)
     {
         var person = new NewCandidate("Third Name", "third@example.org") { ExternalId = "4711" };
-        var (id, key) = (await GetService<Candidates>().Invite(owner, team, assessment, [person], Cancel)).Value![0];
+        var (id, key) = (await GetService<IdempotentInvitations>().InviteAll(owner, team, assessment, [person], Cancel)).Value![0];
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));
@@ -221,7 +222,7 @@ internal sealed class Company(IServiceProvider services)
     private async Task<Guid> Answer(Guid user, Guid team, Guid assessment)
     {
         var seats = GetService<AssessmentSeats>();
-        var links = (await GetService<Candidates>().Invite(
+        var links = (await GetService<IdempotentInvitations>().InviteAll(
             user, team, assessment, [new NewCandidate("Second Name", "second@example.org")], Cancel)).Value;
         var key = links!.Single().Key;
         var visitors = GetService<VisitorAccounts>();

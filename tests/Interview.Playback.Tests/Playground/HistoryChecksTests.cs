@@ -35,14 +35,14 @@ public sealed class HistoryChecksTests
         var core = report.Objects.Single(verdict => verdict.Key == "x").Result.Core!;
         Assert.Equal([2, 4], core.Operations);
         Assert.Equal([1], core.Context);
-        var marks = HistoryMarks.Of(report);
+        var marks = MarkAll(report);
         Assert.Equal(["", "+", "!", "", "!"], Enumerable.Range(0, 5).Select(value => marks.Find(value)?.Sign ?? ""));
     }
 
     [Fact]
     public void A_legal_history_is_marked_with_an_order()
     {
-        var marks = HistoryMarks.Of(Check("A 0..9 write x 1 ; B 1..2 read x -> 0 ; B 3..4 read x -> 1"));
+        var marks = MarkAll(Check("A 0..9 write x 1 ; B 1..2 read x -> 0 ; B 3..4 read x -> 1"));
 
         Assert.Equal(["2", "1", "3"], Enumerable.Range(0, 3).Select(value => marks.Find(value)?.Sign));
     }
@@ -121,4 +121,7 @@ public sealed class HistoryChecksTests
     private static HistoryReport Check(string text) => HistoryAnalyzer.Analyze(text, "0", CancellationToken.None);
 
     private static string Word(Outcome outcome) => outcome.ToString().ToLowerInvariant();
+
+    private static HistoryMarks MarkAll(HistoryReport report) =>
+        HistoryMarks.Of(report, [.. Enumerable.Range(0, report.History.Length)]);
 }

@@ -6,6 +6,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Drills;

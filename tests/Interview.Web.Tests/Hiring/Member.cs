@@ -3,6 +3,7 @@ using Interview.Data.Accounts;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using Interview.Web.Tests.Accounts;

@@ -3,6 +3,7 @@ using Interview.Architecture.Tests;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Leaks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;

@@ -2,6 +2,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;

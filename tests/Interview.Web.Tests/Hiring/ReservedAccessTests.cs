@@ -1,6 +1,7 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Web.Hiring;
 using Interview.Web.Hiring.Inviting;

@@ -3,6 +3,7 @@ using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Exchange;
 using Interview.Web.Hiring.Sets.Files;
 using Interview.Web.Hiring.TeamQuestions;

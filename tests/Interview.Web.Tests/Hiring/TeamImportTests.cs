@@ -5,6 +5,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Interview.Questions.Tests;
 using Interview.Web.Hiring.Sets.Importing;

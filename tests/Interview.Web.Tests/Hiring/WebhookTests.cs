@@ -1,7 +1,9 @@
 using System.Net;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Webhooks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Web.Hiring.Webhooks;
 using Interview.Web.Tests.Accounts;
@@ -143,7 +145,7 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
     {
         var services = app.Services;
         var (id, assessment) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(candidates.Split('/')[^2]));
-        var links = (await services.GetRequiredService<Candidates>().Invite(
+        var links = (await services.GetRequiredService<IdempotentInvitations>().InviteAll(
             owner.Id, id, assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel)).Value;
         var browser = await services.GetRequiredService<VisitorAccounts>().Create(Cancel);
         var seats = services.GetRequiredService<AssessmentSeats>();

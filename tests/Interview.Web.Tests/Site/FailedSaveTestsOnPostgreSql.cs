@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Tests.Hiring;
 using Interview.Web.Tests.Hiring.Assessing;
 using Interview.Web.Tests.Hosting;

@@ -32,12 +32,8 @@ public sealed class AssessmentSeats
         _heartbeat = heartbeat;
     }
 
-    /// <summary>Starts the attempt and its clock. Repeating it in the same browser changes nothing.</summary>
-    /// <returns>The candidate's ID.</returns>
-    public Task<TeamResult<Guid>> Start(string key, Guid browser, CancellationToken cancel = default) =>
-        Start(key, browser, extraMinutes: 0, cancel);
-
     /// <summary>Starts the attempt with the extra time that the candidate chose, unless the team gave more.</summary>
+    /// <remarks>Repeating it in the same browser changes nothing.</remarks>
     /// <returns>The candidate's ID.</returns>
     public async Task<TeamResult<Guid>> Start(
         string key, Guid browser, int extraMinutes, CancellationToken cancel = default)

@@ -19,16 +19,6 @@ public sealed class Assessments
         _sets = sets;
     }
 
-    /// <summary>Creates an assessment from a published set version.</summary>
-    public Task<TeamResult<Guid>> Create(
-        Guid user,
-        Guid organization,
-        Guid set,
-        int version,
-        AssessmentTerms terms,
-        CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, work => Add(work, set, version, terms), cancel);
-
     /// <summary>Publishes a set and creates its assessment.</summary>
     public async Task<TeamResult<Guid>> PublishAndCreate(
         Guid user, Guid organization, FirstAssessment first, CancellationToken cancel = default)

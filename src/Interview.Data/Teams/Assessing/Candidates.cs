@@ -66,34 +66,6 @@ public sealed class Candidates
             return found.SingleOrDefault();
         }, cancel);
 
-    /// <summary>
-    /// Creates invitations without emailing or deduplicating them. Creates none if any person is invalid.
-    /// </summary>
-    /// <returns>The links, in the same order as the people.</returns>
-    public Task<TeamResult<IReadOnlyList<CandidateLink>>> Invite(
-        Guid user,
-        Guid organization,
-        Guid assessment,
-        IReadOnlyList<NewCandidate> people,
-        CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<IReadOnlyList<CandidateLink>>>(user, organization, TeamRight.Curate, async work =>
-        {
-            if (!AreValid(people))
-            {
-                return TeamOutcome.InvalidPerson;
-            }
-
-            var target = await work.FindInvitationTarget(assessment);
-            if (!target.Succeeded)
-            {
-                return target.Outcome;
-            }
-
-            var keys = people.Select(_ => LinkKey.Generate()).ToList();
-            var links = await Add(work, target.Value, new InvitationRequest(people), keys);
-            return new(TeamOutcome.Succeeded, links);
-        }, cancel);
-
     /// <summary>Replaces a candidate's link, and restarts their deadline.</summary>
     /// <returns>The secret part of the new link, which isn't stored.</returns>
     public async Task<TeamResult<string>> Renew(

@@ -78,24 +78,6 @@ public sealed class QuestionSets
             return await Add(work, title, SetDefinition.Empty);
         }, cancel);
 
-    /// <summary>Saves a set's draft, even if it has validation errors.</summary>
-    public Task<TeamOutcome> Save(
-        Guid user,
-        Guid organization,
-        Guid set,
-        string title,
-        SetDefinition draft,
-        CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
-        {
-            if (!IsValidTitle(title))
-            {
-                return TeamOutcome.InvalidTitle;
-            }
-
-            return await Update(work, set, title, draft);
-        }, cancel);
-
     /// <summary>
     /// Merges an editor's changes with any made since their base draft, and saves unless they conflict.
     /// </summary>

@@ -17,9 +17,6 @@ internal sealed class HistoryMarks
         _marks = marks.ToFrozenDictionary();
     }
 
-    /// <summary>The marks of a report, by the index in the whole history.</summary>
-    public static HistoryMarks Of(HistoryReport report) => Of(report, [.. Enumerable.Range(0, report.History.Length)]);
-
     /// <summary>
     /// Creates marks for a subset of operations. Indexes and order numbers are relative to that subset.
     /// </summary>

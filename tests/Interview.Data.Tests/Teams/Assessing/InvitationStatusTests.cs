@@ -9,6 +9,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams.Messages;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

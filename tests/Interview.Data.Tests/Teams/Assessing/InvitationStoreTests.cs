@@ -5,6 +5,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;
 

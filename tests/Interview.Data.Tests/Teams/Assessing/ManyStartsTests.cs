@@ -3,6 +3,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Teams.Assessing;
@@ -54,7 +55,7 @@ public abstract class ManyStartsTests(Database database)
         var assessment = await team.Assesses(await team.Publishes([.. parts]));
         var people = Enumerable.Range(1, People)
             .Select(number => new NewCandidate($"Candidate {number}", $"{number}@example.org")).ToList();
-        var links = (await database.Candidates.Invite(team.Curator, team.Id, assessment, people, Learner.Cancel)).Value;
+        var links = (await database.Repeatable.InviteAll(team.Curator, team.Id, assessment, people, Learner.Cancel)).Value;
         return (assessment, links!);
     }
 }

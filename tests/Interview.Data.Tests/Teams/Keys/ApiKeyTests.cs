@@ -6,6 +6,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Teams.Keys;
 
@@ -48,7 +49,7 @@ public abstract class ApiKeyTests(Database database)
         Assert.NotNull(await database.Assessments.ListForTeam(key, team.Id, Learner.Cancel));
         Assert.Null(await database.Assessments.ListForTeam(key, other.Id, Learner.Cancel));
         Assert.Equal(
-            invites, (await database.Candidates.Invite(
+            invites, (await database.Repeatable.InviteAll(
                 key, team.Id, assessment, People, Learner.Cancel)).Value is not null);
         Assert.Null(await database.Audit.ListPage(key, team.Id, 1, 1, Learner.Cancel));
     }
@@ -60,7 +61,7 @@ public abstract class ApiKeyTests(Database database)
         var assessment = await Assessment(team);
         var key = await Key(team, ApiScopes.ManageCandidates);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
-        await database.Candidates.Invite(key, team.Id, assessment, People, Learner.Cancel);
+        await database.Repeatable.InviteAll(key, team.Id, assessment, People, Learner.Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await database.Keys.Withdraw(team.Owner, team.Id, key, Learner.Cancel);
 

@@ -5,6 +5,7 @@ using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;

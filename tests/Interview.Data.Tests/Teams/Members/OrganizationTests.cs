@@ -6,6 +6,7 @@ using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -73,7 +74,7 @@ public abstract class OrganizationTests(Database database)
             (await database.Assessments.Create(team.Owner, team.Id, set, 1, terms, Learner.Cancel)).Outcome);
         Assert.Equal(
             TeamOutcome.InvalidPerson,
-            (await database.Candidates.Invite(
+            (await database.Repeatable.InviteAll(
                 team.Owner, team.Id, await team.Assesses(
                     set), [new NewCandidate(text, "a@example.org")], Learner.Cancel)).Outcome);
     }

@@ -7,6 +7,7 @@ using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -137,7 +138,7 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
     private async Task<Guid> TakeTest(string name, string? answer)
     {
         database.Clock.Advance(TimeSpan.FromSeconds(1));
-        var links = await database.Candidates.Invite(
+        var links = await database.Repeatable.InviteAll(
             _team.Curator, _team.Id, _test, [new(name, $"{name}@example.org")], Cancel);
         var attempt = await Attempt.Start(database, links.Value![0].Key);
         if (answer is not null)

@@ -7,6 +7,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -169,7 +170,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
     private async Task<Guid> Invite(string name, string email)
     {
         database.Clock.Advance(TimeSpan.FromSeconds(1));
-        var links = await database.Candidates.Invite(_team.Curator, _team.Id, _assessment, [new(name, email)], Cancel);
+        var links = await database.Repeatable.InviteAll(_team.Curator, _team.Id, _assessment, [new(name, email)], Cancel);
         return links.Value![0].Candidate;
     }
 

@@ -6,6 +6,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -41,7 +42,7 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
 
     public async Task<List<CandidateLink>> Invites(int count) =>
     [
-        .. (await Database.Candidates.Invite(
+        .. (await Database.Repeatable.InviteAll(
             Team.Curator,
             Team.Id,
             Assessment,

@@ -2,6 +2,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams.Lines;
 using Interview.Questions.Kinds.Open;
 
@@ -51,7 +52,7 @@ internal sealed class RandomRound(ScriptedRound round, Random random)
     private async Task<Attempt> Start()
     {
         var person = new NewCandidate($"Person {_started.Count}", $"person-{_started.Count}@example.org");
-        var links = await Database.Candidates.Invite(Team.Curator, Team.Id, round.Id, [person], round.Later);
+        var links = await Database.Repeatable.InviteAll(Team.Curator, Team.Id, round.Id, [person], round.Later);
         var key = links.Value!.Single().Key;
         var attempt = await Attempt.Start(Database, key);
         await attempt.Answers(0, OpenQuestion.Submission("", "By votes."));

@@ -5,6 +5,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Sets;

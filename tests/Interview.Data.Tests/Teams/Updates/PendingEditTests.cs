@@ -7,6 +7,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Teams.Updates;
 
@@ -149,7 +150,6 @@ public abstract class PendingEditTests(Database database)
 
         TeamOutcome[] outcomes =
         [
-            (await database.Candidates.Invite(user, team, test.Id, [new("Ann", "")], Cancel)).Outcome,
             (await test.Get<IdempotentInvitations>().Invite(user, team, test.Id, new([new("Al", "")]), Cancel)).Outcome,
             (await test.Get<AssessmentLinks>().Enroll(link.Value!, browser, "Ann", "a@example.org", Cancel)).Outcome,
             (await database.Assessments.Create(user, team, test.Set, 1, Team.Terms(database), Cancel)).Outcome,

@@ -6,6 +6,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Teams.Updates;
 
@@ -79,7 +80,7 @@ public abstract class SeparateUpdateTests(Database database)
     {
         var test = await OpenTest.Create(database);
         NewCandidate[] people = [.. Enumerable.Repeat(new NewCandidate("Ann", ""), 12)];
-        var links = (await database.Candidates.Invite(test.Team.Curator, test.Team.Id, test.Id, people, Cancel)).Value!;
+        var links = (await database.Repeatable.InviteAll(test.Team.Curator, test.Team.Id, test.Id, people, Cancel)).Value!;
         await test.Edit(OpenTest.Fixed);
 
         var updating = Task.Run(() => test.Update(changesMeaning: true), Cancel);

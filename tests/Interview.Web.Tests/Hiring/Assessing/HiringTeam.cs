@@ -1,10 +1,12 @@
 using Interview.Data.Accounts;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
@@ -71,7 +73,7 @@ internal sealed class HiringTeam
     /// <summary>Invites a candidate.</summary>
     public async Task<CandidateLink> Invite()
     {
-        var links = (await _services.GetRequiredService<Candidates>().Invite(
+        var links = (await _services.GetRequiredService<IdempotentInvitations>().InviteAll(
             _owner, _id, Assessment, [new NewCandidate("Some Name", "name@example.org")], Cancel)).Value;
         return links!.Single();
     }

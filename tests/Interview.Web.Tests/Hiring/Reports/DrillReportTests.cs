@@ -1,6 +1,7 @@
 using AngleSharp.Html.Dom;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Tests;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;

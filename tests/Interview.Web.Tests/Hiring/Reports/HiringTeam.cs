@@ -3,9 +3,11 @@ using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Web.Hiring.TeamQuestions;
 using Microsoft.Extensions.DependencyInjection;
@@ -87,7 +89,7 @@ internal sealed class HiringTeam
     /// <summary>Invites a candidate and returns their link's key.</summary>
     public async Task<string> Invites(string assessment, string name, string email = "")
     {
-        var links = (await _app.Services.GetRequiredService<Candidates>().Invite(
+        var links = (await _app.Services.GetRequiredService<IdempotentInvitations>().InviteAll(
             _owner, Id, Guid.Parse(assessment.Split('/')[^1]), [new NewCandidate(name, email)], Cancel)).Value;
         return links!.Single().Key;
     }

@@ -143,6 +143,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
         var sessions = App.Services.GetRequiredService<QuizSessions>();
         var chosen = new ChosenQuestion(question, Bank.FindTopic(question.Topic)!.Module, "");
         var session = await practice.Start(user, new(Wish.Best, 1, [], []), asksCertainty: true, chosen, Cancel);
+        var item = (await sessions.Find(user, session, Cancel))!.Items[0];
         var tries = 0;
         foreach (var step in steps)
         {
@@ -150,7 +151,7 @@ public sealed class OfflineAnswerTests(AppWithClock app) : PlanTest(app)
             Task saved = step switch
             {
                 "hint" => practice.RecordHint(user, session, 0, Cancel),
-                "reveal" => practice.Show(user, session, 0, Cancel),
+                "reveal" => practice.Reveal(user, session, item, Cancel),
                 _ => sessions.Answer(new(user, session, 0, ++tries, response, Certainty.High), Cancel),
             };
             await saved;

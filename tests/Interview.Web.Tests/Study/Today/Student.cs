@@ -73,7 +73,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
 
             if (isNew && !Knows(item.Question))
             {
-                await services.GetRequiredService<PracticeSessions>().Show(user, session.Id, item.Index, Cancel);
+                await services.GetRequiredService<PracticeSessions>().Reveal(user, session.Id, item, Cancel);
             }
             else
             {

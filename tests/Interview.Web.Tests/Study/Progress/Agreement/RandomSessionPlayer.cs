@@ -72,7 +72,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
     {
         if (!HasResponses(item.Question) || random.Next(8) == 0)
         {
-            Assert.Equal(SessionOutcome.Succeeded, await _practice.Show(user, session.Id, item.Index, Cancel));
+            await Reveal(session.Id, item.Index);
             return 0;
         }
 
@@ -90,7 +90,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
 
         if (random.Next(3) == 0)
         {
-            Assert.Equal(SessionOutcome.Succeeded, await _practice.Show(user, session.Id, item.Index, Cancel));
+            await Reveal(session.Id, item.Index);
         }
         else
         {
@@ -120,5 +120,11 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
             new Submission(user, session.Id, item.Index, attempt, response, Certainty: null), Cancel);
         Assert.True(result.Outcome == AnswerOutcome.Saved, $"{item.Question.Id}: {result.Outcome}. {result.Problem}");
         return item.Question.Mark(result.Answer!.Response).Score;
+    }
+
+    private async Task Reveal(Guid session, int index)
+    {
+        var item = (await _sessions.Find(user, session, Cancel))!.Items[index];
+        Assert.NotNull(await _practice.Reveal(user, session, item, Cancel));
     }
 }

@@ -1,0 +1,55 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Sets;
+
+namespace Interview.Data.Tests.Shortcuts;
+
+/// <summary>Sets up a team's data through the methods that its pages call.</summary>
+internal static class TeamShortcuts
+{
+    private static readonly SetDraft Empty = new("", new SetDefinition([]));
+
+    /// <summary>Opens a set, and replaces its draft.</summary>
+    public static async Task<TeamOutcome> Save(
+        this QuestionSets sets,
+        Guid user,
+        Guid team,
+        Guid set,
+        string title,
+        SetDefinition draft,
+        CancellationToken cancel = default)
+    {
+        var stored = await sets.Find(user, team, set, cancel);
+        var basis = stored is null ? Empty : new SetDraft(stored.Title, stored.Draft);
+        return (await sets.Merge(user, team, set, basis, new SetDraft(title, draft), cancel)).Outcome;
+    }
+
+    /// <summary>Creates a test from a published version.</summary>
+    public static Task<TeamResult<Guid>> Create(
+        this Assessments assessments,
+        Guid user,
+        Guid team,
+        Guid set,
+        int version,
+        AssessmentTerms terms,
+        CancellationToken cancel = default) =>
+        assessments.PublishAndCreate(user, team, new(Empty, terms) { SetId = set, Version = version }, cancel);
+
+    /// <summary>Invites people without an email, even if they're already invited.</summary>
+    public static async Task<TeamResult<IReadOnlyList<CandidateLink>>> InviteAll(
+        this IdempotentInvitations invitations,
+        Guid user,
+        Guid team,
+        Guid assessment,
+        IReadOnlyList<NewCandidate> people,
+        CancellationToken cancel)
+    {
+        var result = await invitations.Invite(user, team, assessment, new(people) { InvitesAgain = true }, cancel);
+        return new(result.Outcome, result.Value?.Links);
+    }
+
+    public static Task<TeamResult<Guid>> Start(
+        this AssessmentSeats seats, string key, Guid browser, CancellationToken cancel) =>
+        seats.Start(key, browser, extraMinutes: 0, cancel);
+}
