@@ -59,6 +59,10 @@ public sealed partial class QuestionBank : IQuestionSource
     }
 
     /// <summary>The questions, by id in ordinal order. Only <see cref="Find"/> returns a retired one.</summary>
+    /// <remarks>
+    /// This may parse every question, but <see cref="Find"/> parses only one. Don't read it in the constructor of a
+    /// service that the first page needs.
+    /// </remarks>
     public ImmutableArray<Question> Questions => _questions.Value;
 
     /// <inheritdoc/>

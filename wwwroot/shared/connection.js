@@ -3,6 +3,7 @@
 //
 // The connection uses SignalR's stateful reconnect. Each side acknowledges messages, and sends the rest again on the
 // new socket, so a press arrives exactly once. A server that's only slow still acknowledges, and is left alone.
+// The connection's `transport` is undocumented, so check this script when you upgrade .NET.
 
 const busyAfterMs = 250;
 const silentAfterMs = 5000;

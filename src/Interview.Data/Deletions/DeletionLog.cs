@@ -7,7 +7,8 @@ namespace Interview.Data.Deletions;
 /// <summary>Records deletions, so that restoring an older backup repeats them.</summary>
 /// <remarks>
 /// Log a deletion in the transaction that makes it. Rows that are only moved or replaced, and rows that are deleted
-/// along with a logged one, get no entry.
+/// along with a logged one, get no entry. A new kind of deletion needs a <see cref="DeletionKind"/>, and a case in
+/// <c>DeletedRows</c>.
 /// </remarks>
 internal static class DeletionLog
 {

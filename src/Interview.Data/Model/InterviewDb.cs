@@ -142,6 +142,10 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     public SortedSet<Guid>? ChangedLearners { get; set; }
 
     /// <summary>Gives a learner a new revision at the end of the current transaction.</summary>
+    /// <remarks>
+    /// Every write to study data must call this or <see cref="LockUser"/>. In tests, <c>RevisionGuard</c> fails a
+    /// transaction that doesn't.
+    /// </remarks>
     public void MarkLearnerChanged(Guid user) => ChangedLearners?.Add(user);
 
     /// <summary>Locks a session until the transaction ends.</summary>

@@ -3,6 +3,7 @@ using Interview.Data.Model;
 namespace Interview.Data.Writing;
 
 /// <summary>The only way to write: a unit of work's reads and writes are consistent and atomic.</summary>
+/// <remarks>Accounts are the one exception.</remarks>
 internal interface ITransactionRunner
 {
     /// <summary>Runs work in a transaction, and returns its result after the commit.</summary>

@@ -3,7 +3,8 @@ namespace Interview.Judge.Running;
 /// <summary>Ways to skip equivalent interleavings. Each rests on an assumption about the program.</summary>
 /// <remarks>
 /// The first operation that violates an assumption is reachable with the reduction on. It disables the reduction, and
-/// the search starts over, so a search that completes has verified all of its assumptions.
+/// the search starts over, so a search that completes has verified all of its assumptions. Library code that violates
+/// one must call <c>vm_disable</c>.
 /// </remarks>
 [Flags]
 internal enum Reductions

@@ -6,7 +6,7 @@ namespace Interview.Playback.Narrators;
 /// <c>[1|text]</c> gives it the picture's hue 1. A main control's hue is its position, from 0.
 /// </remarks>
 /// <param name="Outcome">Decides the color of the stage and of the tracks.</param>
-/// <param name="Sentence">The result as a full sentence.</param>
+/// <param name="Sentence">A full sentence. It says "always" or "never" only if a search or formula proved it.</param>
 /// <param name="Formula">The formula with the current numbers, or else the reason in a few words.</param>
 /// <param name="Figures">Up to three key numbers.</param>
 internal sealed record ScenarioResult(

@@ -40,6 +40,7 @@ internal static class LiveInterviewPanels
     }
 
     /// <summary>Lists all records of the people whom the member still has to score.</summary>
+    /// <remarks>Code that shows a decision must hide it for these, so that it can't sway a scorecard.</remarks>
     public static async Task<HashSet<Guid>> ListUnscoredCandidates(TeamContext work, CancellationToken cancel)
     {
         var owed = QueryMissing(work).Where(row => row.MemberId == work.User).Select(row => row.InterviewId);

@@ -6,7 +6,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>A value that changes with an assessment's results, except for <see cref="AnswersVersion"/>.</summary>
-/// <remarks>It's derived from rows that every node and release writes. Read it before the data it guards.</remarks>
+/// <remarks>
+/// It's derived from rows that every node and release writes. Read it before the data it guards. A new kind of write
+/// must change it, usually with an audit entry, and <see cref="AttemptVersion"/> must include what that changes.
+/// </remarks>
 /// <param name="Rules">What every attempt's score depends on.</param>
 /// <param name="AuditEntries">Covers what members do: grades, estimates, and decisions.</param>
 /// <param name="AttemptEnds">Covers submissions and timeouts.</param>

@@ -44,6 +44,7 @@ internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
     public abstract void Start(int self);
 
     /// <summary>Copies the state of a system with the same settings, without sharing mutable objects.</summary>
+    /// <remarks>Runs resume from a copy, so it must include every field that can change.</remarks>
     public abstract void CopyFrom(SandboxSystem source);
 
     public abstract void Deliver(PendingEvent flight);

@@ -8,6 +8,7 @@ namespace Interview.Web.Shared.Fragments;
 /// A page fragment that's rendered once and shared by all visitors. Only the language and antiforgery tokens may vary,
 /// so it can't contain personal data or interactive components.
 /// </summary>
+/// <remarks>Like any cache, it has to save at least a tenth of its page's time on a warm server.</remarks>
 public sealed class CachedFragment : IComponent
 {
     private RenderHandle _renderHandle;

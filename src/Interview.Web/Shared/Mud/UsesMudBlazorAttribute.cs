@@ -1,6 +1,7 @@
 namespace Interview.Web.Shared.Mud;
 
 /// <summary>Marks a page that loads MudBlazor's stylesheet and script. Read-only pages omit them.</summary>
+/// <remarks>If the page is interactive, that part also needs one <c>MudProviders</c>.</remarks>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class UsesMudBlazorAttribute : Attribute
 {

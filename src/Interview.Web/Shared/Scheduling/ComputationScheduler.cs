@@ -3,7 +3,10 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Web.Shared.Scheduling;
 
 /// <summary>Runs CPU-heavy work in the <see cref="JobQueue"/>'s order, and caches deterministic results.</summary>
-/// <remarks>If there's no room for a job, its task fails immediately with a <see cref="QueueFullException"/>.</remarks>
+/// <remarks>
+/// A job must have no side effects, because a slow one may be canceled and restarted. If there's no room for a job, its
+/// task fails immediately with a <see cref="QueueFullException"/>.
+/// </remarks>
 internal sealed class ComputationScheduler(int slowSlots, TimeProvider time) : IDisposable
 {
     public const long MaxCacheBytes = 16 * 1024 * 1024;
