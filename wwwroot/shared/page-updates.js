@@ -3,6 +3,7 @@
 //
 // Scripts that must start offline or within the request budget import this module on first use, with
 // window.importPageUpdates(). Its URL is in <html data-page-updates-src>, so the service worker saves it with the page.
+// The worker saves only files that a page's HTML names, so a script that runs offline can't have static imports.
 
 /**
  * @typedef {object} PageResponse

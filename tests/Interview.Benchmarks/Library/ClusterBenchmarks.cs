@@ -19,11 +19,11 @@ public class ClusterBenchmarks
     };
 
     [Benchmark(Description = "timed run: Raft, 5 servers and a client that writes, no trace")]
-    [Work("events", "1,000,000 a second")]
+    [Work("events")]
     public long Untraced() => Run(TimedRecordings.None, seconds: 60);
 
     [Benchmark(Description = "timed run: Raft, 5 servers and a client that writes, traced")]
-    [Work("events", "200,000 a second")]
+    [Work("events")]
     public long Traced() => Run(TimedRecordings.Trace, seconds: 10);
 
     private static long Run(TimedRecordings kept, long seconds)

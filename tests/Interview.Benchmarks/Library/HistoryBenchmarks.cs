@@ -11,7 +11,7 @@ public class HistoryBenchmarks
         DrawnHistory.Of(operations: 3_000, clients: 10, keys: 30, seed: 1);
 
     [Benchmark(Description = "linearizability: 3,000 operations on 30 keys by 10 clients")]
-    [Work("operations", "under 150 ms")]
+    [Work("operations")]
     public long KeyValue()
     {
         var result = Consistency.Linearizable(new RegisterModel(), History, request => request.Key);

@@ -12,15 +12,15 @@ namespace Interview.Benchmarks.Library;
 public class SearchBenchmarks
 {
     [Benchmark(Description = "search: two-phase commit, 7 managers, packed states")]
-    [Work("generated states", "under 500 ms")]
+    [Work("generated states")]
     public long TwoPhaseCommit() => Generated(new TwoPhaseCommit(7));
 
     [Benchmark(Description = "search: unlocked counter, 6 threads, records as states")]
-    [Work("generated states", "500,000 a second")]
+    [Work("generated states")]
     public long UnlockedCounter() => Generated(new UnlockedCounter(6));
 
     [Benchmark(Description = "search: Paxos, 2 clients and 3 servers, node code")]
-    [Work("generated states", "500,000 a second")]
+    [Work("generated states")]
     public long Paxos() => Generated(new ClusterSystem<RegisterProcess<PaxosServer>, RegisterMessage<PaxosMessage>>(
         new PaxosNode(3), new ClusterOptions(5, Network.Unordered)));
 

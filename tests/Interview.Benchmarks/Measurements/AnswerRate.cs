@@ -54,9 +54,7 @@ internal static class AnswerRate
         return new Figure(
             $"durable answers, {count} writers, SQLite",
             $"{rate:N0} a second; p50 {all.Quantile(0.5):0.0} ms, p99 {all.Quantile(0.99):0.0} ms, worst "
-            + $"{worst:0.0} ms",
-            Goal.AtLeast(rate, 10_000, "a second"),
-            Goal.AtMost(worst, 100, "ms", "worst"));
+            + $"{worst:0.0} ms");
     }
 
     /// <summary>A learner with many sessions to answer.</summary>

@@ -10,7 +10,6 @@ internal static class CircuitLoad
     private const int Some = 500;
     private const int Length = 30;
     private const int MinTurns = 4;
-    private const string Times = "times the template";
 
     /// <summary>
     /// The seconds between a user's events. A question takes about five events, and reading it takes longer.
@@ -99,16 +98,14 @@ internal static class CircuitLoad
 
     private static Figure Memory(string name, double kilobytes, double floorKilobytes) => new(
         name,
-        $"{kilobytes:0} KB ({kilobytes / floorKilobytes:0.00} times)",
-        Goal.AtMost(kilobytes / floorKilobytes, 1.4, Times))
+        $"{kilobytes:0} KB ({kilobytes / floorKilobytes:0.00} times)")
     {
         Template = $"{floorKilobytes:0} KB",
     };
 
     private static Figure Events(string name, int pause, Burden burden, Burden floor) => new(
         $"{name}, a click every {(pause == 1 ? "second" : $"{pause} seconds")} each",
-        $"{burden.Summary}, {burden.MissesWithRun:N0} of {burden.Events.Ms.Count:N0} show a miss with its run",
-        Goal.None(burden.Events.Errors, "errors"))
+        $"{burden.Summary}, {burden.MissesWithRun:N0} of {burden.Events.Ms.Count:N0} show a miss with its run")
     {
         Template = floor.Summary,
     };

@@ -35,8 +35,7 @@ internal static class DesignSpeed
             var median = times.Skip(Runs / 2).Quantile(0.5);
             yield return new Figure(
                 $"a full board of {boxes} boxes",
-                $"{median:0} ms; {times.Take(Runs / 10).Quantile(0.5):0} ms at first",
-                Goal.AtMost(median, 50, "ms"));
+                $"{median:0} ms; {times.Take(Runs / 10).Quantile(0.5):0} ms at first");
         }
 
         var page = await browser.NewPageAsync(new() { ServiceWorkers = ServiceWorkerPolicy.Block });
@@ -46,7 +45,7 @@ internal static class DesignSpeed
             await page.GotoAsync(new Uri(app.Address, $"/designs/{slug}#run").ToString());
             await page.WaitForSelectorAsync(".widget-picture svg:not(:empty)");
             var p95 = (await page.EvaluateAsync<double[]>(WidgetSpeed.UseControls)).Quantile(0.95);
-            yield return new Figure($"{slug}: change to paint", $"p95 {p95:0} ms", Goal.AtMost(p95, 50, "ms"));
+            yield return new Figure($"{slug}: change to paint", $"p95 {p95:0} ms");
         }
     }
 

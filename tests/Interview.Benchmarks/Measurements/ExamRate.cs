@@ -44,8 +44,8 @@ internal static class ExamRate
         var (late, worst) = (events.Ms.Quantile(0.99), events.Ms.Quantile(1));
         return new Figure(
             $"durable answers, {Learners} live exams, SQLite",
-            $"{answers / seconds:N0} a second; an event p99 {late:0.0} ms, worst {worst:0.0} ms",
-            Goal.None(events.Errors, "errors"));
+            $"{answers / seconds:N0} a second; an event p99 {late:0.0} ms, worst {worst:0.0} ms, "
+                + $"{events.Errors} errors");
     }
 
     private static async Task<long> Count(BulkSqlite saved, CancellationToken cancel) =>

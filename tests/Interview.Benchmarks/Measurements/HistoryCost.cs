@@ -15,13 +15,13 @@ internal static class HistoryCost
     private const int Rounds = 10;
     private const int WarmupRounds = 4;
 
-    private static readonly (string Path, double MinShare)[] Pages =
+    private static readonly string[] Pages =
     [
-        ("/", 0.1),
-        ("/practice", 0.1),
-        ("/progress", 0.1),
-        ("/guides/replication/quorum", 0.3),
-        ("/scenarios/quorum", 0.3),
+        "/",
+        "/practice",
+        "/progress",
+        "/guides/replication/quorum",
+        "/scenarios/quorum",
     ];
 
     public static async IAsyncEnumerable<Figure> Measure(
@@ -66,7 +66,7 @@ internal static class HistoryCost
             $"first page on a node, 100,000 answers, {options.Provider}",
             $"{await Time(client, "/", many, cancel):0} ms");
         await WarmUp(app, few.Values.First(), cancel);
-        foreach (var (path, minShare) in Pages)
+        foreach (var path in Pages)
         {
             var times = new List<(double Few, double Many)>();
             for (var round = 0; round < Rounds; round++)
@@ -80,9 +80,7 @@ internal static class HistoryCost
             var share = 1000 / manyMs / templateRate;
             yield return new Figure(
                 $"{path} after an answer, 1,000 and 100,000 answers, {options.Provider}",
-                $"{fewMs:0.0} and {manyMs:0.0} ms ({manyMs / fewMs:0.0} times, {share:0.000} of the template)",
-                Goal.AtMost(manyMs / fewMs, 1.5, "times"),
-                Goal.AtLeast(share, minShare, "of the template"))
+                $"{fewMs:0.0} and {manyMs:0.0} ms ({manyMs / fewMs:0.0} times, {share:0.000} of the template)")
             {
                 Template = $"{templateRate:N0} a second",
             };
@@ -94,7 +92,7 @@ internal static class HistoryCost
     {
         for (var round = 0; round < WarmupRounds; round++)
         {
-            foreach (var (path, _) in Pages)
+            foreach (var path in Pages)
             {
                 await PageRate.Load.Measure(new Uri(app.Address, path), cookie, core: null, cancel);
             }

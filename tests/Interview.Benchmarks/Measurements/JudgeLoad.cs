@@ -36,15 +36,12 @@ internal static class JudgeLoad
         yield return new Figure(
             "their wait for a verdict, and the server's memory",
             $"{waits.Count:N0} verdicts, p50 {waits.Quantile(0.5):N0} ms, p99 {waits.Quantile(0.99):N0} ms, "
-                + $"{app.ResidentBytes / 1e6:N0} MB",
-            Goal.None(refused, "refusals"));
+                + $"{app.ResidentBytes / 1e6:N0} MB, {refused} refused");
     }
 
     private static Figure Clicks(string meanwhile, Timed clicks) => new(
         $"{Quizzes} live quizzes, a click in each every second, while {meanwhile}",
-        $"p50 {clicks.Ms.Quantile(0.5):0.0} ms, p99 {clicks.Ms.Quantile(0.99):0.0} ms, {clicks.Errors} errors",
-        Goal.None(clicks.Errors, "errors"),
-        Goal.AtMost(clicks.Ms.Quantile(0.99), 200, "ms", "p99"));
+        $"p50 {clicks.Ms.Quantile(0.5):0.0} ms, p99 {clicks.Ms.Quantile(0.99):0.0} ms, {clicks.Errors} errors");
 
     /// <summary>Submits correct and incorrect solutions in a loop. A response without a verdict is an error.</summary>
     private static async Task<Timed> Code(

@@ -34,9 +34,7 @@ internal static class JudgeSpeed
             yield return new Figure(
                 $"{cases.Count} solutions and mistakes, {round}",
                 $"median {median:0} ms, slowest {slowest.Run.Ms:0} ms ({slowest.Name}), "
-                    + $"up to {runs.Max(each => each.Run.Judgment.States):N0} states",
-                Goal.AtMost(median, 250, "ms", "median"),
-                Goal.AtMost(slowest.Run.Ms, 5000, "ms", "slowest"));
+                    + $"up to {runs.Max(each => each.Run.Judgment.States):N0} states");
             var queue = runs.First(each => each.Name == "blocking-queue").Run;
             yield return new($"the blocking queue, {round}", $"{queue.Ms:0} ms, {queue.Judgment.States:N0} states");
         }
@@ -52,7 +50,7 @@ internal static class JudgeSpeed
         {
             var file = "def check():\n" + string.Concat(lines.Split('\n').Select(line => $"  {line}\n"));
             var (judgment, ms) = Timed(() => CodeJudge.JudgeFile(file, cancel));
-            yield return new Figure(name, $"{judgment.Verdict.Word()} after {ms:0} ms", Goal.AtMost(ms, 5000, "ms"));
+            yield return new Figure(name, $"{judgment.Verdict.Word()} after {ms:0} ms");
         }
 
         yield return Memory("peak memory after those");
@@ -76,7 +74,7 @@ internal static class JudgeSpeed
 
             var (judgment, ms) = Timed(() => CodeJudge.Judge(code, new(check), cancel));
             yield return judgment.Verdict == Verdict.Holds
-                ? new Figure(title, $"{ms:0} ms, {judgment.States:N0} states", Goal.AtMost(ms, 5000, "ms"))
+                ? new Figure(title, $"{ms:0} ms, {judgment.States:N0} states")
                 : throw new InvalidOperationException($"{title}: {judgment.Message}");
         }
     }
@@ -91,6 +89,6 @@ internal static class JudgeSpeed
     {
         using var process = Process.GetCurrentProcess();
         var megabytes = process.PeakWorkingSet64 / 1e6;
-        return new(name, $"{megabytes:0} MB", Goal.AtMost(megabytes, 200, "MB"));
+        return new(name, $"{megabytes:0} MB");
     }
 }

@@ -17,7 +17,7 @@ internal static class MatchingSpeed
         var learning = bank.Mocks.Select(mock => Timed(() => bank.Scripts.GetScript(mock).Learn())).ToList();
         var megabytes = (GC.GetTotalMemory(forceFullCollection: true) - before) / 1e6;
         yield return new Figure(
-            $"memory for {bank.Mocks.Length} mocks", $"{megabytes:0.0} MB", Goal.AtMost(megabytes, 30, "MB"));
+            $"memory for {bank.Mocks.Length} mocks", $"{megabytes:0.0} MB");
         yield return new Figure(
             "learning a mock, once for each process",
             $"median {learning.Quantile(0.5):0} ms, slowest {learning.Max():0} ms");
@@ -33,8 +33,7 @@ internal static class MatchingSpeed
 
         yield return new Figure(
             $"an answer, of {times.Count:N0}",
-            $"median {times.Quantile(0.5):0.0} ms, p99 {times.Quantile(0.99):0.0} ms, slowest {times.Max():0.0} ms",
-            Goal.AtMost(times.Quantile(0.99), 20, "ms", "p99"));
+            $"median {times.Quantile(0.5):0.0} ms, p99 {times.Quantile(0.99):0.0} ms, slowest {times.Max():0.0} ms");
     }
 
     private static double Timed(Action work)

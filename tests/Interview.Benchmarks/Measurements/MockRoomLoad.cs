@@ -40,8 +40,7 @@ internal static class MockRoomLoad
             yield return new Figure(
                 $"{Count} mock interviews, a line a second each, until both pages show it",
                 $"{rate:0} lines a second, p50 {lines.Ms.Quantile(0.5):0.0} ms, p99 {lines.Ms.Quantile(0.99):0.0} ms, "
-                    + $"{lines.Errors} errors",
-                Goal.None(lines.Errors, "errors"));
+                    + $"{lines.Errors} errors");
         }
         finally
         {

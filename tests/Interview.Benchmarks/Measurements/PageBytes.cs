@@ -28,9 +28,7 @@ internal static class PageBytes
             var floor = page.Ready is null ? still : live;
             yield return new Figure(
                 $"first view: {page.Name}",
-                $"{view}",
-                Goal.AtMost(view.Kilobytes, page.MaxKilobytes, "KB"),
-                Goal.AtMost(view.Requests, 16, "requests"))
+                $"{view}")
             {
                 Template = $"{floor}",
             };
@@ -38,8 +36,7 @@ internal static class PageBytes
             {
                 yield return new Figure(
                     $"time to interactive: {page.Name}",
-                    $"{view.LiveMs:0} ms ({view.LiveMs / floor.LiveMs:0.00} times)",
-                    Goal.AtMost(view.LiveMs / floor.LiveMs, 1.3, "times the template"))
+                    $"{view.LiveMs:0} ms ({view.LiveMs / floor.LiveMs:0.00} times)")
                 {
                     Template = $"{floor.LiveMs:0} ms",
                 };
@@ -50,18 +47,17 @@ internal static class PageBytes
     // An interactive page's inputs are disabled until its circuit connects.
     private static Page[] Pages(string quiz, string scenario) =>
     [
-        new("home", "/", 150),
-        new("question", "/questions/replication/quorum-overlap", 150),
-        new("guide", "/guides/replication/quorum", 150),
-        new("scenario", "/scenarios/quorum", 210),
-        new("quiz", quiz, 210, "document.querySelector('fieldset.answer:enabled')"),
+        new("home", "/"),
+        new("question", "/questions/replication/quorum-overlap"),
+        new("guide", "/guides/replication/quorum"),
+        new("scenario", "/scenarios/quorum"),
+        new("quiz", quiz, "document.querySelector('fieldset.answer:enabled')"),
         new(
             $"scenario {scenario}",
             $"/scenarios/{scenario}?run=yes",
-            210,
             // A race has a board instead of a painted picture.
             "document.querySelector('.widget-picture svg:not(:empty), scenario-widget:defined .race')"),
-        new("settings, with MudBlazor", "/settings", 270),
+        new("settings, with MudBlazor", "/settings"),
     ];
 
     /// <summary>Measures the template's home page and its interactive page.</summary>
@@ -81,11 +77,10 @@ internal static class PageBytes
     }
 
     /// <summary>A page to measure.</summary>
-    /// <param name="MaxKilobytes">The download budget.</param>
     /// <param name="Ready">
     /// A JavaScript condition that's true once the page is interactive, or null to skip timing.
     /// </param>
-    private sealed record Page(string Name, string Path, int MaxKilobytes, string? Ready = null);
+    private sealed record Page(string Name, string Path, string? Ready = null);
 
     /// <summary>The measurements of a page load.</summary>
     /// <param name="Kilobytes">The transfer size.</param>

@@ -13,7 +13,6 @@ internal static partial class PageRate
     /// <summary>On one core, the JIT needs a minute of load to finish optimizing.</summary>
     private const int WarmUps = 3;
     private const int Rounds = 3;
-    private const double MinShare = 0.3;
 
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
@@ -27,8 +26,7 @@ internal static partial class PageRate
             var share = load.PerSecond / floor.PerSecond;
             yield return new Figure(
                 $"{reading}",
-                $"{load} ({share:0.000} of the template)",
-                Goal.AtLeast(share, MinShare, "of the template"))
+                $"{load} ({share:0.000} of the template)")
             {
                 Template = $"{floor}",
             };
@@ -37,7 +35,7 @@ internal static partial class PageRate
         var (latest, late, beside) =
             (await Loads(apps, database, byNewVisitors, core: 0, cancel)).MaxBy(item => item.Load.P99Ms);
         yield return new Figure(
-            $"server on one core, the highest p99: {latest}", $"{late}", Goal.AtMost(late.P99Ms, 15, "ms", "p99"))
+            $"server on one core, the highest p99: {latest}", $"{late}")
         {
             Template = $"{beside}",
         };

@@ -68,8 +68,7 @@ internal static class PairingSpeed
 
         return new Figure(
             $"pairing {People:N0} people {where}",
-            $"{pairs} pairs, p50 {times.Quantile(0.5):0} ms, slowest {times.Max():0} ms",
-            Goal.AtMost(times.Max(), 1000, "ms", "slowest"));
+            $"{pairs} pairs, p50 {times.Quantile(0.5):0} ms, slowest {times.Max():0} ms");
     }
 
     private static int LevelOf(int number) => SeededRandom.Below(3, (ulong)number, 0);

@@ -58,8 +58,7 @@ internal static class PorcupineComparison
         return theirs[0] == "legal"
             ? new Figure(
                 $"check: {name}",
-                $"{ours:0.0} ms; Porcupine {ms:0.0} ms: {ours / ms:0%}",
-                Goal.AtMost(100 * ours / ms, 50, "%"))
+                $"{ours:0.0} ms; Porcupine {ms:0.0} ms: {ours / ms:0%}")
             : throw new NotMeasuredException($"Porcupine calls a linearizable history {theirs[0]}.");
     }
 

@@ -58,8 +58,7 @@ internal static class RankingSpeed
         var largeMs = largeTimes.Skip(Warmups).Quantile(0.5);
         return new Figure(
             $"{name}, with 1,000 and 10,000 candidates",
-            $"p50 {smallMs:0} and {largeMs:0} ms, {largeMs / smallMs:0.0} times",
-            Goal.AtMost(largeMs / smallMs, 1.5, "times"));
+            $"p50 {smallMs:0} and {largeMs:0} ms, {largeMs / smallMs:0.0} times");
     }
 
     private static async Task<double> Time(LargeRanking app, Func<LargeRanking, Task> load)

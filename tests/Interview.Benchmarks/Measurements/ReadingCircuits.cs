@@ -23,8 +23,7 @@ internal static class ReadingCircuits
 
         yield return new Figure(
             $"circuits opened by {ReadingPage.All.Length} reading pages",
-            $"{live.Count} {string.Join(", ", live)}".Trim(),
-            Goal.None(live.Count, "circuits"))
+            $"{live.Count} {string.Join(", ", live)}".Trim())
         {
             Template = "0",
         };

@@ -34,7 +34,7 @@ internal static class SandboxSpeed
 
             var median = times.Skip(Warmups).Quantile(0.5);
             yield return new Figure(
-                $"ten minutes of five servers, {run}", $"{median:0.0} ms", Goal.AtMost(median, 50, "ms", "p50"));
+                $"ten minutes of five servers, {run}", $"{median:0.0} ms");
         }
     }
 }

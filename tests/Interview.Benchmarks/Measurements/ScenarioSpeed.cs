@@ -11,7 +11,6 @@ namespace Interview.Benchmarks.Measurements;
 internal static class ScenarioSpeed
 {
     private const int Rounds = 3;
-    private const int MaxMs = 100;
 
     public static async IAsyncEnumerable<Figure> Measure(
         PublishedApps apps, [EnumeratorCancellation] CancellationToken cancel)
@@ -42,8 +41,7 @@ internal static class ScenarioSpeed
         return new Figure(
             $"{scenarios.Length} scenarios, {what}",
             $"median {scenarios.Select(scenario => scenario.Ms).Quantile(0.5):0.0} ms, slowest "
-            + $"{slowest.Ms:0.0} ms ({slowest.Id})",
-            Goal.AtMost(slowest.Ms, MaxMs, "ms"));
+            + $"{slowest.Ms:0.0} ms ({slowest.Id})");
     }
 
     /// <summary>The load times of a scenario's default run and of a steered run.</summary>

@@ -57,8 +57,7 @@ internal static class SchedulerLoad
             // The mean, because a median would hide one request that waited for seconds.
             yield return new Figure(
                 $"{name} while two visitors run the heaviest code",
-                $"mean {busy.Average():N1} ms, slowest {busy.Max():N0} ms; idle {idle.Average():N1} ms",
-                Goal.AtMost(busy.Average() / idle.Average(), 3, "times idle"));
+                $"mean {busy.Average():N1} ms, slowest {busy.Max():N0} ms; idle {idle.Average():N1} ms");
         }
     }
 

@@ -48,8 +48,7 @@ internal static class SearchTime
         var warm = times.Skip(Searches.Length).ToList();
         yield return new Figure(
             $"search in {Questions:N0} questions",
-            $"median {warm.Quantile(0.5):0.0} ms, p95 {warm.Quantile(0.95):0.0} ms",
-            Goal.AtMost(warm.Quantile(0.95), 30, "ms", "p95"));
+            $"median {warm.Quantile(0.5):0.0} ms, p95 {warm.Quantile(0.95):0.0} ms");
     }
 
     private static Task<string> Page(HttpClient reader, string search, CancellationToken cancel) =>

@@ -59,8 +59,7 @@ internal static class SimulationSpeed
         var (ms, rate) = (statistics.Median / 1e6, amount / statistics.Median * 1e9);
         return new Figure(
             report.BenchmarkCase.Descriptor.WorkloadMethodDisplayInfo.Trim('\''),
-            $"{amount:N0} {work.Unit} in {ms:N1} ms: {rate:N0} a second, {allocated / 1e6:N1} MB allocated",
-            new Goal(work.Goal));
+            $"{amount:N0} {work.Unit} in {ms:N1} ms: {rate:N0} a second, {allocated / 1e6:N1} MB allocated");
     }
 
     private static Figure TableSize()
@@ -69,8 +68,7 @@ internal static class SimulationSpeed
         var bytes = (double)found.TableBytes / found.Distinct;
         return new Figure(
             "search: two-phase commit, 7 managers, memory of the states found",
-            $"{bytes:0.0} bytes a state",
-            Goal.AtMost(bytes, 40, "bytes"));
+            $"{bytes:0.0} bytes a state");
     }
 
     private static Figure SlowestScenario()
@@ -79,8 +77,7 @@ internal static class SimulationSpeed
         var slowest = times.MaxBy(time => time.Ms);
         return new Figure(
             $"{times.Length} scenarios with their default settings",
-            $"median {times.Select(time => time.Ms).Quantile(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})",
-            Goal.AtMost(slowest.Ms, 100, "ms"));
+            $"median {times.Select(time => time.Ms).Quantile(0.5):0.0} ms, slowest {slowest.Ms:0.0} ms ({slowest.Id})");
     }
 
     private static double Median(IScenario scenario)

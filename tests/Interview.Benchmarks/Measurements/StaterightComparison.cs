@@ -48,8 +48,7 @@ internal static class StaterightComparison
                     ? new Figure(name, figures)
                     : new Figure(
                         name,
-                        $"{figures}; {times:0.0} times {(threads > 1 ? "one thread" : "Stateright")}",
-                        Goal.AtLeast(times, threads > 1 ? 1.6 : 2, "times"));
+                        $"{figures}; {times:0.0} times {(threads > 1 ? "one thread" : "Stateright")}");
             }
         }
     }

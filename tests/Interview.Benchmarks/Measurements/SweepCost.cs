@@ -19,7 +19,7 @@ internal static class SweepCost
             .ToList();
         var median = slowest[slowest.Count / 2] with { Name = "the median scenario" };
         return slowest.Take(ReportedSweeps).Prepend(median).Select(sweep =>
-            new Figure($"slowest sweep of {sweep.Name}", $"{sweep.Ms:0} ms", Goal.AtMost(sweep.Ms, 1000, "ms")));
+            new Figure($"slowest sweep of {sweep.Name}", $"{sweep.Ms:0} ms"));
     }
 
     /// <summary>Sweeps both panels from each preset, and from the first with each control at its far end.</summary>

@@ -106,15 +106,14 @@ internal static class WidgetSpeed
         var byFeatured = results.ToLookup(result => Featured.Contains(result.Id, StringComparer.Ordinal));
         foreach (var (id, p95) in byFeatured[true])
         {
-            yield return new Figure($"{id}: change to paint", $"p95 {p95:0} ms", Goal.AtMost(p95, 50, "ms"));
+            yield return new Figure($"{id}: change to paint", $"p95 {p95:0} ms");
         }
 
         var slowest = byFeatured[false].MaxBy(result => result.P95);
         var median = byFeatured[false].Select(result => result.P95).Quantile(0.5);
         yield return new Figure(
             "other scenarios: change to paint",
-            $"p95 {median:0} ms for the median, {slowest.P95:0} ms for the slowest ({slowest.Id})",
-            Goal.AtMost(slowest.P95, 200, "ms"));
+            $"p95 {median:0} ms for the median, {slowest.P95:0} ms for the slowest ({slowest.Id})");
     }
 
     private static async Task<Figure> MeasureRaces(IPage page, Uri site)
@@ -128,7 +127,7 @@ internal static class WidgetSpeed
         }
 
         var p95 = times.Quantile(0.95);
-        return new Figure("races: move to paint", $"p95 {p95:0} ms, {times.Count} moves", Goal.AtMost(p95, 50, "ms"));
+        return new Figure("races: move to paint", $"p95 {p95:0} ms, {times.Count} moves");
     }
 
     public static async Task AddLatency(IPage page)

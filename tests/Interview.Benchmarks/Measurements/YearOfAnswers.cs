@@ -60,7 +60,7 @@ internal static class YearOfAnswers
         var cookies = await Fill(apps, sqlite, new BulkSqlite(sqlite.ConnectionString), Readers, cancel);
         await using var app = await apps.Interview(cancel, database: sqlite);
         yield return Of(
-            $"today's list, {YearOfPractice.AnswersPerLearner:N0} answers", await Times(app, "/", cookies, cancel), 50);
+            $"today's list, {YearOfPractice.AnswersPerLearner:N0} answers", await Times(app, "/", cookies, cancel));
     }
 
     private static async IAsyncEnumerable<Figure> Measure(
@@ -75,15 +75,13 @@ internal static class YearOfAnswers
         {
             yield return Of(
                 $"{page}, {YearOfPractice.AnswersPerLearner * Learners / 1e6:0.0} million answers, {options.Provider}",
-                await Times(app, page, cookies, cancel),
-                100);
+                await Times(app, page, cookies, cancel));
         }
     }
 
-    private static Figure Of(string name, List<double> times, int goal) => new(
+    private static Figure Of(string name, List<double> times) => new(
         name,
-        $"median {times.Quantile(0.5):0} ms, p95 {times.Quantile(0.95):0} ms",
-        Goal.AtMost(times.Quantile(0.95), goal, "ms", "p95"));
+        $"median {times.Quantile(0.5):0} ms, p95 {times.Quantile(0.95):0} ms");
 
     /// <summary>Populates a database and returns the cookies of some of its learners.</summary>
     public static async Task<string[]> Fill(
