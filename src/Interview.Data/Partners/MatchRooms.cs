@@ -40,7 +40,7 @@ public sealed class MatchRooms
 
     /// <summary>
     /// Records a presence heartbeat, and marks the match's status as seen. If the partner's heartbeats have stopped,
-    /// the clock pauses, and after three minutes the app takes over.
+    /// the clock pauses, and after three minutes the candidate can continue alone.
     /// </summary>
     public Task RecordHeartbeat(Guid user, Guid match, CancellationToken cancel = default) =>
         _store.Update(user, match, async (work, seat) =>

@@ -71,7 +71,7 @@ public sealed record MatchView(Guid Id, MatchOrigin Kind, MatchState State, Matc
     /// <summary>Whether the partner is over five minutes late.</summary>
     public bool IsPartnerLate { get; init; }
 
-    /// <summary>When the app takes over for an absent partner, or null if no one is absent.</summary>
+    /// <summary>When the round stops waiting for an absent partner, or null if no one is absent.</summary>
     public DateTimeOffset? TakeoverAt { get; init; }
 
     /// <summary>The round in which the user is the candidate, or null until it starts.</summary>
