@@ -32,7 +32,7 @@ public sealed class SetFolderTests(SmallApp app)
         var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
         await Sets.Save(member.Id, team, set, "Something else", SetDefinition.Empty, Cancel);
 
-        var read = await Folders.Import(member.Id, team, zip, Cancel);
+        var read = await Folders.Import(member.Id, team, zip, openSet: null, Cancel);
 
         Assert.Empty(read.Problems);
         Assert.Equal(set, read.Set);
@@ -40,6 +40,21 @@ public sealed class SetFolderTests(SmallApp app)
         Assert.Equal(before.Title, after.Title);
         Assert.Equal(JsonSerializer.Serialize(before.Draft), JsonSerializer.Serialize(after.Draft));
         Assert.Equal(own, Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!).Question.Id);
+    }
+
+    [Fact]
+    public async Task A_file_uploaded_on_one_set_does_not_replace_another()
+    {
+        var (member, team, _, set) = await Team();
+        var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
+        await Sets.Save(member.Id, team, set, "Edited", (await Sets.Find(member.Id, team, set, Cancel))!.Draft, Cancel);
+        var open = (await Sets.Create(member.Id, team, "Open", Cancel)).Value;
+
+        var refused = await Folders.Import(member.Id, team, zip, open, Cancel);
+
+        Assert.StartsWith("This file is for “Edited”.", Assert.Single(refused.Problems), StringComparison.Ordinal);
+        Assert.Equal("Edited", (await Sets.Find(member.Id, team, set, Cancel))!.Title);
+        Assert.Equal(set, (await Folders.Import(member.Id, team, zip, set, Cancel)).Set);
     }
 
     [Fact]
@@ -53,8 +68,8 @@ public sealed class SetFolderTests(SmallApp app)
         var zip = Zip(files.SetItem(SetMarkdown.GetPath(own), changed));
         var other = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
 
-        Assert.Empty((await Folders.Import(member.Id, team, zip, Cancel)).Problems);
-        var copy = await Folders.Import(member.Id, other, zip, Cancel);
+        Assert.Empty((await Folders.Import(member.Id, team, zip, openSet: null, Cancel)).Problems);
+        var copy = await Folders.Import(member.Id, other, zip, openSet: null, Cancel);
 
         var here = Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!);
         Assert.Equal((own, "A refund arrives late"), (here.Question.Id, here.Question.Title));
@@ -74,7 +89,7 @@ public sealed class SetFolderTests(SmallApp app)
             new MemoryStream((await Folders.Export(member.Id, team, set, Cancel))!), SetMarkdown.FileName).Files;
         var copy = files[SetMarkdown.GetPath(own)].Replace("arrives twice", "is lost", StringComparison.Ordinal);
 
-        await Folders.Import(member.Id, team, Zip(files.Add("questions/copy.md", copy)), Cancel);
+        await Folders.Import(member.Id, team, Zip(files.Add("questions/copy.md", copy)), openSet: null, Cancel);
 
         var questions = (await Items.ListForTeam(member.Id, team, Cancel))!.Select(item => item.Question).ToList();
         Assert.Equal(2, questions.Count);
@@ -111,7 +126,7 @@ public sealed class SetFolderTests(SmallApp app)
         var (member, team, _, _) = await Team();
         var zip = Zip([new("set.md", $"# Senior\n\n## Core\n\n- [New]({path})\n"), new(path, ItemText.Example)]);
 
-        var read = await Folders.Import(member.Id, team, zip, Cancel);
+        var read = await Folders.Import(member.Id, team, zip, openSet: null, Cancel);
 
         Assert.StartsWith(
             "set.md, line 5: Put your own question in the folder questions/own,",

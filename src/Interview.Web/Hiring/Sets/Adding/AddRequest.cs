@@ -15,6 +15,9 @@ public sealed record AddRequest(
     /// <summary>Whether Bank offers a question. Without it, there's no such tab.</summary>
     public Func<Question, bool>? CanPick { get; init; }
 
+    /// <summary>The set that's open, or null on the page of the team's questions.</summary>
+    public Guid? SetId { get; init; }
+
     public bool IsBankOnly { get; init; }
 
     /// <summary>The topic that Bank starts with.</summary>

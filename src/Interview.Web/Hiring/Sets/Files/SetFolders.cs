@@ -62,7 +62,9 @@ internal sealed class SetFolders(
     }
 
     /// <summary>Saves a folder's set and questions. Saves nothing if any file can't be read.</summary>
-    public async Task<FolderImportResult> Import(Guid user, Guid team, byte[] zip, CancellationToken cancel)
+    /// <param name="openSet">The set that the user is editing, if any. Then no other set is replaced.</param>
+    public async Task<FolderImportResult> Import(
+        Guid user, Guid team, byte[] zip, Guid? openSet, CancellationToken cancel)
     {
         var teamItems = await items.ListForTeam(user, team, cancel);
         if (teamItems is null)
@@ -75,6 +77,13 @@ internal sealed class SetFolders(
         if (parsed is null)
         {
             return new FolderImportResult(null, problems);
+        }
+
+        var replaced = parsed.Set is { } id ? await sets.Find(user, team, id, cancel) : null;
+        if (replaced is not null && openSet is not null && replaced.Id != openSet)
+        {
+            return FolderImportResult.Fail(
+                $"This file is for “{replaced.Title}”. To replace that set, open it and upload the file there.");
         }
 
         var faults = await proofs.DescribeFaults(user, parsed.Questions, cancel);

@@ -21,6 +21,8 @@ public sealed partial class ImportPanel
 
     [Parameter, EditorRequired] public Guid User { get; set; }
 
+    [Parameter] public Guid? SetId { get; set; }
+
     [Parameter] public EventCallback Changed { get; set; }
 
     [Inject] private ItemImports Imports { get; set; } = null!;
@@ -126,7 +128,7 @@ public sealed partial class ImportPanel
             return false;
         }
 
-        var result = await Folders.Import(User, Team.Id, file, CancellationToken.None);
+        var result = await Folders.Import(User, Team.Id, file, SetId, CancellationToken.None);
         if (result.Set is { } set)
         {
             // It may be the set that's open, which has to load again.

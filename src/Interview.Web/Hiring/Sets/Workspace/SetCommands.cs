@@ -133,6 +133,7 @@ internal sealed class SetCommands(
     private AddRequest CreateRequest(string title, Func<AddedQuestions, Task> apply) =>
         new(title, state.Team, state.User, state.Questions.Own, apply)
         {
+            SetId = state.Context.Set.Id,
             CanPick = question => !state.Set.HasFixedQuestion(question),
         };
 
