@@ -8,7 +8,7 @@ namespace Interview.Data.Tests.Shortcuts;
 /// <summary>Sets up a team's data through the methods that its pages call.</summary>
 internal static class TeamShortcuts
 {
-    private static readonly SetDraft Empty = new("", new SetDefinition([]));
+    private static readonly SetDraft Empty = new("", new SetDefinition([], []));
 
     /// <summary>Opens a set, and replaces its draft.</summary>
     public static async Task<TeamOutcome> Save(
