@@ -21,7 +21,7 @@ internal static class LintCommand
             var output = arguments.InvocationConfiguration.Output;
             var advice = Wording.Advice(options.GetFolders(arguments)[^1]);
             var isStrict = arguments.GetValue(strict);
-            var faults = AnswerProof.Lint(bank).AddRange(CurveballChecks.FindFaults(bank))
+            var faults = AnswerProof.Lint(bank).AddRange(DrillChecks.FindFaults(bank))
                 .AddRange(DrawingChecks.FindFaults(bank))
                 .AddRange(SlotChecks.FindFaults(bank))
                 .AddRange(bank.QuestionsWithRetired.SelectMany(ScenarioSlots.FindUnknown))

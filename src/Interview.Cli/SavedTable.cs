@@ -77,7 +77,7 @@ internal static class SavedTable
                 throw new FormatException($"{location}: The column \"{column}\" is empty.");
             }
 
-            return Formula.Unguard(cell);
+            return CellEscaper.Unguard(cell);
         }
     }
 }

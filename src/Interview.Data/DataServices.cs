@@ -147,7 +147,7 @@ public static class DataServices
 
     private static void AddTeams(IServiceCollection services) => services
         .AddService<TeamAuthorizer>()
-        .AddService<Organizations>()
+        .AddService<TeamStore>()
         .AddService<JoinRules>()
         .AddService<OrphanedGrants>()
         .AddService<AuditLog>()

@@ -6,6 +6,6 @@ namespace Interview.Questions;
 /// <param name="Opening">The ID of the open question that introduces the system.</param>
 /// <param name="Checks">The IDs of closed questions about it. Each interview asks one.</param>
 /// <param name="Mock">The slug of the mock about the same system, if there is one.</param>
-/// <param name="Curveballs">The titles of that mock's curveballs that fit the topic, without quotes.</param>
+/// <param name="Drills">The titles of that mock's drills that fit the topic, without quotes.</param>
 internal sealed record ShortInterviewScript(
-    string Opening, ImmutableArray<string> Checks, string? Mock, ImmutableArray<string> Curveballs);
+    string Opening, ImmutableArray<string> Checks, string? Mock, ImmutableArray<string> Drills);

@@ -50,7 +50,11 @@ public sealed partial class CompatibilityTests
         var byAge = Types.Values.Where(type => !oldTypes.Contains(type.FullName))
             .SelectMany(type => type.ListMethods(), (type, method) => (Type: type, Method: method))
             .ToLookup(entry => IsInCompatibilityFolder(entry.Method.FindSourceFile()));
-        var oldMethods = byAge[true].Select(entry => entry.Method.FullName).ToHashSet();
+
+        // A partial record's copy constructor is attributed to whichever of its files is compiled first.
+        var oldMethods = byAge[true].Where(entry => !entry.Method.IsConstructor)
+            .Select(entry => entry.Method.FullName)
+            .ToHashSet();
         foreach (var (caller, method) in byAge[false])
         {
             foreach (var reference in method.ListReferences())

@@ -5,7 +5,7 @@ namespace Interview.Architecture.Tests;
 public partial class EventParsingTests
 {
     /// <summary>Lower this when you convert a narrator to <c>RunEvent.Data</c>. Never raise it.</summary>
-    private const int RemainingUses = 84;
+    private const int RemainingUses = 82;
 
     [Fact]
     public void No_new_code_parses_the_text_of_trace_events() => Assert.Equal(

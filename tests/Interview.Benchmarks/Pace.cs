@@ -11,10 +11,10 @@ internal static class Pace
     /// <param name="turns">The number of actions per user.</param>
     public static Task<Timed> Every(
         int seconds, IReadOnlyList<Func<int, Task>> people, int turns, CancellationToken cancel) =>
-        All(people.Select(async (act, place) =>
+        All(people.Select(async (act, index) =>
         {
             var pause = TimeSpan.FromSeconds(seconds);
-            await Task.Delay(pause * place / people.Count, cancel);
+            await Task.Delay(pause * index / people.Count, cancel);
             using var tick = new PeriodicTimer(pause);
             return await Act(act, turns, () => tick.WaitForNextTickAsync(cancel).AsTask());
         }));

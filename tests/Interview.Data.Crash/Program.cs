@@ -24,10 +24,10 @@ await Task.WhenAll(Enumerable.Range(0, Learners).Select(_ => AnswerForEver()));
 async Task AnswerForEver()
 {
     var user = await app.GetRequiredService<VisitorAccounts>().Create();
-    var session = await sessions.Start(user, quiz, QuizMode.Exam, asksCertainty: false);
+    var session = await sessions.Start(user, quiz, QuizMode.Exam, asksConfidence: false);
     for (var attempt = 1; ; attempt++)
     {
-        await sessions.Answer(new Submission(user, session, 1, attempt, "0.5", Certainty: null));
+        await sessions.Answer(new Submission(user, session, 1, attempt, "0.5", Confidence: null));
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{session} 1 {attempt}"));
     }
 }

@@ -73,7 +73,7 @@ internal static class AnyItem
             from texts in Text.ListOf(3)
             from feedback in OptionalText.ListOf(3)
             select texts.Zip(feedback, (text, said) => (text, said))
-                .Select((part, place) => new ItemPart(part.text, place == 1, part.said)).ToImmutableArray(),
+                .Select((part, index) => new ItemPart(part.text, index == 1, part.said)).ToImmutableArray(),
         ItemKind.TrueFalse =>
             from isTrue in Gen.Elements(true, false)
             from feedback in OptionalText.Two()
@@ -88,7 +88,7 @@ internal static class AnyItem
                 new ItemPart(BankItem.FormatNumber(wrong), IsRight: false, feedback)),
         ItemKind.Order => Text.ListOf(3).Select(texts => texts.Select(text => new ItemPart(text)).ToImmutableArray()),
         ItemKind.Match => Line.ListOf(6).Select(texts => texts.Chunk(2)
-            .Select((pair, place) => new ItemPart($"{Names[place]} {pair[0]}", Partner: $"{Names[place]} {pair[1]}"))
+            .Select((pair, index) => new ItemPart($"{Names[index]} {pair[0]}", Partner: $"{Names[index]} {pair[1]}"))
             .ToImmutableArray()),
         _ => Gen.Constant(ImmutableArray<ItemPart>.Empty),
     };

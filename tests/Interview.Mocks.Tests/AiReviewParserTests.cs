@@ -85,7 +85,7 @@ public sealed class AiReviewParserTests
         Assert.Null(new AiReviewParser(_round.Round).ParsePasted(ReviewPrompt.BuildText(_round.Round)));
 
     [Fact]
-    public void The_prompt_has_the_drawing_and_the_tests_but_no_unasked_curveball()
+    public void The_prompt_has_the_drawing_and_the_tests_but_no_unasked_drill()
     {
         var played = StoredRound.Unreviewed.Resume();
         played.Draw("API → \"Hot\" cache: GET");

@@ -14,7 +14,7 @@ public sealed class AnswerListenerTests
     public void Every_model_sentence_is_found_for_its_point() => Repository.AssertNone(
         from mock in Sweep.Sample(Bank.Mocks)
         from point in Bank.Scripts.GetScript(mock).Points
-        where point is { Model: not null, Curveballs: null }
+        where point is { Model: not null, Drills: null }
             && new AnswerListener(Bank, point.Model).Suggest(mock, point.Stage)[point.Number].Passage is null
         select $"{mock.Slug}: {point.Model}");
 

@@ -30,36 +30,36 @@ public sealed class FixRunTests
                   - { fix: Lock, outcome: holds, settings: buyers=2, why: One waits. }
                   - { fix: Retry, outcome: fails, why: Both retry. }
             """;
-        var played = CurveballTests.PlayToTheFixes();
+        var played = DrillTests.PlayToTheFixes();
         played.Choose(currentOption);
         var source = MockSource.Deserialize(PlayedRound.Bank.Scripts.CreateSnapshot("url-shortener")!);
         var stored = played.Session with { Snapshot = (source with { Script = Script }).Serialize() };
 
-        var test = Assert.Single(TestedAnswer.ListForCurveballs(Round.Of(PlayedRound.Bank, stored)!));
+        var test = Assert.Single(TestedAnswer.ListForDrills(Round.Of(PlayedRound.Bank, stored)!));
 
         Assert.Equal(isPassed, test.IsPassed);
         Assert.Matches($"^“{storedOption}.” .* I haven't run it.$", test.Detail);
     }
 
     [Fact]
-    public void Every_hot_key_curveball_runs_a_right_and_a_wrong_fix() =>
-        Assert.All(ListCurveballs("hot-key"), curveball =>
+    public void Every_hot_key_drill_runs_a_right_and_a_wrong_fix() =>
+        Assert.All(ListDrills("hot-key"), drill =>
         {
-            Assert.Contains(curveball.Options, fix => fix is { Holds: true, Run: not null });
-            Assert.Contains(curveball.Options, fix => fix is { Holds: false, Run: not null });
+            Assert.Contains(drill.Options, fix => fix is { Holds: true, Run: not null });
+            Assert.Contains(drill.Options, fix => fix is { Holds: false, Run: not null });
         });
 
     [Fact]
-    public void Every_retry_storm_curveball_runs_backoff() => Assert.All(ListCurveballs("retry-storm"), curveball =>
-        Assert.Contains(curveball.Options, fix => fix.Run?.Contains("backoff=on", StringComparison.Ordinal) == true));
+    public void Every_retry_storm_drill_runs_backoff() => Assert.All(ListDrills("retry-storm"), drill =>
+        Assert.Contains(drill.Options, fix => fix.Run?.Contains("backoff=on", StringComparison.Ordinal) == true));
 
-    private static List<Curveball> ListCurveballs(string scenario)
+    private static List<MockDrill> ListDrills(string scenario)
     {
-        var curveballs = PlayedRound.Bank.Mocks
-            .SelectMany(mock => PlayedRound.Bank.Scripts.GetScript(mock).Curveballs)
-            .Where(curveball => curveball.Run.StartsWith(scenario, StringComparison.Ordinal))
+        var drills = PlayedRound.Bank.Mocks
+            .SelectMany(mock => PlayedRound.Bank.Scripts.GetScript(mock).Drills)
+            .Where(drill => drill.Run.StartsWith(scenario, StringComparison.Ordinal))
             .ToList();
-        Assert.NotEmpty(curveballs);
-        return curveballs;
+        Assert.NotEmpty(drills);
+        return drills;
     }
 }

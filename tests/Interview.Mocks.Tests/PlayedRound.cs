@@ -54,7 +54,7 @@ internal sealed class PlayedRound
         var boxes = arrows.SelectMany(arrow => arrow.Take(2)).Distinct(StringComparer.Ordinal);
         Write(MockDocument.Board, JsonSerializer.Serialize(new
         {
-            boxes = boxes.Select((text, place) => new { id = text, x = place * 200, y = 0, w = 140, h = 60, text }),
+            boxes = boxes.Select((text, index) => new { id = text, x = index * 200, y = 0, w = 140, h = 60, text }),
             arrows = arrows.Where(arrow => arrow.Length > 1)
                 .Select(arrow => new { from = arrow[0], to = arrow[1], text = arrow.ElementAtOrDefault(2) }),
         }));

@@ -16,11 +16,11 @@ public sealed class UnderstandingTests
             .Select(row => new LabeledQuestion(0, row[0], row[1], row[2]).OutcomeOf(Script(row[0]).Understand(row[1])))
             .ToList();
 
-        Assert.InRange(Share(Outcome.Right), 0.75, 1);
-        Assert.InRange(Share(Outcome.Right) + Share(Outcome.Offered), 0.9, 1);
-        Assert.InRange(Share(Outcome.Wrong), 0, 0.03);
+        Assert.InRange(Share(MatcherOutcome.Right), 0.75, 1);
+        Assert.InRange(Share(MatcherOutcome.Right) + Share(MatcherOutcome.Offered), 0.9, 1);
+        Assert.InRange(Share(MatcherOutcome.Wrong), 0, 0.03);
 
-        double Share(Outcome outcome) => (double)outcomes.Count(other => other == outcome) / outcomes.Count;
+        double Share(MatcherOutcome outcome) => (double)outcomes.Count(other => other == outcome) / outcomes.Count;
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class UnderstandingTests
     public void Every_point_of_every_rubric_can_be_met() => Assert.Empty(
         from mock in PlayedRound.Bank.Mocks
         from point in Script(mock.Slug).Points
-        where point is { Heard.Written: [], Numbers: [], Intents: [], Curveballs: null }
+        where point is { Heard.Written: [], Numbers: [], Intents: [], Drills: null }
         select $"{mock.Slug}: {point.Text}");
 
     private static MockScript Script(string slug) =>

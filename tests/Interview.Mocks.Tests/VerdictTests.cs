@@ -160,7 +160,7 @@ public sealed class VerdictTests
 
     [Fact]
     public void A_conversation_that_has_reached_a_drill_or_has_an_assistant_does_not_continue_in_steps() => Assert.All(
-        [CurveballTests.PlayToTheFixes(), StoredRound.WithAssistant.Resume()],
+        [DrillTests.PlayToTheFixes(), StoredRound.WithAssistant.Resume()],
         played => Assert.Empty(SoloRound.Continue(played.Round)));
 
     private static PlayedRound WithVersion(PlayedRound played, string version)

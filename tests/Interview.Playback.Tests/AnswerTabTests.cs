@@ -43,7 +43,7 @@ public sealed class AnswerTabTests
 
         var frame = CreateFrame(question, ListTabs(question)[option])!;
 
-        Assert.Equal(Outcome.Breaks, frame.Outcome);
+        Assert.Equal(DesignOutcome.Breaks, frame.Outcome);
         Assert.Contains($"<mark>{code}", frame.Race!.Board, StringComparison.Ordinal);
         Assert.EndsWith("−2.", frame.Sentence[0].Text, StringComparison.Ordinal); // 3 - 2 - 3
     }

@@ -57,7 +57,7 @@ public sealed class ConsensusAndMergeResultTests
     [InlineData("event-time?count-by=event-time&wait", 300, 30, 29, 0)]
     public void Harsher_settings_never_help(string setting, params int[] values) => Assert.Equal(
         [true, true, false, false],
-        values.Select(value => CreateFrame($"{setting}={value}").Outcome == Outcome.Holds));
+        values.Select(value => CreateFrame($"{setting}={value}").Outcome == DesignOutcome.Holds));
 
     private static WidgetFrame CreateFrame(string link)
     {

@@ -7,7 +7,8 @@ namespace Interview.Playback.Tests;
 
 public sealed class LaneDesignTests
 {
-    private static readonly Outcome[] BestToWorst = [Outcome.Holds, Outcome.Lucky, Outcome.Unavailable, Outcome.Breaks];
+    private static readonly DesignOutcome[] BestToWorst =
+        [DesignOutcome.Holds, DesignOutcome.Lucky, DesignOutcome.Unavailable, DesignOutcome.Breaks];
 
     [Theory]
     [InlineData("arrival-order", "store=wall-clock", "skew=5", "store=sequence-guard")]
@@ -33,10 +34,10 @@ public sealed class LaneDesignTests
     {
         var widget = CreateWidget(id);
 
-        Assert.Equal(Outcome.Lucky, GetOutcome(widget, query));
-        Assert.Equal(Outcome.Breaks, GetOutcome(widget, $"{conditions}&{query}"));
-        Assert.Equal(Outcome.Holds, GetOutcome(widget, $"{fix}&{query}"));
-        Assert.Equal(Outcome.Holds, GetOutcome(widget, $"{fix}&{conditions}&{query}"));
+        Assert.Equal(DesignOutcome.Lucky, GetOutcome(widget, query));
+        Assert.Equal(DesignOutcome.Breaks, GetOutcome(widget, $"{conditions}&{query}"));
+        Assert.Equal(DesignOutcome.Holds, GetOutcome(widget, $"{fix}&{query}"));
+        Assert.Equal(DesignOutcome.Holds, GetOutcome(widget, $"{fix}&{conditions}&{query}"));
         Assert.Contains("lucky", widget.Story!.Legend.Keys, StringComparer.Ordinal);
     }
 
@@ -70,7 +71,7 @@ public sealed class LaneDesignTests
     private static WidgetDefinition CreateWidget(string id) =>
         new(ScenarioCatalog.Find(id)!, ShippedContent.Bank.Stories.Single(story => story.Slug == id));
 
-    private static Outcome GetOutcome(WidgetDefinition widget, string query)
+    private static DesignOutcome GetOutcome(WidgetDefinition widget, string query)
     {
         var settings = Settings.Read(widget.Scenario, query).Settings;
         return Narrator.Create(widget.Story, settings, widget.Scenario.Run(settings, seed: 1)).Summarize().Outcome;

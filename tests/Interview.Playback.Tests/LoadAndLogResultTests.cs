@@ -45,7 +45,7 @@ public sealed class LoadAndLogResultTests
             Settings.Read(scenario, parts[1]).Settings,
             settings => scenario.Run(settings, seed: 1));
 
-        Assert.Equal(Enum.Parse<Outcome>(outcome), frame.Outcome);
+        Assert.Equal(Enum.Parse<DesignOutcome>(outcome), frame.Outcome);
         var shown = string.Concat(frame.Sentence.Concat(frame.Formula).Select(span => span.Text))
             + string.Concat(frame.Figures.Select(figure => figure.Value)) + frame.Hint;
         Assert.Contains(text, shown, StringComparison.Ordinal);

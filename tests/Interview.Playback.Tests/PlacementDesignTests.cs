@@ -24,7 +24,7 @@ public sealed class PlacementDesignTests
 
         var fails = (isMoreWorse ? values : values.Reverse())
             .Select(value => ScenarioView.Parse(widget.Scenario, widget.Story, $"{name}={value}&{query}", RunCache))
-            .Select(view => CreateFrame(widget, view.State.Settings.Query).Outcome == Outcome.Breaks)
+            .Select(view => CreateFrame(widget, view.State.Settings.Query).Outcome == DesignOutcome.Breaks)
             .ToList();
 
         Assert.Equal(fails.Order(), fails);

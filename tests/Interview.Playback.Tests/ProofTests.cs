@@ -19,7 +19,7 @@ public sealed class ProofTests
     [InlineData("lease-and-fence", "fencing=on")]
     public void The_search_breaks_a_design_whose_run_was_lucky(string id, string query)
     {
-        Assert.Equal(Outcome.Lucky, CreateFrame(CreateWidget(id), query).Outcome);
+        Assert.Equal(DesignOutcome.Lucky, CreateFrame(CreateWidget(id), query).Outcome);
         Assert.Equal("Broken", Search(id, query).Resolved.Search!.Answer.Verdict);
     }
 
@@ -56,7 +56,7 @@ public sealed class ProofTests
     public void Every_lucky_preset_is_broken_by_the_search_or_by_a_change(string id)
     {
         var widget = CreateWidget(id);
-        var lucky = widget.Presets.Where(preset => CreateFrame(widget, preset.Query).Outcome == Outcome.Lucky);
+        var lucky = widget.Presets.Where(preset => CreateFrame(widget, preset.Query).Outcome == DesignOutcome.Lucky);
 
         Assert.All(lucky.Select(preset => Search(id, preset.Query).Resolved.Search!), search =>
             Assert.True(search.Answer.Choices is not null || search.BreakingUrl is not null, search.Brief));
@@ -72,7 +72,7 @@ public sealed class ProofTests
 
         var preset = widget.Presets.Take(3).First(other => other.Query.Contains(setting, StringComparison.Ordinal));
 
-        Assert.Equal(Outcome.Holds, CreateFrame(widget, preset.Query).Outcome);
+        Assert.Equal(DesignOutcome.Holds, CreateFrame(widget, preset.Query).Outcome);
     }
 
     [Fact]

@@ -44,10 +44,10 @@ public sealed class ReplicationAndRaceOutcomeTests
 
         Assert.All(
             WidgetControl.Create(parameter, "").Values,
-            value => Assert.Equal(Outcome.Holds, GetOutcome(id, $"{design}&{timing}={value}")));
+            value => Assert.Equal(DesignOutcome.Holds, GetOutcome(id, $"{design}&{timing}={value}")));
     }
 
-    private static Outcome GetOutcome(string id, string query)
+    private static DesignOutcome GetOutcome(string id, string query)
     {
         var scenario = ScenarioCatalog.Find(id)!;
         var story = ShippedContent.Bank.Stories.Single(candidate => candidate.Slug == id);

@@ -106,7 +106,7 @@ public sealed class TypedRaceTests
     {
         var text = TypedRaces.GetText(name);
 
-        Assert.Equal(TypedRaces.IsSafe(name), Summarize(text).Outcome == Outcome.Holds);
+        Assert.Equal(TypedRaces.IsSafe(name), Summarize(text).Outcome == DesignOutcome.Holds);
         Assert.Equal(TypedRaces.IsSafe(name), RaceCache.GetOrExplore(text)!.Outcome != RaceOutcome.Fails);
     }
 
@@ -123,7 +123,7 @@ public sealed class TypedRaceTests
     {
         var result = Summarize(Write(setup, client));
 
-        Assert.Equal(Outcome.Unavailable, result.Outcome);
+        Assert.Equal(DesignOutcome.Unavailable, result.Outcome);
         Assert.Contains(reason, $"{result.Sentence} {result.Formula}", StringComparison.Ordinal);
     }
 
@@ -140,7 +140,7 @@ public sealed class TypedRaceTests
             COMMIT;
             """));
 
-        Assert.Equal(Outcome.Unavailable, result.Outcome);
+        Assert.Equal(DesignOutcome.Unavailable, result.Outcome);
         Assert.Contains("fails on MySQL", result.Formula, StringComparison.Ordinal);
     }
 

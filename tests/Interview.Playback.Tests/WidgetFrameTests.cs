@@ -50,7 +50,8 @@ public sealed class WidgetFrameTests
                 frame.Figures, figure => Assert.Matches("^.{1,22}: .{1,16}$", $"{figure.Label}: {figure.Value}"));
             Assert.DoesNotMatch("NaN|Infinity", frame.ToJson());
             var verdict = Narrator.Create(widget.Story, settings, GetRun(settings)).Verdict;
-            Assert.False(!verdict.Holds && frame.Outcome == Outcome.Holds, "A broken invariant is shown in green.");
+            Assert.False(
+                !verdict.Holds && frame.Outcome == DesignOutcome.Holds, "A broken invariant is shown in green.");
             Assert.Contains(frame.Outcome.ToString().ToLowerInvariant(), widget.Story!.Legend.Keys);
         });
 
@@ -100,7 +101,7 @@ public sealed class WidgetFrameTests
     {
         var widget = CreateWidget(id);
         var green = ListExtremes(widget).Distinct().Select(settings => settings.Query)
-            .Where(query => CreateFrame(widget, query).Outcome == Outcome.Holds);
+            .Where(query => CreateFrame(widget, query).Outcome == DesignOutcome.Holds);
 
         Assert.All(green, query =>
         {

@@ -18,7 +18,7 @@ public sealed class CertaintyMarkingTests
     [InlineData(.5, Certainty.High, 1.5)]
     [InlineData(-.25, Certainty.Low, 0)]
     [InlineData(-.25, Certainty.High, -6)]
-    public void An_answer_is_marked_by_score_and_certainty(double fraction, Certainty level, double mark) =>
+    public void An_answer_is_marked_by_score_and_confidence(double fraction, Certainty level, double mark) =>
         Assert.Equal(mark, CertaintyMarking.Mark(fraction, level), Close);
 
     [Theory]

@@ -29,14 +29,14 @@ public sealed class MockTests : IDisposable
     }
 
     [Fact]
-    public void A_curveball_has_its_run_and_the_facts_behind_a_figure_stay_out_of_the_page()
+    public void A_drill_has_its_run_and_the_facts_behind_a_figure_stay_out_of_the_page()
     {
-        var curveball = Assert.Single(Load(Samples.Mock).Mocks[0].Stages[3].Prompts);
+        var drill = Assert.Single(Load(Samples.Mock).Mocks[0].Stages[3].Prompts);
 
-        Assert.Equal("quorum", curveball.Run);
-        Assert.Equal("The read can miss the write.", curveball.Answer!.Plain);
-        Assert.Contains("href=\"/scenarios/quorum?w=2&amp;r=2\"", curveball.More!.Html, StringComparison.Ordinal);
-        Assert.DoesNotContain("overlap", curveball.More.Html, StringComparison.Ordinal);
+        Assert.Equal("quorum", drill.Run);
+        Assert.Equal("The read can miss the write.", drill.Answer!.Plain);
+        Assert.Contains("href=\"/scenarios/quorum?w=2&amp;r=2\"", drill.More!.Html, StringComparison.Ordinal);
+        Assert.DoesNotContain("overlap", drill.More.Html, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -17,12 +17,12 @@ public sealed class OptionOrderTests
     [Fact]
     public void Every_place_is_as_likely_as_another_for_the_first_option()
     {
-        var places = Enumerable.Range(0, 4_000)
+        var indexes = Enumerable.Range(0, 4_000)
             .Select(seed => OptionOrder.Shuffled((ulong)seed, 4).IndexOf(0))
-            .CountBy(place => place)
+            .CountBy(index => index)
             .ToDictionary();
 
         // 1,000 each are expected; 5 standard deviations of a binomial with p = 1/4 are 137.
-        Assert.All(places.Values, count => Assert.InRange(count, 863, 1_137));
+        Assert.All(indexes.Values, count => Assert.InRange(count, 863, 1_137));
     }
 }

@@ -40,7 +40,7 @@ public sealed class ScriptTests : IDisposable
         Assert.Equal(
             (2, 0, "you ignored speed"), (script.Points[2].Stage, script.Points[2].Dive, script.Points[2].Open));
         Assert.Equal("Why not all of them?", script.Dives[0].Ask);
-        Assert.Equal("quorum?w=2&r=2", script.Curveballs[0].LegacyFixes[0].Run);
+        Assert.Equal("quorum?w=2&r=2", script.Drills[0].LegacyFixes[0].Run);
     }
 
     [Fact]

@@ -72,7 +72,8 @@ internal static class AskCommand
 
     private static void Write(TextWriter output, string path, List<Result> results)
     {
-        foreach (var (question, outcome, answers, offers) in results.Where(result => result.Outcome != Outcome.Right))
+        var misses = results.Where(result => result.Outcome != MatcherOutcome.Right);
+        foreach (var (question, outcome, answers, offers) in misses)
         {
             var reply = DescribeReply(answers, offers);
             output.WriteLine(
@@ -104,7 +105,8 @@ internal static class AskCommand
     /// <summary>Writes one JSON line for each miss, and a final line with the counts.</summary>
     private static void WriteJson(TextWriter output, string path, List<Result> results)
     {
-        foreach (var (asked, outcome, answers, offers) in results.Where(result => result.Outcome != Outcome.Right))
+        var misses = results.Where(result => result.Outcome != MatcherOutcome.Right);
+        foreach (var (asked, outcome, answers, offers) in misses)
         {
             var (line, mock, question, expected) = asked;
             var miss = new { path, line, mock, question, expected, outcome = GetName(outcome), answers, offers };
@@ -115,19 +117,20 @@ internal static class AskCommand
         output.WriteLine($"{{\"questions\": {results.Count}, {string.Join(", ", counts)}}}");
     }
 
-    private static IEnumerable<(Outcome Outcome, int Count)> CountOutcomes(List<Result> results) =>
-        Enum.GetValues<Outcome>().Select(outcome => (outcome, results.Count(result => result.Outcome == outcome)));
+    private static IEnumerable<(MatcherOutcome Outcome, int Count)> CountOutcomes(List<Result> results) =>
+        Enum.GetValues<MatcherOutcome>().Select(
+            outcome => (outcome, results.Count(result => result.Outcome == outcome)));
 
-    private static string GetName(Outcome outcome) => $"{outcome}".ToLowerInvariant();
+    private static string GetName(MatcherOutcome outcome) => $"{outcome}".ToLowerInvariant();
 
-    private static string Describe(Outcome outcome) => outcome switch
+    private static string Describe(MatcherOutcome outcome) => outcome switch
     {
-        Outcome.Right => "correct on the first try",
-        Outcome.Offered => "offered: asked to clarify, with the correct choice listed",
-        Outcome.Asked => "asked to clarify, without the correct choice",
-        Outcome.None => "none: not understood",
+        MatcherOutcome.Right => "correct on the first try",
+        MatcherOutcome.Offered => "offered: asked to clarify, with the correct choice listed",
+        MatcherOutcome.Asked => "asked to clarify, without the correct choice",
+        MatcherOutcome.None => "none: not understood",
         _ => "wrong: got another question's answer",
     };
 
-    private sealed record Result(LabeledQuestion Question, Outcome Outcome, string[] Answers, string[] Offers);
+    private sealed record Result(LabeledQuestion Question, MatcherOutcome Outcome, string[] Answers, string[] Offers);
 }

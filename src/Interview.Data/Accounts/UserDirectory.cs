@@ -74,7 +74,8 @@ public sealed class UserDirectory
     }
 
     /// <summary>Lists the assessments that have a candidate with exactly this email address, ignoring case.</summary>
-    public async Task<IReadOnlyList<CandidateRecord>> ListCandidates(string email, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<CandidateDataHolder>> ListCandidates(
+        string email, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
 
@@ -89,7 +90,7 @@ public sealed class UserDirectory
             join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
             join team in db.Organizations on assessment.OrganizationId equals team.Id
             orderby candidate.Id
-            select new CandidateRecord(
+            select new CandidateDataHolder(
                 team.Name,
                 assessment.Terms.Title,
                 candidate.Number,

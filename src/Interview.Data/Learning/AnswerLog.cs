@@ -98,7 +98,7 @@ public sealed class AnswerLog
                 continue;
             }
 
-            var item = (session, attempt.Place);
+            var item = (session, attempt.Index);
             var quiz = quizzes.GetValueOrDefault(session);
             var answer = quiz is null ? attempt.Answer : attempt.Answer with { Quiz = quiz.Quiz };
             if (quiz is not { Mode: QuizMode.Exam })
@@ -130,7 +130,8 @@ public sealed class AnswerLog
         var questions = await _questions.LoadAll(db, keys.Distinct(), cancel);
         return attempts.Select(attempt => IsPartial(attempt) ? AddThreshold(attempt) : attempt);
 
-        static bool IsPartial(LoggedAttempt attempt) => attempt.Answer.FirstScore is >= SkillRecord.DefaultMinCorrectScore and < 1;
+        static bool IsPartial(LoggedAttempt attempt) =>
+            attempt.Answer.FirstScore is >= SkillRecord.DefaultMinCorrectScore and < 1;
 
         LoggedAttempt AddThreshold(LoggedAttempt attempt)
         {
@@ -140,7 +141,7 @@ public sealed class AnswerLog
     }
 
     /// <summary>Loads the items whose code is neither correct nor incorrect. Only teams put code in exams.</summary>
-    private static async Task<ILookup<(Guid Session, int Place), string>> LoadUndecidedItems(
+    private static async Task<ILookup<(Guid Session, int Index), string>> LoadUndecidedItems(
         InterviewDb db, IEnumerable<SessionRow> exams, CancellationToken cancel)
     {
         var teamExamIds = exams
@@ -216,7 +217,7 @@ public sealed class AnswerLog
             var session = reader.IsDBNull(0) ? (Guid?)null : reader.GetGuid(0);
             yield return new LoggedAttempt(
                 session,
-                Place: reader.GetInt32(1),
+                Index: reader.GetInt32(1),
                 Try: reader.GetInt32(8),
                 ReadAnswer(db, reader),
                 ContentHash: reader.GetString(12));
@@ -228,7 +229,7 @@ public sealed class AnswerLog
         var question = reader.GetString(2);
         var at = db.ReadTime(reader, 3);
         var score = reader.GetDouble(4);
-        var certainty = reader.GetInt32(5);
+        var confidence = reader.GetInt32(5);
         var tookMs = reader.GetInt32(6);
         var movesSchedule = reader.GetBoolean(7);
         var hashAndResponse = reader.GetString(9).Split(' ', 2);
@@ -239,7 +240,7 @@ public sealed class AnswerLog
             at,
             score,
             FirstTry.ToScore(score, hints),
-            certainty > 0 ? (Certainty)certainty : null,
+            confidence > 0 ? (Certainty)confidence : null,
             tookMs >= 0 ? TimeSpan.FromMilliseconds(tookMs) : null,
             movesSchedule)
         {
@@ -261,5 +262,5 @@ public sealed class AnswerLog
     /// <param name="ContentHash">Empty unless the score is partial.</param>
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct LoggedAttempt(
-        Guid? Session, int Place, int Try, PastAnswer Answer, string ContentHash);
+        Guid? Session, int Index, int Try, PastAnswer Answer, string ContentHash);
 }

@@ -7,7 +7,7 @@ namespace Interview.Data.Learning;
 internal sealed class AnswerRange
 {
     private readonly List<(DateTimeOffset First, DateTimeOffset Last)> _times = [];
-    private readonly Dictionary<(Guid Session, int Place), (int Index, int LastTry)> _places = [];
+    private readonly Dictionary<(Guid Session, int Index), (int Index, int LastTry)> _indexes = [];
     private DateTimeOffset? _firstUnsettled;
 
     /// <summary>The answers, oldest first.</summary>
@@ -45,15 +45,15 @@ internal sealed class AnswerRange
     }
 
     /// <summary>Adds an attempt at a session's item. Tries arrive out of order if a clock was set back.</summary>
-    public void AddInSession(PastAnswer attempt, int tryNumber, (Guid Session, int Place) item)
+    public void AddInSession(PastAnswer attempt, int tryNumber, (Guid Session, int Index) item)
     {
-        if (_places.TryAdd(item, (Answers.Count, tryNumber)))
+        if (_indexes.TryAdd(item, (Answers.Count, tryNumber)))
         {
             Append(attempt, tryNumber);
             return;
         }
 
-        var (index, lastTry) = _places[item];
+        var (index, lastTry) = _indexes[item];
         var answer = Answers[index];
         var isLatest = tryNumber > lastTry;
         if (FirstTry.Counts(tryNumber, isLatest, attempt.IsInExam))
@@ -66,7 +66,7 @@ internal sealed class AnswerRange
         }
 
         _times[index] = (_times[index].First, attempt.At);
-        _places[item] = (index, Math.Max(lastTry, tryNumber));
+        _indexes[item] = (index, Math.Max(lastTry, tryNumber));
     }
 
     /// <summary>Finds the latest time that has only whole, settled answers before it, and counts them.</summary>

@@ -14,7 +14,7 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
     private Dictionary<string, SkillRecord> _skills = new(StringComparer.Ordinal);
     private OrderedDictionary<string, QuestionHistory> _questions = new(StringComparer.Ordinal);
     private Dictionary<DateOnly, Tally> _byDay = [];
-    private Dictionary<Certainty, Tally> _byCertainty = [];
+    private Dictionary<Certainty, Tally> _byConfidence = [];
 
     /// <summary>The number of answers.</summary>
     public int Count { get; private init; }
@@ -29,7 +29,7 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
     public IReadOnlyDictionary<DateOnly, Tally> ByDay => _byDay;
 
     /// <summary>The correct first tries at each level of confidence.</summary>
-    public IReadOnlyDictionary<Certainty, Tally> ByCertainty => _byCertainty;
+    public IReadOnlyDictionary<Certainty, Tally> ByConfidence => _byConfidence;
 
     /// <summary>The spaced repetition scheduler.</summary>
     public SpacedRepetition Schedule { get; } = new(FsrsParameters.Default, settings.DesiredRetention);
@@ -52,7 +52,7 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
             _skills = new(_skills, StringComparer.Ordinal),
             _questions = new(_questions, StringComparer.Ordinal),
             _byDay = new(_byDay),
-            _byCertainty = new(_byCertainty),
+            _byConfidence = new(_byConfidence),
         };
         var savedZone = TimeZones.Find(settings.TimeZone) ?? TimeZoneInfo.Utc;
         foreach (var answer in answers)
@@ -78,9 +78,9 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
         var history = Questions.GetValueOrDefault(id) ?? new QuestionHistory(answer);
         _questions[id] = history.Add(answer, day);
         _byDay[day] = AddTo(_byDay.GetValueOrDefault(day), answer);
-        if (answer.Certainty is { } certainty)
+        if (answer.Certainty is { } confidence)
         {
-            _byCertainty[certainty] = AddTo(_byCertainty.GetValueOrDefault(certainty), answer);
+            _byConfidence[confidence] = AddTo(_byConfidence.GetValueOrDefault(confidence), answer);
         }
     }
 }

@@ -95,7 +95,7 @@ public sealed class MockSessions
         return session with
         {
             OtherRounds = await MockSessionStore.ListOtherRounds(db, person, session.Mock, id, cancel),
-            SeenCurveballs = [.. interviews.Select(interview => interview.Curveball).OfType<SeenCurveball>()],
+            SeenDrills = [.. interviews.Select(interview => interview.Curveball).OfType<SeenDrill>()],
         };
     }
 

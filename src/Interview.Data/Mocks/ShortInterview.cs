@@ -13,8 +13,8 @@ public sealed record ShortInterview(string Topic, int Number)
     /// <summary>The answers so far, in order.</summary>
     public ImmutableArray<ShortInterviewAnswer> Answers { get; init; } = [];
 
-    /// <summary>The curveball, once its result has been shown.</summary>
-    public SeenCurveball? Curveball { get; init; }
+    /// <summary>The drill, once its result has been shown.</summary>
+    public SeenDrill? Curveball { get; init; }
 
     /// <summary>The study day on which it ended.</summary>
     public DateOnly? FinishedOn { get; init; }
@@ -66,10 +66,10 @@ public enum ShortInterviewStep
     /// <summary>The comparison with each level's answer.</summary>
     FollowUpRating,
 
-    /// <summary>The curveball's prediction.</summary>
+    /// <summary>The drill's prediction.</summary>
     Prediction,
 
-    /// <summary>The curveball's fix.</summary>
+    /// <summary>The drill's fix.</summary>
     Fix,
 
     /// <summary>The results.</summary>

@@ -139,7 +139,7 @@ public sealed class ShortInterviews
     {
         Id = row.Id,
         Answers = JsonSerializer.Deserialize<ImmutableArray<ShortInterviewAnswer>>(row.Answers, JsonOptions),
-        Curveball = JsonSerializer.Deserialize<SeenCurveball>(row.Curveball ?? "null", JsonOptions),
+        Curveball = JsonSerializer.Deserialize<SeenDrill>(row.Curveball ?? "null", JsonOptions),
         FinishedOn = row.FinishedOn,
         Version = row.Version,
     };

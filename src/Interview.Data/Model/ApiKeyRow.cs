@@ -2,7 +2,7 @@ using Interview.Data.Teams.Keys;
 
 namespace Interview.Data.Model;
 
-/// <summary>An organization's API key.</summary>
+/// <summary>A team's API key.</summary>
 internal sealed class ApiKeyRow
 {
     public required Guid Id { get; init; }

@@ -107,7 +107,7 @@ internal sealed record CandidateRow
     /// </summary>
     public string? Openers { get; init; }
 
-    /// <summary>When the person asked the organization to delete their data, or null.</summary>
+    /// <summary>When the person asked the team to delete their data, or null.</summary>
     public DateTimeOffset? DeletionAskedAt { get; init; }
 
     public bool HasEmail(string? email) => string.Equals(Email, email?.Trim(), StringComparison.OrdinalIgnoreCase);

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Items;
 
 namespace Interview.Data.Model;
 
-/// <summary>An event in the history of an organization's question or question set.</summary>
+/// <summary>An event in the history of a team's question or question set.</summary>
 internal sealed class ItemEventRow
 {
     public required Guid ItemId { get; init; }

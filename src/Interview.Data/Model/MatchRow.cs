@@ -44,7 +44,7 @@ internal sealed class MatchRow
     /// <summary>The participants: two, unless one has deleted their account.</summary>
     public List<MatchSeatRow> Seats { get; init; } = [];
 
-    public Slot Slot => new(StartsAt, Rounds, Minutes);
+    public TimeSlot Slot => new(StartsAt, Rounds, Minutes);
 
     /// <summary>Whether both partners ever accepted the match, and so know each other's names.</summary>
     public bool WasAgreed => Seats.Exists(seat => seat.Mock is not null);

@@ -3,7 +3,7 @@ using Interview.Data.Teams.Messages;
 
 namespace Interview.Data.Model;
 
-/// <summary>An account that belongs to an organization.</summary>
+/// <summary>An account that belongs to a team.</summary>
 internal sealed class MemberRow
 {
     public required Guid OrganizationId { get; init; }

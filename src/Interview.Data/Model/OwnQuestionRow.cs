@@ -11,7 +11,7 @@ internal sealed record OwnQuestionRow
 
     public required OwnerKind OwnerKind { get; init; }
 
-    /// <summary>The id of the learner or the organization.</summary>
+    /// <summary>The id of the learner or the team.</summary>
     public required Guid OwnerId { get; init; }
 
     /// <summary>The question's source, in the question bank's file format.</summary>
@@ -22,7 +22,7 @@ internal sealed record OwnQuestionRow
 
     public required DateTimeOffset ChangedAt { get; init; }
 
-    /// <summary>The review status of an organization's question, or null for a learner's question.</summary>
+    /// <summary>The review status of a team's question, or null for a learner's question.</summary>
     public ItemState? State { get; init; }
 
     /// <summary>A team's latest edit, while it isn't a valid question. Sets can't use the question meanwhile.</summary>

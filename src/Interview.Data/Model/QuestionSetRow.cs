@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>A question set of an organization; assessments use its published versions.</summary>
+/// <summary>A question set of a team; assessments use its published versions.</summary>
 internal sealed class QuestionSetRow
 {
     public required Guid Id { get; init; }

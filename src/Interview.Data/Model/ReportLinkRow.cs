@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>A link that shares an assessment's results with people outside the organization.</summary>
+/// <summary>A link that shares an assessment's results with people outside the team.</summary>
 internal sealed class ReportLinkRow
 {
     public required Guid Id { get; init; }

@@ -16,7 +16,7 @@ internal sealed record ShortInterviewRow
     /// <summary>The answers, as a JSON array.</summary>
     public required string Answers { get; init; }
 
-    /// <summary>The curveball as JSON, or null until its result has been shown.</summary>
+    /// <summary>The drill as JSON, or null until its result has been shown.</summary>
     public required string? Curveball { get; init; }
 
     public required DateOnly? FinishedOn { get; init; }

@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Model;
 
-/// <summary>Configures the hiring team tables. Their rows are deleted with the organization.</summary>
+/// <summary>Configures the hiring team tables. Their rows are deleted with the team.</summary>
 /// <remarks>
 /// Only memberships reference a user by foreign key, and they're deleted with the account. Other rows store plain user
 /// IDs, so the team's records outlive the account, and the leftover IDs identify no one.

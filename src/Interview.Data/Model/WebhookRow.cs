@@ -2,7 +2,7 @@ using Interview.Data.Teams.Trackers;
 
 namespace Interview.Data.Model;
 
-/// <summary>A webhook endpoint that receives an organization's events.</summary>
+/// <summary>A webhook endpoint that receives a team's events.</summary>
 internal sealed class WebhookRow
 {
     public required Guid Id { get; init; }

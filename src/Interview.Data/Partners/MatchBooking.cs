@@ -14,7 +14,7 @@ internal static class MatchBooking
     /// <param name="people">The user who was searching, and the partner found for them.</param>
     /// <param name="isWanted">Whether the first user has already accepted.</param>
     public static MatchRow Propose(
-        MatchContext work, MatchOrigin kind, (PartnerUser, PartnerUser) people, Slot slot, bool isWanted)
+        MatchContext work, MatchOrigin kind, (PartnerUser, PartnerUser) people, TimeSlot slot, bool isWanted)
     {
         var (first, other) = people;
         var match = new MatchRow
@@ -35,7 +35,7 @@ internal static class MatchBooking
     }
 
     /// <summary>Proposes a time to both users, or to the partner of the user who requested it.</summary>
-    public static void ProposeTime(MatchContext work, MatchRow match, Slot slot, Guid? wantedBy, bool isEmailed)
+    public static void ProposeTime(MatchContext work, MatchRow match, TimeSlot slot, Guid? wantedBy, bool isEmailed)
     {
         var isNow = match.Kind == MatchOrigin.Now;
         match.State = MatchState.Proposed;

@@ -119,7 +119,7 @@ public sealed class MatchRooms
         {
             await LeaveEarly(work, leaver: IsPresent(seat.Other, now) ? seat : seat.Other!);
         }
-        else if (match.State == MatchState.Agreed && seat.HasCome && now >= match.StartsAt + Slot.Grace)
+        else if (match.State == MatchState.Agreed && seat.HasCome && now >= match.StartsAt + TimeSlot.Grace)
         {
             await MatchTimeouts.HandleNoShow(work, match);
         }

@@ -9,7 +9,7 @@ namespace Interview.Data.Partners;
 public sealed record MatchTime(DateTimeOffset Start, int Rounds, int Minutes)
 {
     /// <summary>The end time, including feedback on the last round.</summary>
-    public DateTimeOffset End => new Slot(Start, Rounds, Minutes).End;
+    public DateTimeOffset End => new TimeSlot(Start, Rounds, Minutes).End;
 
-    internal static MatchTime Of(Slot slot) => new(slot.Start, slot.Rounds, slot.Minutes);
+    internal static MatchTime Of(TimeSlot slot) => new(slot.Start, slot.Rounds, slot.Minutes);
 }

@@ -38,7 +38,7 @@ internal static class MatchViewBuilder
     }
 
     /// <summary>Returns the times to which a match can be rescheduled. Its current time counts as taken.</summary>
-    public static IEnumerable<Slot> ListAlternativeTimes(
+    public static IEnumerable<TimeSlot> ListAlternativeTimes(
         MatchSeatRow seat, (PartnerUser Own, PartnerUser Other)? both, DateTimeOffset now)
     {
         if (both is null || !CanReschedule(seat.Match, now))
@@ -118,7 +118,7 @@ internal static class MatchViewBuilder
         Link = seat.Match.Link,
         IsOpen = now >= seat.Match.StartsAt - Deadlines.ToPrepare,
         IsPartnerHere = MatchRooms.IsPresent(seat.Other, now),
-        IsPartnerLate = !seat.Match.HasBegun && now >= seat.Match.StartsAt + Slot.Grace,
+        IsPartnerLate = !seat.Match.HasBegun && now >= seat.Match.StartsAt + TimeSlot.Grace,
         TakeoverAt = seat.Match.WaitsSince + Deadlines.ToReturn,
     };
 }

@@ -60,7 +60,7 @@ public sealed class Matches
             {
                 if (isShort && seat.Match.Kind == MatchOrigin.Now)
                 {
-                    seat.Match.Minutes = Slot.Short;
+                    seat.Match.Minutes = TimeSlot.Short;
                 }
 
                 await MatchBooking.Accept(work, seat, designs);

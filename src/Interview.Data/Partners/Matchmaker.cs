@@ -173,7 +173,7 @@ public sealed class Matchmaker
         seeker.Row.AskedAroundAt = work.Now;
     }
 
-    private static void Invite(MatchContext work, PartnerUser seeker, PartnerUser? other, Slot slot)
+    private static void Invite(MatchContext work, PartnerUser seeker, PartnerUser? other, TimeSlot slot)
     {
         if (other is null || !other.CanBeInvited(work.Now))
         {

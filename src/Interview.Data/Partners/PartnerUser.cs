@@ -10,7 +10,7 @@ namespace Interview.Data.Partners;
 /// <param name="Reliability">The user's attendance record.</param>
 /// <param name="Access">Whether the user can use matching.</param>
 internal sealed record PartnerUser(
-    PartnerRow Row, Seeker Seeker, IReadOnlyList<MatchSeatRow> Seats, Reliability Reliability, PartnerAccess Access)
+    PartnerRow Row, Seeker Seeker, IReadOnlyList<MatchSeatRow> Seats, Attendance Reliability, PartnerAccess Access)
 {
     public Guid Id => Row.UserId;
 

@@ -126,7 +126,7 @@ internal sealed class PartnerUserReader(InterviewDb db, PartnerOptions options, 
         };
         var attendance =
             seats.Where(seat => seat.IsKept is not null).Select(seat => (seat.Match.StartsAt, seat.IsKept!.Value));
-        return new PartnerUser(row, seeker, seats, Reliability.Compute(attendance, now), access);
+        return new PartnerUser(row, seeker, seats, Attendance.Compute(attendance, now), access);
     }
 
     private PartnerAccess GetProfileAccess(PartnerRow row, List<MatchSeatRow> seats)

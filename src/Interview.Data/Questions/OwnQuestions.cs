@@ -189,7 +189,7 @@ public sealed class OwnQuestions : IDisposable
         var contents = db.Contents
             .Where(content => content.QuestionId.StartsWith(Prefix) && askedHashes.Contains(content.Hash));
 
-        // Keep the snapshots of an organization's questions: a member who tries a set uses the same rows as candidates.
+        // Keep the snapshots of a team's questions: a member who tries a set uses the same rows as candidates.
         var questionIds = await contents.Select(content => content.QuestionId).ToListAsync();
         var keys = questionIds.Select(ParseKey).OfType<Guid>().ToList();
         var sharedKeys = await db.OwnQuestions

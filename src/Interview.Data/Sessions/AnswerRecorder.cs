@@ -52,14 +52,14 @@ internal sealed class AnswerRecorder(
             Id = Guid.CreateVersion7(now),
             UserId = submission.User,
             SessionId = submission.Session,
-            Place = submission.Place,
+            Place = submission.Index,
             QuestionId = item.QuestionId,
             ContentHash = item.ContentHash,
             Seed = item.Seed,
             Try = submission.Try,
             Response = response,
             Score = FirstTry.ToPoints(score, submission.Try, item.Hints, session.Mode == QuizMode.Exam),
-            Certainty = session.AsksCertainty ? submission.Certainty : null,
+            Certainty = session.AsksCertainty ? submission.Confidence : null,
             At = now,
             Hints = item.Hints,
             TookMs = (int?)submission.Took?.TotalMilliseconds,
@@ -126,13 +126,13 @@ internal sealed class AnswerRecorder(
         InterviewDb db, Submission submission, GradedAnswer? graded)
     {
         await db.LockSession(submission.Session);
-        var asked = await _queries.FindItem(db, submission.User, submission.Session, submission.Place);
+        var asked = await _queries.FindItem(db, submission.User, submission.Session, submission.Index);
         if (asked is not var (session, item))
         {
             return (new AnswerResult(AnswerOutcome.NotFound, null), null);
         }
 
-        var lastAttempt = await _queries.FindLastAttempt(db, submission.Session, submission.Place);
+        var lastAttempt = await _queries.FindLastAttempt(db, submission.Session, submission.Index);
         var stored = await questions.Load(db, item.QuestionId, item.ContentHash);
         var question = stored.Draw(unchecked((ulong)item.Seed));
         var snapshot = new ItemSnapshot(session, item, question, lastAttempt, time.GetNow());

@@ -43,7 +43,7 @@ internal static class AnswerRules
 
         // Reject repeats only where tries count: an exam accepts the same answer with a new confidence.
         var repeats = session.Mode != QuizMode.Exam && IsSame(reading, current);
-        var problem = repeats ? AnswerResult.UnchangedMessage : ValidateConfidence(submission.Certainty);
+        var problem = repeats ? AnswerResult.UnchangedMessage : ValidateConfidence(submission.Confidence);
         return problem is null ? null : new AnswerResult(AnswerOutcome.Unreadable, current, problem);
     }
 
@@ -81,12 +81,12 @@ internal static class AnswerRules
         answer.IsCorrect(question) || question.Mark(answer.Response).Score >= 1;
 
     /// <summary>Returns the error for an invalid confidence level, or null. An answer counts without one.</summary>
-    public static string? ValidateConfidence(Certainty? certainty) =>
-        certainty is { } value && !Enum.IsDefined(value) ? InvalidConfidenceMessage : null;
+    public static string? ValidateConfidence(Certainty? confidence) =>
+        confidence is { } value && !Enum.IsDefined(value) ? InvalidConfidenceMessage : null;
 
     private static bool IsDuplicate(Submission submission, ResponseReading reading, GivenAnswer? current) =>
         submission.Try == current?.Try
-        && submission.Certainty == current.Certainty
+        && submission.Confidence == current.Confidence
         && IsSame(reading, current);
 
     private static bool IsSame(ResponseReading reading, GivenAnswer? current) =>

@@ -5,5 +5,5 @@ namespace Interview.Data.Sessions;
 /// <summary>A try at a question outside a session.</summary>
 /// <param name="Text">What was submitted, or null if the learner revealed the answer instead.</param>
 /// <param name="Hints">How many hints came before it.</param>
-/// <param name="Certainty">The learner's confidence, if they gave it.</param>
-public sealed record CardAnswer(string? Text, int Hints = 0, Certainty? Certainty = null);
+/// <param name="Confidence">The learner's confidence, if they gave it.</param>
+public sealed record CardAnswer(string? Text, int Hints = 0, Certainty? Confidence = null);

@@ -8,15 +8,15 @@ namespace Interview.Data.Sessions;
 internal sealed class ItemQueries
 {
     public Func<InterviewDb, Guid, Guid, int, Task<AskedItem?>> FindItem { get; } = EF.CompileAsyncQuery(
-        (InterviewDb db, Guid user, Guid session, int place) => (
+        (InterviewDb db, Guid user, Guid session, int index) => (
             from row in db.Sessions
             from item in db.SessionItems
-            where row.Id == session && row.UserId == user && item.SessionId == session && item.Place == place
+            where row.Id == session && row.UserId == user && item.SessionId == session && item.Place == index
             select new AskedItem(row, item)).FirstOrDefault());
 
     public Func<InterviewDb, Guid, int, Task<AttemptRow?>> FindLastAttempt { get; } = EF.CompileAsyncQuery(
-        (InterviewDb db, Guid session, int place) => db.Attempts
-            .Where(attempt => attempt.SessionId == session && attempt.Place == place)
+        (InterviewDb db, Guid session, int index) => db.Attempts
+            .Where(attempt => attempt.SessionId == session && attempt.Place == index)
             .OrderByDescending(attempt => attempt.Try)
             .FirstOrDefault());
 

@@ -1,5 +1,3 @@
-using System.IO.Compression;
-using System.Text.Json;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Interview.Questions;

@@ -25,8 +25,8 @@ public sealed class PracticeCards
 
     /// <summary>Commits an answer to a question of the bank; it may be answered any number of times.</summary>
     public Task<AnswerResult> Answer(
-        Guid user, Question question, string submitted, Certainty? certainty, CancellationToken cancel = default) =>
-        Answer(user, question, new CardAnswer(submitted, Hints: 0, certainty), cancel);
+        Guid user, Question question, string submitted, Certainty? confidence, CancellationToken cancel = default) =>
+        Answer(user, question, new CardAnswer(submitted, Hints: 0, confidence), cancel);
 
     /// <summary>Commits an answer that may have followed hints, or was revealed.</summary>
     public Task<AnswerResult> Answer(
@@ -52,7 +52,7 @@ public sealed class PracticeCards
         Guid user, Question question, CardAnswer answer, OfflineAttempt? offline, CancellationToken cancel)
     {
         var reading = ReadResponse(question, answer.Text);
-        var problem = reading.Problem ?? AnswerRules.ValidateConfidence(answer.Certainty);
+        var problem = reading.Problem ?? AnswerRules.ValidateConfidence(answer.Confidence);
         if (problem is not null)
         {
             return new AnswerResult(AnswerOutcome.Unreadable, null, problem);
@@ -72,7 +72,7 @@ public sealed class PracticeCards
             Try = 1,
             Response = reading.Response!,
             Score = answer.Text is null ? 0 : question.Mark(reading.Response!).Score,
-            Certainty = answer.Certainty,
+            Certainty = answer.Confidence,
             At = now.AddSeconds(-ageSeconds),
             Hints = Math.Clamp(answer.Hints, 0, PracticeSessions.MaxHints),
             TookMs = null,

@@ -32,13 +32,13 @@ public sealed class PracticeSessions
     }
 
     /// <summary>Starts a session with its first question.</summary>
-    /// <param name="asksCertainty">Whether the learner rates their confidence in each answer.</param>
+    /// <param name="asksConfidence">Whether the learner rates their confidence in each answer.</param>
     /// <param name="first">The first question.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<Guid> Start(
         Guid user,
         PracticeOptions options,
-        bool asksCertainty,
+        bool asksConfidence,
         ChosenQuestion first,
         CancellationToken cancel = default)
     {
@@ -50,7 +50,7 @@ public sealed class PracticeSessions
             Quiz = Slug,
             Title = options.Title,
             Mode = QuizMode.Practice,
-            AsksCertainty = asksCertainty,
+            AsksCertainty = asksConfidence,
             StartedAt = now,
             Deadline = null,
             Wishes = options.ToJson(),
@@ -59,7 +59,7 @@ public sealed class PracticeSessions
         {
             db.MarkLearnerChanged(user);
             db.Sessions.Add(session);
-            await Add(db, session.Id, place: 0, first);
+            await Add(db, session.Id, index: 0, first);
             return session.Id;
         }, cancel);
     }
@@ -72,7 +72,7 @@ public sealed class PracticeSessions
         _transactions.Run(async db =>
         {
             await db.LockSession(session.Id);
-            var place = session.Items.Length;
+            var index = session.Items.Length;
             var isLastItemOpen = session.Items is [.., { IsSettled: false, CanBeAnswered: true }];
             if (isLastItemOpen)
             {
@@ -89,23 +89,23 @@ public sealed class PracticeSessions
                 return await db.ExplainRefusal(user, session.Id, _time.GetNow());
             }
 
-            if (await db.SessionItems.AnyAsync(item => item.SessionId == session.Id && item.Place == place))
+            if (await db.SessionItems.AnyAsync(item => item.SessionId == session.Id && item.Place == index))
             {
                 return SessionOutcome.AlreadyAsked;
             }
 
             db.MarkLearnerChanged(user);
-            await Add(db, session.Id, place, next);
+            await Add(db, session.Id, index, next);
             await db.Sessions.Where(row => row.Id == session.Id)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Position, place));
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Position, index));
             return SessionOutcome.Succeeded;
         }, cancel);
 
     /// <summary>Records a hint.</summary>
-    public Task<SessionOutcome> RecordHint(Guid user, Guid session, int place, CancellationToken cancel = default) =>
+    public Task<SessionOutcome> RecordHint(Guid user, Guid session, int index, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
-            var updated = await QueryOpenItem(db, user, session, place)
+            var updated = await QueryOpenItem(db, user, session, index)
                 .Where(item => item.Hints < MaxHints)
                 .ExecuteUpdateAsync(items => items.SetProperty(item => item.Hints, item => item.Hints + 1));
             if (updated == 1)
@@ -114,7 +114,7 @@ public sealed class PracticeSessions
                 return SessionOutcome.Succeeded;
             }
 
-            if (await _queries.FindItem(db, user, session, place) is not var (row, asked))
+            if (await _queries.FindItem(db, user, session, index) is not var (row, asked))
             {
                 return SessionOutcome.NotFound;
             }
@@ -170,14 +170,14 @@ public sealed class PracticeSessions
         return session.Items.Length < session.Length;
     }
 
-    private static async Task Add(InterviewDb db, Guid session, int place, ChosenQuestion chosen)
+    private static async Task Add(InterviewDb db, Guid session, int index, ChosenQuestion chosen)
     {
         var question = chosen.Question;
         await QuestionSnapshots.Save(db, question);
         db.SessionItems.Add(new SessionItemRow
         {
             SessionId = session,
-            Place = place,
+            Place = index,
             Section = chosen.Section.Slug,
             SectionTitle = chosen.Section.Title,
             QuestionId = question.Id,
@@ -209,17 +209,17 @@ public sealed class PracticeSessions
     private static AttemptRow CreateGiveUpAttempt(SessionRow session, SessionItemRow item, DateTimeOffset now)
     {
         var submission = new Submission(
-            session.UserId, session.Id, item.Place, Try: 1, AttemptRow.GaveUp, Certainty: null);
+            session.UserId, session.Id, item.Place, Try: 1, AttemptRow.GaveUp, Confidence: null);
         return AnswerRecorder.CreateAttempt(submission, session, item, AttemptRow.GaveUp, score: 0, now);
     }
 
     /// <summary>Marks the answer as revealed, and returns the item as it was before.</summary>
     private async Task<SessionCommandResult<(SessionItemRow Item, int? LastTry)?>> SaveShown(
-        InterviewDb db, Guid user, Guid session, int place)
+        InterviewDb db, Guid user, Guid session, int index)
     {
         await db.LockSession(session);
         var now = _time.GetNow();
-        var asked = await _queries.FindItem(db, user, session, place);
+        var asked = await _queries.FindItem(db, user, session, index);
         if (asked is not var (row, item))
         {
             return new(SessionOutcome.NotFound);
@@ -232,8 +232,8 @@ public sealed class PracticeSessions
 
         db.MarkLearnerChanged(user);
         await db.Database.ExecuteSqlAsync(
-            $"UPDATE session_items SET is_shown = TRUE WHERE session_id = {session} AND place = {place}");
-        var lastAttempt = await _queries.FindLastAttempt(db, session, place);
+            $"UPDATE session_items SET is_shown = TRUE WHERE session_id = {session} AND place = {index}");
+        var lastAttempt = await _queries.FindLastAttempt(db, session, index);
         if (lastAttempt is null)
         {
             await AttemptLog.Add(db, CreateGiveUpAttempt(row, item, now));
@@ -242,11 +242,11 @@ public sealed class PracticeSessions
         return new(SessionOutcome.Succeeded, (item, lastAttempt?.Try));
     }
 
-    private IQueryable<SessionItemRow> QueryOpenItem(InterviewDb db, Guid user, Guid session, int place)
+    private IQueryable<SessionItemRow> QueryOpenItem(InterviewDb db, Guid user, Guid session, int index)
     {
         var running = db.Sessions.WhereRunning(user, _time.GetNow()).Where(row => row.Mode != QuizMode.Exam);
         return db.SessionItems.Where(item => item.SessionId == session
-            && item.Place == place
+            && item.Place == index
             && !item.IsShown
             && running.Any(row => row.Id == session));
     }

@@ -49,8 +49,8 @@ public sealed class QuizSessions
 
     /// <summary>Starts a session and freezes its questions, seeds and clock.</summary>
     public Task<Guid> Start(
-        Guid user, Quiz quiz, QuizMode mode, bool asksCertainty, CancellationToken cancel = default) =>
-        _starter.Start(user, quiz, mode, asksCertainty, cancel);
+        Guid user, Quiz quiz, QuizMode mode, bool asksConfidence, CancellationToken cancel = default) =>
+        _starter.Start(user, quiz, mode, asksConfidence, cancel);
 
     /// <summary>Starts a session that retries a finished session's missed questions, and returns its ID.</summary>
     public Task<SessionCommandResult<Guid?>> StartRetry(Guid user, Guid session, CancellationToken cancel = default) =>

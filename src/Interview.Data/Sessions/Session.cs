@@ -6,7 +6,7 @@ namespace Interview.Data.Sessions;
 /// <param name="Id">UUIDv7.</param>
 /// <param name="Quiz">The slug of the quiz it was started from.</param>
 /// <param name="Title">The quiz's title at the start, with a suffix for the kind of run, such as a retry.</param>
-/// <param name="AsksCertainty">Whether the learner rates their confidence in each answer.</param>
+/// <param name="AsksConfidence">Whether the learner rates their confidence in each answer.</param>
 /// <param name="StartedAt">The server's time of the start, UTC.</param>
 /// <param name="Deadline">The server's time after which no answer counts; null in practice.</param>
 /// <param name="FinishedAt">When the session was submitted or expired, or null while it's running.</param>
@@ -17,7 +17,7 @@ public sealed record Session(
     string Quiz,
     string Title,
     QuizMode Mode,
-    bool AsksCertainty,
+    bool AsksConfidence,
     DateTimeOffset StartedAt,
     DateTimeOffset? Deadline,
     DateTimeOffset? FinishedAt,

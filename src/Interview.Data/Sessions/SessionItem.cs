@@ -73,7 +73,7 @@ public sealed record SessionItem(
     {
         var number = (Answer?.Try ?? 0) + 1;
         var score = FirstTry.ToPoints(Question.Mark(response).Score, number, Hints, isExam: false);
-        var answer = new GivenAnswer(number, response, score, Certainty: null, at) { Hints = Hints };
+        var answer = new GivenAnswer(number, response, score, Confidence: null, at) { Hints = Hints };
         return WithAnswer(answer, AnswerRules.IsSettled(QuizMode.Practice, Question, answer, isShown: false));
     }
 
@@ -91,9 +91,9 @@ public sealed record SessionItem(
 /// <param name="Try">The one-based try number.</param>
 /// <param name="Response">The canonical response.</param>
 /// <param name="Score">The stored points, from 0 to 1. Don't display them until the session allows.</param>
-/// <param name="Certainty">The learner's confidence, if given.</param>
+/// <param name="Confidence">The learner's confidence, if given.</param>
 /// <param name="At">When it was committed, UTC.</param>
-public sealed record GivenAnswer(int Try, string Response, double Score, Certainty? Certainty, DateTimeOffset At)
+public sealed record GivenAnswer(int Try, string Response, double Score, Certainty? Confidence, DateTimeOffset At)
 {
     /// <summary>The number of hints that came before it.</summary>
     internal int Hints { get; init; }

@@ -14,7 +14,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
     private const string RetryTitleSuffix = ", the wrong ones again";
 
     /// <summary>Starts a session of a whole quiz.</summary>
-    public Task<Guid> Start(Guid user, Quiz quiz, QuizMode mode, bool asksCertainty, CancellationToken cancel)
+    public Task<Guid> Start(Guid user, Quiz quiz, QuizMode mode, bool asksConfidence, CancellationToken cancel)
     {
         var now = time.GetNow();
         var session = new SessionRow
@@ -24,7 +24,7 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
             Quiz = quiz.Slug,
             Title = quiz.Title,
             Mode = mode,
-            AsksCertainty = asksCertainty,
+            AsksCertainty = asksConfidence,
             StartedAt = now,
             Deadline = mode == QuizMode.Exam ? now + quiz.TimeLimit : null,
         };
@@ -57,11 +57,11 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
 
         var correct = await db.QueryCorrectAttempts(
             db.Sessions.Where(row => row.Id == session), questions, CancellationToken.None);
-        var correctPlaces = correct
+        var correctIndexes = correct
             .Where(attempt => attempt.SessionId == session)
             .Select(attempt => attempt.Place);
         var missedItems = await db.QueryScoredItems()
-            .Where(item => item.SessionId == session && !correctPlaces.Contains(item.Place))
+            .Where(item => item.SessionId == session && !correctIndexes.Contains(item.Place))
             .OrderBy(item => item.Place)
             .ToListAsync();
         var questionsByHash = await questions.LoadAll(db, missedItems, CancellationToken.None);
@@ -119,9 +119,9 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
         db.Sessions.Add(session);
         await db.SaveChangesAsync();
 
-        var items = asked.Select((item, place) => new
+        var items = asked.Select((item, index) => new
         {
-            Place = place,
+            Place = index,
             item.SetRow,
             item.Section,
             item.SectionTitle,

@@ -3,11 +3,11 @@ using Interview.Practice;
 namespace Interview.Data.Sessions;
 
 /// <summary>An unvalidated answer from a client.</summary>
-/// <param name="Place">The item's index.</param>
+/// <param name="Index">The item's index.</param>
 /// <param name="Try">The one-based try number that the client expects: one more than the last it saw.</param>
 /// <param name="Text">What was submitted.</param>
-/// <param name="Certainty">The learner's confidence, or null if the session doesn't ask.</param>
-public sealed record Submission(Guid User, Guid Session, int Place, int Try, string Text, Certainty? Certainty)
+/// <param name="Confidence">The learner's confidence, or null if the session doesn't ask.</param>
+public sealed record Submission(Guid User, Guid Session, int Index, int Try, string Text, Certainty? Confidence)
 {
     /// <summary>How long after the deadline a node can still save an answer that it received in time.</summary>
     public static TimeSpan MaxSaveDelay { get; } = TimeSpan.FromMinutes(10);

@@ -61,7 +61,7 @@ public sealed class TypedAnswers
     /// <param name="browser">
     /// The session's owner, or the learner ID of the browser running a candidate's attempt.
     /// </param>
-    /// <param name="place">The item's index.</param>
+    /// <param name="index">The item's index.</param>
     /// <param name="draft">The new text, with the version number of the draft it replaces.</param>
     /// <param name="submission">Converts draft text to the submission that the question parses.</param>
     /// <param name="receivedAt">When the text first reached a node. Null means now.</param>
@@ -70,7 +70,7 @@ public sealed class TypedAnswers
     public async Task<SessionCommandResult<Draft>> Write(
         Guid browser,
         Guid session,
-        int place,
+        int index,
         Draft draft,
         Func<Question, string, string> submission,
         DateTimeOffset? receivedAt = null,
@@ -85,7 +85,7 @@ public sealed class TypedAnswers
                 return new(SessionOutcome.TextTooLong);
             }
 
-            var asked = await Find(db, browser, session, place);
+            var asked = await Find(db, browser, session, index);
             if (asked is null)
             {
                 return new(SessionOutcome.NotFound);
@@ -102,15 +102,15 @@ public sealed class TypedAnswers
     }
 
     /// <summary>Adds confidence and time spent to a typed exam answer.</summary>
-    /// <param name="place">The item's index.</param>
-    /// <param name="certainty">The learner's confidence, if given.</param>
+    /// <param name="index">The item's index.</param>
+    /// <param name="confidence">The learner's confidence, if given.</param>
     /// <param name="took">The additional time spent on the question.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<SessionOutcome> Annotate(
-        Guid user, Guid session, int place, Certainty? certainty, TimeSpan took, CancellationToken cancel = default) =>
+        Guid user, Guid session, int index, Certainty? confidence, TimeSpan took, CancellationToken cancel = default) =>
         _saves.Run(session, SaveKind.Progress, () => _transactions.Run(async db =>
         {
-            if (await Find(db, user, session, place) is not var (row, item, _))
+            if (await Find(db, user, session, index) is not var (row, item, _))
             {
                 return SessionOutcome.NotFound;
             }
@@ -131,10 +131,10 @@ public sealed class TypedAnswers
                 return SessionOutcome.NotAnswered;
             }
 
-            var latestCertainty = certainty ?? last.Row.Certainty;
+            var latestConfidence = confidence ?? last.Row.Certainty;
             await AttemptLog.Add(db, last.Row with
             {
-                Certainty = row.AsksCertainty ? latestCertainty : null,
+                Certainty = row.AsksCertainty ? latestConfidence : null,
                 TookMs = (int)(last.Took + took).TotalMilliseconds,
             });
             return SessionOutcome.Succeeded;
@@ -214,14 +214,14 @@ public sealed class TypedAnswers
         return draft with { Number = number };
     }
 
-    private async Task<AskedItem?> Find(InterviewDb db, Guid user, Guid session, int place)
+    private async Task<AskedItem?> Find(InterviewDb db, Guid user, Guid session, int index)
     {
         await db.LockSession(session);
         var row = await db.Sessions.SingleOrDefaultAsync(sessionRow =>
             sessionRow.Id == session && (sessionRow.UserId == user
                 || db.Candidates.Any(candidate => candidate.SessionId == session && candidate.BrowserId == user)));
         var item = await db.SessionItems.SingleOrDefaultAsync(
-            itemRow => itemRow.SessionId == session && itemRow.Place == place);
+            itemRow => itemRow.SessionId == session && itemRow.Place == index);
         if (row is null || item is null)
         {
             return null;

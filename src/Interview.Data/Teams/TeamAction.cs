@@ -3,10 +3,10 @@ namespace Interview.Data.Teams;
 /// <summary>The actions recorded in a team's audit log.</summary>
 public enum TeamAction
 {
-    /// <summary>Created the organization.</summary>
+    /// <summary>Created the team.</summary>
     CreatedOrganization,
 
-    /// <summary>Renamed the organization.</summary>
+    /// <summary>Renamed the team.</summary>
     RenamedOrganization,
 
     /// <summary>Created a member invitation.</summary>
@@ -42,10 +42,10 @@ public enum TeamAction
     /// <summary>Linked a candidate to an applicant tracking system.</summary>
     TrackedCandidate,
 
-    /// <summary>Published one of the organization's questions.</summary>
+    /// <summary>Published one of the team's questions.</summary>
     PublishedItem,
 
-    /// <summary>Retired a question of the organization.</summary>
+    /// <summary>Retired a question of the team.</summary>
     RetiredItem,
 
     /// <summary>Published a version of a question set.</summary>
@@ -129,7 +129,7 @@ public enum TeamAction
     /// <summary>Removed a webhook endpoint.</summary>
     RemovedWebhook,
 
-    /// <summary>As a candidate, asked the organization to delete their data.</summary>
+    /// <summary>As a candidate, asked the team to delete their data.</summary>
     AskedForDeletion,
 
     /// <summary>Imported a question set and its questions from files.</summary>

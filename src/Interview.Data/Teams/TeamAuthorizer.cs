@@ -7,18 +7,18 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams;
 
 /// <summary>
-/// The only way for members and API clients to access an organization's data. Without permission, the result is the
-/// same as for a nonexistent organization: null or <see cref="TeamOutcome.NotFound"/>.
+/// The only way for members and API clients to access a team's data. Without permission, the result is the
+/// same as for a nonexistent team: null or <see cref="TeamOutcome.NotFound"/>.
 /// </summary>
 internal sealed class TeamAuthorizer(
     ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>Runs a read if the user has the given right; otherwise, returns the default value.</summary>
     public async Task<T?> Read<T>(
-        Guid user, Guid organization, TeamRight right, Func<TeamContext, Task<T>> read, CancellationToken cancel)
+        Guid user, Guid teamId, TeamRight right, Func<TeamContext, Task<T>> read, CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var work = await Authorize(db, user, organization, right, cancel);
+        var work = await Authorize(db, user, teamId, right, cancel);
         if (work is null)
         {
             return default;
@@ -29,10 +29,10 @@ internal sealed class TeamAuthorizer(
 
     /// <summary>Runs a transaction if the user has the given right; otherwise, returns the default value.</summary>
     public Task<T?> Write<T>(
-        Guid user, Guid organization, TeamRight right, Func<TeamContext, Task<T>> write, CancellationToken cancel) =>
+        Guid user, Guid teamId, TeamRight right, Func<TeamContext, Task<T>> write, CancellationToken cancel) =>
         transactions.Run<T?>(async db =>
         {
-            var work = await Authorize(db, user, organization, right, CancellationToken.None);
+            var work = await Authorize(db, user, teamId, right, CancellationToken.None);
             if (work is null)
             {
                 return default;
@@ -43,20 +43,20 @@ internal sealed class TeamAuthorizer(
 
     /// <summary>Returns a refusal that was found before authorization, but only to a user who has the right.</summary>
     public Task<TeamOutcome> Refuse(
-        Guid user, Guid organization, TeamRight right, TeamOutcome refusal, CancellationToken cancel) =>
-        Read(user, organization, right, _ => Task.FromResult(refusal), cancel);
+        Guid user, Guid teamId, TeamRight right, TeamOutcome refusal, CancellationToken cancel) =>
+        Read(user, teamId, right, _ => Task.FromResult(refusal), cancel);
 
     private async Task<TeamContext?> Authorize(
-        InterviewDb db, Guid user, Guid organization, TeamRight right, CancellationToken cancel)
+        InterviewDb db, Guid user, Guid teamId, TeamRight right, CancellationToken cancel)
     {
         var member = await db.Members
-            .SingleOrDefaultAsync(row => row.OrganizationId == organization && row.UserId == user, cancel);
+            .SingleOrDefaultAsync(row => row.OrganizationId == teamId && row.UserId == user, cancel);
 
         // For an API client, "user" is the ID of its key.
-        var role = member?.Role ?? await FindKeyRole(db, user, organization, right, cancel);
+        var role = member?.Role ?? await FindKeyRole(db, user, teamId, right, cancel);
         if (role is { } grantedRole && grantedRole.Allows(right))
         {
-            return new TeamContext(db, user, organization, grantedRole, time.GetNow())
+            return new TeamContext(db, user, teamId, grantedRole, time.GetNow())
             {
                 VisibleAssessments = ViewerAccess.GetVisibleIds(member),
             };
@@ -66,11 +66,11 @@ internal sealed class TeamAuthorizer(
     }
 
     private static async Task<TeamRole?> FindKeyRole(
-        InterviewDb db, Guid key, Guid organization, TeamRight right, CancellationToken cancel)
+        InterviewDb db, Guid key, Guid teamId, TeamRight right, CancellationToken cancel)
     {
         // A revoked key keeps its row, but has no hash.
         var scopes = await db.ApiKeys
-            .Where(row => row.Id == key && row.OrganizationId == organization && row.KeyHash != null)
+            .Where(row => row.Id == key && row.OrganizationId == teamId && row.KeyHash != null)
             .Select(row => (ApiScopes?)row.Scopes)
             .SingleOrDefaultAsync(cancel);
         return scopes?.RoleFor(right);

@@ -4,8 +4,8 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams;
 
-/// <summary>The context for a member's authorized read or write in an organization.</summary>
-internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization, TeamRole Role, DateTimeOffset Now)
+/// <summary>The context for a member's authorized read or write in a team.</summary>
+internal sealed record TeamContext(InterviewDb Db, Guid User, Guid TeamId, TeamRole Role, DateTimeOffset Now)
 {
     private Guid? _lastEntry;
 
@@ -15,8 +15,8 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     /// <summary>Determines whether the member has access to one of the team's assessments.</summary>
     public bool CanSee(Guid assessment) => VisibleAssessments is null || VisibleAssessments.Contains(assessment);
 
-    /// <summary>Locks the organization, blocking membership changes until the transaction ends.</summary>
-    public Task Lock() => Lock(Db, Organization);
+    /// <summary>Locks the team, blocking membership changes until the transaction ends.</summary>
+    public Task Lock() => Lock(Db, TeamId);
 
     /// <summary>Logs the action in the same transaction and saves all pending changes.</summary>
     /// <param name="subject">The ID of the action's target.</param>
@@ -48,7 +48,7 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
     public void AddAuditEntry(TeamAction act, Guid subject, AuditDetails details) =>
         Db.AuditEntries.Add(new AuditEntryRow
         {
-            OrganizationId = Organization,
+            OrganizationId = TeamId,
             Id = CreateEntryId(),
             At = Now,
             By = User,
@@ -63,9 +63,9 @@ internal sealed record TeamContext(InterviewDb Db, Guid User, Guid Organization,
             Affected = details.Affected,
         });
 
-    /// <summary>Locks the organization, blocking membership changes until the transaction ends.</summary>
-    internal static Task Lock(InterviewDb db, Guid organization) => db.Organizations
-        .Where(row => row.Id == organization)
+    /// <summary>Locks the team, blocking membership changes until the transaction ends.</summary>
+    internal static Task Lock(InterviewDb db, Guid teamId) => db.Organizations
+        .Where(row => row.Id == teamId)
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Name, row => row.Name));
 
     /// <summary>IDs with the same timestamp are unordered, so each later entry gets the previous ID plus 1.</summary>

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams;
 
-/// <summary>Queries scoped to the rows that the current member may see in their organization.</summary>
+/// <summary>Queries scoped to the rows that the current member may see in their team.</summary>
 internal static class TeamQueries
 {
     /// <summary>Queries the timed assessments that the member can see.</summary>
@@ -14,8 +14,8 @@ internal static class TeamQueries
     /// <summary>Queries the assessments that the member can see, including interview-only ones.</summary>
     public static IQueryable<AssessmentRow> QueryAllAssessments(this TeamContext work)
     {
-        var organization = work.Organization;
-        var own = work.Db.Assessments.Where(row => row.OrganizationId == organization);
+        var teamId = work.TeamId;
+        var own = work.Db.Assessments.Where(row => row.OrganizationId == teamId);
         return work.VisibleAssessments is { } visible ? own.Where(row => visible.Contains(row.Id)) : own;
     }
 
@@ -26,9 +26,9 @@ internal static class TeamQueries
     /// <summary>Queries the question sets. Viewers who are restricted to specific assessments see none.</summary>
     public static IQueryable<QuestionSetRow> QuerySets(this TeamContext work)
     {
-        var organization = work.Organization;
+        var teamId = work.TeamId;
         var seesAll = work.VisibleAssessments is null;
-        return work.Db.QuestionSets.Where(row => seesAll && row.OrganizationId == organization);
+        return work.Db.QuestionSets.Where(row => seesAll && row.OrganizationId == teamId);
     }
 
     /// <summary>Queries one candidate.</summary>
@@ -42,8 +42,8 @@ internal static class TeamQueries
     /// <summary>Queries all of the team's candidates, including those that the member can't see.</summary>
     public static IQueryable<CandidateRow> QueryTeamCandidates(this TeamContext work)
     {
-        var organization = work.Organization;
-        var own = work.Db.Assessments.Where(row => row.OrganizationId == organization).Select(row => row.Id);
+        var teamId = work.TeamId;
+        var own = work.Db.Assessments.Where(row => row.OrganizationId == teamId).Select(row => row.Id);
         return work.Db.Candidates.Where(row => own.Contains(row.AssessmentId));
     }
 
@@ -72,11 +72,11 @@ internal static class TeamQueries
     }
 
     /// <summary>Loads the questions for a candidate who starts now.</summary>
-    public static Task<FrozenSet> LoadSet(InterviewDb db, AssessmentRow assessment, CancellationToken cancel) =>
+    public static Task<SetSnapshot> LoadSet(InterviewDb db, AssessmentRow assessment, CancellationToken cancel) =>
         LoadVersion(db, assessment.SetId, assessment.GetCurrentVersion(), cancel);
 
-    public static async Task<FrozenSet> LoadVersion(InterviewDb db, Guid set, int number, CancellationToken cancel) =>
-        FrozenSet.Deserialize(await db.SetVersions
+    public static async Task<SetSnapshot> LoadVersion(InterviewDb db, Guid set, int number, CancellationToken cancel) =>
+        SetSnapshot.Deserialize(await db.SetVersions
             .Where(version => version.SetId == set && version.Number == number)
             .Select(version => version.Frozen)
             .SingleAsync(cancel));

@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams;
 
-/// <summary>A permission in an organization.</summary>
+/// <summary>A permission in a team.</summary>
 public enum TeamRight
 {
     /// <summary>See question sets, assessments, and reports.</summary>
@@ -12,6 +12,6 @@ public enum TeamRight
     /// <summary>Change questions, sets, and assessments, and know who is invited.</summary>
     Curate,
 
-    /// <summary>Change the organization and its members, and read the audit log.</summary>
+    /// <summary>Change the team and its members, and read the audit log.</summary>
     Manage,
 }

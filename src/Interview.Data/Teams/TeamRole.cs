@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams;
 
-/// <summary>A member's role in an organization, from least to most privileged.</summary>
+/// <summary>A member's role in a team, from least to most privileged.</summary>
 public enum TeamRole
 {
     /// <summary>Reads reports, such as a hiring manager.</summary>

@@ -34,9 +34,9 @@ internal sealed class AikenFormat : IExchangeFormat
         foreach (var item in items)
         {
             text.Append(CultureInfo.InvariantCulture, $"{Markdown.ToPlain(item.Prompt)}\n");
-            foreach (var (place, part) in item.Parts.Index())
+            foreach (var (index, part) in item.Parts.Index())
             {
-                text.Append(CultureInfo.InvariantCulture, $"{Letter(place)}) {Markdown.ToPlain(part.Text)}\n");
+                text.Append(CultureInfo.InvariantCulture, $"{Letter(index)}) {Markdown.ToPlain(part.Text)}\n");
             }
 
             var right = item.Parts.IndexOf(item.Parts.First(part => part.IsRight));
@@ -50,5 +50,5 @@ internal sealed class AikenFormat : IExchangeFormat
         new AikenReader(collector).Read(LimitedReader.ReadText(input, collector));
 
     /// <summary>The letter of an option.</summary>
-    public static char Letter(int place) => (char)('A' + place);
+    public static char Letter(int index) => (char)('A' + index);
 }

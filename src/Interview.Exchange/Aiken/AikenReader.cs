@@ -18,18 +18,18 @@ internal sealed partial class AikenReader(ImportCollector collector)
     public void Read(string text)
     {
         var lines = new TextLines(text) { IsTrimmed = true };
-        for (var place = 0; place < lines.Length; place++)
+        for (var index = 0; index < lines.Length; index++)
         {
-            var number = place + 1;
-            var line = lines[place];
+            var number = index + 1;
+            var line = lines[index];
             if (AnswerRegex().Match(line) is { Success: true } answer && IsAnswer(line))
             {
-                var remarks = AikenRemarks.ReadAfter(lines, place);
+                var remarks = AikenRemarks.ReadAfter(lines, index);
                 var key = answer.Groups["letter"].Value;
                 _source.Add(new SourceText(number, line) { Content = key });
                 _source.AddRange(AikenRemarks.ListSource(remarks, number + 1));
                 FinishQuestion(key, number, remarks);
-                place += remarks.Length;
+                index += remarks.Length;
             }
             else if (_prompt.Count > 0 && OptionRegex().Match(line) is { Success: true } option && IsOption(option))
             {
@@ -127,7 +127,7 @@ internal sealed partial class AikenReader(ImportCollector collector)
         }
 
         var parts = _options.Select(
-            (option, place) => new ItemPart(Markdown.FromPlain(option.Text), right.Contains(place)));
+            (option, index) => new ItemPart(Markdown.FromPlain(option.Text), right.Contains(index)));
         return new Item
         {
             Kind = right.Count == 1 ? ItemKind.SingleChoice : ItemKind.MultipleChoice,

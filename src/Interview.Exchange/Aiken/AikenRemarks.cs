@@ -42,7 +42,7 @@ internal static partial class AikenRemarks
     {
         var words = new List<string>();
         var isExplaining = false;
-        foreach (var (place, line) in remarks.Index().Where(line => line.Item.Length > 0))
+        foreach (var (index, line) in remarks.Index().Where(line => line.Item.Length > 0))
         {
             var remark = RemarkRegex().Match(line);
             if (remark.Success)
@@ -56,7 +56,7 @@ internal static partial class AikenRemarks
             }
             else if (!remark.Groups["score"].Success)
             {
-                collector.Note(first + place, $"{ImportCollector.QuoteName(line)} follows the answer and was skipped.");
+                collector.Note(first + index, $"{ImportCollector.QuoteName(line)} follows the answer and was skipped.");
             }
         }
 
@@ -65,7 +65,7 @@ internal static partial class AikenRemarks
 
     /// <summary>Lists the remarks. The <c>Content</c> of each is its text without the label.</summary>
     public static IEnumerable<SourceText> ListSource(string[] remarks, int first) => remarks.Select(
-        (line, place) => new SourceText(first + place, line) { Content = line[RemarkRegex().Match(line).Length..] });
+        (line, index) => new SourceText(first + index, line) { Content = line[RemarkRegex().Match(line).Length..] });
 
     private static int SkipBlankLines(TextLines lines, int start)
     {

@@ -42,7 +42,7 @@ internal static partial class AnkiChoice
         var title = all.Find(field => HasName(field, Title));
         var questionType = all.Find(field => HasName(field, QuestionType));
         var others = all.Except([question, key, title, questionType, .. options]).Select(field => read(field.Html));
-        var parts = options.Select((option, place) => new ItemPart(read(option.Html), right.Contains(place)));
+        var parts = options.Select((option, index) => new ItemPart(read(option.Html), right.Contains(index)));
 
         // The add-on "Multiple Choice for Anki" has 2 for a single choice.
         var isSingleChoice = right.Count == 1 && Markdown.WithoutTags(questionType.Html ?? "2") == "2";
@@ -69,14 +69,14 @@ internal static partial class AnkiChoice
             return [.. symbols.Index().Where(symbol => symbol.Item == '1').Select(symbol => symbol.Index)];
         }
 
-        var places = FindOptions(symbols, options);
+        var indexes = FindOptions(symbols, options);
         var placeByText = key.Length == 0 ? -1 : options.FindIndex(option => Markdown.WithoutTags(option.Html) == key);
         if (placeByText < 0)
         {
-            return places;
+            return indexes;
         }
 
-        var isUnambiguous = places.Count == 0 || places.SetEquals([placeByText]);
+        var isUnambiguous = indexes.Count == 0 || indexes.SetEquals([placeByText]);
         return isUnambiguous ? [placeByText] : [];
     }
 
@@ -90,7 +90,7 @@ internal static partial class AnkiChoice
         }
 
         var byLetter = symbols.Select(symbol => symbol - 'A').ToHashSet();
-        return byLetter.All(place => place >= 0 && place < options.Count) ? byLetter : [];
+        return byLetter.All(index => index >= 0 && index < options.Count) ? byLetter : [];
     }
 
     [GeneratedRegex(

@@ -25,9 +25,9 @@ internal static partial class AnkiCollection
             using var transaction = database.BeginTransaction();
             Run(database, AnkiSchema.Tables);
             Run(database, AnkiSchema.Collection, AnkiSchema.Settings(now));
-            foreach (var (place, note) in notes.Index())
+            foreach (var (index, note) in notes.Index())
             {
-                Add(database, note, place, now);
+                Add(database, note, index, now);
             }
 
             transaction.Commit();
@@ -94,9 +94,9 @@ internal static partial class AnkiCollection
     }
 
     [SuppressMessage("Security", "CA5350", Justification = "Anki finds equal notes by this sum; it protects nothing.")]
-    private static void Add(SqliteConnection database, AnkiNote note, int place, DateTimeOffset now)
+    private static void Add(SqliteConnection database, AnkiNote note, int index, DateTimeOffset now)
     {
-        var id = now.ToUnixTimeMilliseconds() + place;
+        var id = now.ToUnixTimeMilliseconds() + index;
         var first = Markdown.ToPlain(Markdown.FromHtml(note.Fields[0]));
         var sum = Convert.ToHexString(SHA1.HashData(Encoding.UTF8.GetBytes(first)))[..8];
         Run(
@@ -116,7 +116,7 @@ internal static partial class AnkiCollection
             ("$id", id),
             ("$deck", AnkiSchema.Deck),
             ("$now", now.ToUnixTimeSeconds()),
-            ("$place", place + 1));
+            ("$place", index + 1));
     }
 
     /// <summary>Parses the note types, keyed by ID.</summary>

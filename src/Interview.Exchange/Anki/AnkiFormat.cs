@@ -43,14 +43,14 @@ internal sealed class AnkiFormat(TimeProvider clock) : IExchangeFormat
 
         var package = AnkiPackage.Read(bytes);
         var keep = collector.Album.CreateImporter(package.ReadPicture);
-        foreach (var (place, note) in AnkiCollection.Read(package.Notes).Index())
+        foreach (var (index, note) in AnkiCollection.Read(package.Notes).Index())
         {
             if (note.HasSound)
             {
-                collector.Note(place + 1, "An audio clip was skipped.");
+                collector.Note(index + 1, "An audio clip was skipped.");
             }
 
-            note.AddTo(collector, place + 1, keep);
+            note.AddTo(collector, index + 1, keep);
         }
     }
 }

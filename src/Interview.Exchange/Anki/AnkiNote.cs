@@ -92,32 +92,34 @@ internal sealed partial record AnkiNote(
 
     /// <summary>Adds the note as a question, or as one for each card of a cloze note.</summary>
     /// <param name="collector">Takes the questions.</param>
-    /// <param name="place">The note's one-based position in the deck.</param>
+    /// <param name="position">The note's one-based position in the deck.</param>
     /// <param name="keep">Imports the image at a URL, as in <see cref="ForeignHtml"/>.</param>
-    public void AddTo(ImportCollector collector, int place, Func<string, string?> keep)
+    public void AddTo(ImportCollector collector, int position, Func<string, string?> keep)
     {
         var cards = IsCloze ? AnkiCloze.ListCards(GetSides(_ => { }).Front) : [];
         foreach (var card in cards.DefaultIfEmpty(""))
         {
             // Every card has the whole note, so its text is accounted for once.
-            var source = card == cards.FirstOrDefault("") ? ListSource(place) : [];
-            collector.Take(place, Name, () => ToItem(place, what => collector.Note(place, what), keep, card), source);
+            var source = card == cards.FirstOrDefault("") ? ListSource(position) : [];
+            collector.Take(
+                position, Name, () => ToItem(position, what => collector.Note(position, what), keep, card), source);
         }
     }
 
     /// <summary>Lists the fields that have text.</summary>
-    public IEnumerable<SourceText> ListSource(int place)
+    public IEnumerable<SourceText> ListSource(int position)
     {
-        var fields = Fields.Select(field => SourceSyntax.FromHtml(place, field)).Where(field => field.Text.Length > 0);
+        var fields =
+            Fields.Select(field => SourceSyntax.FromHtml(position, field)).Where(field => field.Text.Length > 0);
 
         // Our own notes also have an ID and instructions, which aren't part of the question.
         return IsOwn ? fields.Select(field => field with { Content = "" }) : fields;
     }
 
     /// <summary>Converts one card to a question.</summary>
-    public Item ToItem(int place, Action<string> lose, Func<string, string?>? keep = null, string card = "1")
+    public Item ToItem(int position, Action<string> lose, Func<string, string?>? keep = null, string card = "1")
     {
-        var item = new Item { Kind = ItemKind.Open, Line = place, Tags = Tags };
+        var item = new Item { Kind = ItemKind.Open, Line = position, Tags = Tags };
         if (!IsOwn)
         {
             return ReadForeignNote(item, card, lose, keep);

@@ -97,10 +97,10 @@ internal sealed class AnkiPackage
         const int Entry = 1;
         const int Name = 1;
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (place, entry) in Protobuf.ReadFields(list).Where(field => field.Name == Entry).Index())
+        foreach (var (index, entry) in Protobuf.ReadFields(list).Where(field => field.Name == Entry).Index())
         {
             var name = Protobuf.ReadFields(entry.Bytes).FirstOrDefault(field => field.Name == Name);
-            names[Encoding.UTF8.GetString(name?.Bytes ?? [])] = $"{place}";
+            names[Encoding.UTF8.GetString(name?.Bytes ?? [])] = $"{index}";
         }
 
         return names;

@@ -73,8 +73,8 @@ internal static class AnkiSchema
 
     private static string Models(long now)
     {
-        var fields = AnkiNote.OwnNames.Select((name, place) => $$"""
-            {"name": "{{name}}", "ord": {{place}}, "sticky": false, "rtl": false, "font": "Arial", "size": 20,
+        var fields = AnkiNote.OwnNames.Select((name, index) => $$"""
+            {"name": "{{name}}", "ord": {{index}}, "sticky": false, "rtl": false, "font": "Arial", "size": 20,
              "media": []}
             """);
         return $$$"""

@@ -92,16 +92,16 @@ internal static class CsvCells
     // Returns the length through the closing quote, or -1 if there is none.
     private static int QuotedLength(ReadOnlySpan<char> text)
     {
-        var place = 1;
-        for (var next = text[place..].IndexOf(Quote); next >= 0; next = text[place..].IndexOf(Quote))
+        var index = 1;
+        for (var next = text[index..].IndexOf(Quote); next >= 0; next = text[index..].IndexOf(Quote))
         {
-            place += next + 1;
-            if (text[place..] is not [Quote, ..])
+            index += next + 1;
+            if (text[index..] is not [Quote, ..])
             {
-                return place;
+                return index;
             }
 
-            place++;
+            index++;
         }
 
         return -1;

@@ -44,7 +44,7 @@ internal sealed class CsvFormat : IExchangeFormat
         {
             foreach (var cell in row)
             {
-                table.WriteField(Formula.Guard(cell));
+                table.WriteField(CellEscaper.Guard(cell));
             }
 
             table.EndRecord();

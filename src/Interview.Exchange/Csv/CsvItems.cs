@@ -188,7 +188,7 @@ internal sealed class CsvItems(IEnumerator<TableRow> rows, bool hasDecimalComma,
     private string ReadCell(string column) => ReadCell(_row, column);
 
     private string ReadCell(TableRow row, string column) =>
-        _columns.TryGetValue(column, out var index) ? Formula.Unguard(row[index]).Trim() : "";
+        _columns.TryGetValue(column, out var index) ? CellEscaper.Unguard(row[index]).Trim() : "";
 
     private ImmutableArray<string> ReadLines(string column) =>
         [.. ReadCell(column).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)];

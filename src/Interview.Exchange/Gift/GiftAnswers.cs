@@ -111,7 +111,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
             throw new UnreadableException("None of its numbers is marked correct.");
         }
 
-        if (numbers.Where((number, place) => place != right && number.Weight != 0).Any())
+        if (numbers.Where((number, index) => index != right && number.Weight != 0).Any())
         {
             collector.Note(line, "Another number that earns credit was skipped.");
         }
@@ -151,7 +151,7 @@ internal sealed partial class GiftAnswers(GiftTexts texts, ImportCollector colle
         var words = ParseParts(answers, '=')
             .Select(part => (GiftText.Restore(part.Text), part.Weight ?? 100, part.Feedback.Trim()))
             .ToList();
-        var right = WrittenAnswers.ListCorrect(words, what => collector.Note(line, what)).ToList();
+        var right = ShortAnswers.ListCorrect(words, what => collector.Note(line, what)).ToList();
 
         // Moodle puts no space between the end of the question and its answer.
         var followsSentence = after.Trim().Length == 0 && before is [.., '?' or '.' or '!' or ':'];

@@ -100,7 +100,7 @@ internal sealed class GiftWriter
     {
         var answers = Gaps.Cut(_item.Prompt).Answers;
         var (before, _, after) = Gaps.Cut(ToMarkup(_item.Prompt));
-        var lines = answers.Select(answer => $"={GiftText.Escape(WrittenAnswers.Write(answer))}\n");
+        var lines = answers.Select(answer => $"={GiftText.Escape(ShortAnswers.Write(answer))}\n");
         return (GiftText.Escape(before), "\n" + string.Concat(lines), GiftText.Escape(after));
     }
 

@@ -172,7 +172,7 @@ internal static class BankText
     {
         ItemKind.SingleChoice or ItemKind.MultipleChoice =>
             FormatList(item, (part, _) => part.IsRight ? "- [x] " : "- [ ] "),
-        ItemKind.Order => FormatList(item, (_, place) => $"{place + 1}. "),
+        ItemKind.Order => FormatList(item, (_, index) => $"{index + 1}. "),
         ItemKind.Match => FormatTable(item),
         ItemKind.TrueFalse => FormatWrongAnswerFeedback(item),
         _ => "",
@@ -188,9 +188,9 @@ internal static class BankText
     {
         const int BulletIndent = 2;
         var text = new StringBuilder();
-        foreach (var (place, part) in item.Parts.Index())
+        foreach (var (index, part) in item.Parts.Index())
         {
-            var start = mark(part, place);
+            var start = mark(part, index);
             var feedback = part.Feedback.Length > 0 ? $"\n{MarkdownWriter.Quoted(part.Feedback)}" : "";
             var indent = start.StartsWith('-') ? BulletIndent : start.Length;
             text.Append(MarkdownWriter.Indented(start, part.Text + feedback, indent)).Append('\n');

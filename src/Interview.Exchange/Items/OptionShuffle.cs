@@ -19,6 +19,6 @@ internal static class OptionShuffle
 
         var seed = BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(item.Id)));
         var order = OptionOrder.Shuffled(seed, item.Parts.Length);
-        return item with { Parts = [.. order.Select(place => item.Parts[place])] };
+        return item with { Parts = [.. order.Select(index => item.Parts[index])] };
     }
 }

@@ -25,8 +25,8 @@ internal static class Sections
     public static string Join(params IEnumerable<(string Name, string Text)> parts)
     {
         var written = parts.Where(part => part.Text.Length > 0).ToList();
-        return string.Join("\n\n", written.Select((part, place) =>
-            place == 0 && part.Name == Why ? part.Text : $"**{part.Name}**\n\n{part.Text}"));
+        return string.Join("\n\n", written.Select((part, index) =>
+            index == 0 && part.Name == Why ? part.Text : $"**{part.Name}**\n\n{part.Text}"));
     }
 
     /// <summary>Splits text into named sections. Text without a heading is the explanation.</summary>

@@ -47,15 +47,15 @@ internal static class SavedText
         }
         catch (DecoderFallbackException e)
         {
-            var place = Math.Clamp(e.Index, 0, bytes.Length);
-            var line = 1 + bytes.AsSpan(0, place).Count((byte)'\n');
+            var index = Math.Clamp(e.Index, 0, bytes.Length);
+            var line = 1 + bytes.AsSpan(0, index).Count((byte)'\n');
             var text = Western.GetString(bytes);
             if (!IsWestern(bytes, text))
             {
                 throw new UnreadableException(NotUtf8, line);
             }
 
-            guess(line, $"The file is not UTF-8. It was read as windows-1252: check \"{WordAt(text, place)}\".");
+            guess(line, $"The file is not UTF-8. It was read as windows-1252: check \"{WordAt(text, index)}\".");
             return text;
         }
     }
@@ -76,14 +76,14 @@ internal static class SavedText
         var evenZeros = 0;
         var oddZeros = 0;
         var length = Math.Min(bytes.Length, SampleBytes);
-        for (var place = 0; place < length; place++)
+        for (var index = 0; index < length; index++)
         {
-            if (bytes[place] == 0 && place % 2 == 0)
+            if (bytes[index] == 0 && index % 2 == 0)
             {
                 evenZeros++;
             }
 
-            if (bytes[place] == 0 && place % 2 == 1)
+            if (bytes[index] == 0 && index % 2 == 1)
             {
                 oddZeros++;
             }
@@ -137,10 +137,10 @@ internal static class SavedText
     private static bool IsJapanese(char before, char letter) =>
         letter == 'ƒ' || (letter == '‚' && !char.IsAscii(before) && before != '„');
 
-    private static string WordAt(string text, int place)
+    private static string WordAt(string text, int index)
     {
-        var start = place;
-        var end = place;
+        var start = index;
+        var end = index;
         while (start > 0 && !char.IsWhiteSpace(text[start - 1]))
         {
             start--;
@@ -152,6 +152,6 @@ internal static class SavedText
         }
 
         const int MaxLength = 40;
-        return text[Math.Max(start, place - MaxLength)..Math.Min(end, place + MaxLength)];
+        return text[Math.Max(start, index - MaxLength)..Math.Min(end, index + MaxLength)];
     }
 }

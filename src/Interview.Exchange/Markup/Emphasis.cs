@@ -31,13 +31,13 @@ internal static partial class Emphasis
         var text = EndBeforeLetterRegex().Replace(AdjacentRunsRegex().Replace(line, ""), "${end}${sign}${next}");
         var isValid = FindValidMarks(text);
         var written = new StringBuilder(text.Length);
-        foreach (var (place, letter) in text.Index())
+        foreach (var (index, letter) in text.Index())
         {
             if (!IsMark(letter))
             {
                 written.Append(letter);
             }
-            else if (isValid[place])
+            else if (isValid[index])
             {
                 written.Append(letter is BoldStart or BoldEnd ? "**" : "*");
             }
@@ -50,33 +50,33 @@ internal static partial class Emphasis
     {
         var isValid = new bool[text.Length];
         var open = new Stack<int>();
-        foreach (var (place, letter) in text.Index())
+        foreach (var (index, letter) in text.Index())
         {
             if (letter is BoldStart or ItalicsStart)
             {
-                open.Push(place);
+                open.Push(index);
             }
             else if (letter is BoldEnd or ItalicsEnd && open.TryPop(out var start))
             {
-                var isValidPair = place > start + 1
+                var isValidPair = index > start + 1
                     && Flanks(outside: GetNeighbor(text, start, step: -1), inside: GetNeighbor(text, start, step: 1))
-                    && Flanks(outside: GetNeighbor(text, place, step: 1), inside: GetNeighbor(text, place, step: -1));
+                    && Flanks(outside: GetNeighbor(text, index, step: 1), inside: GetNeighbor(text, index, step: -1));
                 isValid[start] = isValidPair;
-                isValid[place] = isValidPair;
+                isValid[index] = isValidPair;
             }
         }
 
         return isValid;
     }
 
-    private static char GetNeighbor(string text, int place, int step)
+    private static char GetNeighbor(string text, int index, int step)
     {
         do
         {
-            place += step;
+            index += step;
         }
-        while (place >= 0 && place < text.Length && IsMark(text[place]));
-        return place >= 0 && place < text.Length ? text[place] : ' ';
+        while (index >= 0 && index < text.Length && IsMark(text[index]));
+        return index >= 0 && index < text.Length ? text[index] : ' ';
     }
 
     private static bool Flanks(char outside, char inside) =>

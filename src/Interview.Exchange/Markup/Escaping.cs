@@ -44,35 +44,35 @@ internal static partial class Escaping
         return escaped.ToString();
     }
 
-    private static bool NeedsEscaping(string text, int place)
+    private static bool NeedsEscaping(string text, int index)
     {
-        var next = place + 1 < text.Length ? text[place + 1] : ' ';
-        return text[place] switch
+        var next = index + 1 < text.Length ? text[index + 1] : ' ';
+        return text[index] switch
         {
             '\\' or '*' or '`' or '[' => true,
-            '_' => place == 0 || !char.IsLetterOrDigit(text[place - 1]) || !char.IsLetterOrDigit(next),
+            '_' => index == 0 || !char.IsLetterOrDigit(text[index - 1]) || !char.IsLetterOrDigit(next),
             '<' => char.IsLetter(next) || next is '/' or '!' or '?',
             '&' => char.IsLetter(next) || next == '#',
-            '^' or '~' => IsScript(text, place),
+            '^' or '~' => IsScript(text, index),
             _ => false,
         };
     }
 
     // A pair of these delimiters would make a superscript or subscript.
-    private static bool IsScript(string text, int place)
+    private static bool IsScript(string text, int index)
     {
-        var end = text.IndexOf(text[place], place + 1);
+        var end = text.IndexOf(text[index], index + 1);
         if (end < 0)
         {
             return false;
         }
 
-        var isRaised = text[place] == '^';
+        var isRaised = text[index] == '^';
 
         // What precedes the text is unknown, so assume a character that a superscript or subscript can follow.
-        var before = place == 0 ? ')' : text[place - 1];
+        var before = index == 0 ? ')' : text[index - 1];
         var after = end + 1 < text.Length ? text[end + 1] : ' ';
-        return ScriptText.Fits(isRaised, before, text[(place + 1)..end], after);
+        return ScriptText.Fits(isRaised, before, text[(index + 1)..end], after);
     }
 
     /// <summary>Percent-encodes the characters that would end a link's URL.</summary>

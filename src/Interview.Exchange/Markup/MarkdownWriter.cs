@@ -56,7 +56,7 @@ internal sealed class MarkdownWriter
     private Func<IEnumerable<string>>? FindBlockWriter(IElement element) => element.LocalName switch
     {
         "ul" => () => WriteList(element, _ => "* "),
-        "ol" => () => WriteList(element, place => $"{place}) "),
+        "ol" => () => WriteList(element, index => $"{index}) "),
         "blockquote" => () => WriteQuote(element),
         "pre" => () => WriteCode(element),
         "table" => () => WriteTable(element),
@@ -85,7 +85,7 @@ internal sealed class MarkdownWriter
     {
         var items = list.Children.Select(WriteBlocks)
             .Where(blocks => blocks.Count > 0)
-            .Select((blocks, place) => Indented(mark(place + 1), string.Join(Blank, blocks)))
+            .Select((blocks, index) => Indented(mark(index + 1), string.Join(Blank, blocks)))
             .ToList();
         return items.Count == 0 ? [] : [string.Join('\n', items)];
     }
@@ -94,8 +94,8 @@ internal sealed class MarkdownWriter
     public static string Indented(string mark, string text, int? indent = null)
     {
         var padding = new string(' ', indent ?? mark.Length);
-        return mark + string.Join('\n', text.Split('\n').Select((line, place) =>
-            place == 0 || line.Length == 0 ? line : padding + line));
+        return mark + string.Join('\n', text.Split('\n').Select((line, index) =>
+            index == 0 || line.Length == 0 ? line : padding + line));
     }
 
     /// <summary>A text as a block quote.</summary>

@@ -44,9 +44,9 @@ internal static partial class MoodleText
         var html = new StringBuilder();
         var isCode = false;
         var previousLine = "";
-        foreach (var (place, line) in text.Split('\n').Index())
+        foreach (var (index, line) in text.Split('\n').Index())
         {
-            if (place > 0)
+            if (index > 0)
             {
                 html.Append(isCode ? "\n" : GetBreakBetween(previousLine, line));
             }

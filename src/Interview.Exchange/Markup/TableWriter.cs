@@ -53,11 +53,11 @@ internal static class TableWriter
         }
 
         var table = new StringBuilder();
-        foreach (var (place, row) in rows.Index())
+        foreach (var (index, row) in rows.Index())
         {
             var cells = row.Concat(Enumerable.Repeat("", columns - row.Count));
             table.Append("| ").AppendJoin(" | ", cells).Append(" |\n");
-            if (place == 0)
+            if (index == 0)
             {
                 table.Append('|').Insert(table.Length, "---|", columns).Append('\n');
             }

@@ -21,7 +21,7 @@ internal static partial class ClozeCode
 
         // In typed answers, an asterisk is a wildcard. Drop-down choices are HTML.
         string WriteAnswer(string answer) =>
-            words.IsEmpty ? WrittenAnswers.Write(Escape(answer)) : Escape(MarkupOf(answer));
+            words.IsEmpty ? ShortAnswers.Write(Escape(answer)) : Escape(MarkupOf(answer));
     });
 
     /// <summary>Returns the text with gaps in the bank's syntax, and the word list.</summary>
@@ -46,7 +46,7 @@ internal static partial class ClozeCode
                 words.UnionWith(answers.Select(answer => answer.Words));
             }
 
-            var right = isChosen ? ListCorrectChoices(answers, lose) : WrittenAnswers.ListCorrect(answers, lose);
+            var right = isChosen ? ListCorrectChoices(answers, lose) : ShortAnswers.ListCorrect(answers, lose);
             return WebUtility.HtmlEncode(Gaps.Format(right));
         });
         return (text, [.. words]);
@@ -85,11 +85,11 @@ internal static partial class ClozeCode
 
     // Moodle unescapes only "}" and "#", so other reserved characters become entities (question/type/multianswer,
     // qtype_multianswer_extract_question).
-    private static string Escape(string text) => string.Concat(text.Select((letter, place) => letter switch
+    private static string Escape(string text) => string.Concat(text.Select((letter, index) => letter switch
     {
         '}' or '#' => $"\\{letter}",
         '&' or '~' or '\\' or '"' or '<' or '>' => Entity(letter),
-        '=' or '%' when place == 0 => Entity(letter),
+        '=' or '%' when index == 0 => Entity(letter),
         _ => letter.ToString(),
     }));
 

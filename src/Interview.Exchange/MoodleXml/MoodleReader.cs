@@ -81,7 +81,7 @@ internal sealed partial class MoodleReader(XElement question, ImportCollector co
     private Item ReadShortAnswer(Item item)
     {
         var answers = ReadAnswers().Select(answer => (answer.Words, answer.Fraction, answer.Feedback)).ToList();
-        var right = WrittenAnswers.ListCorrect(answers, Warn).Select(Escaping.EscapeWords);
+        var right = ShortAnswers.ListCorrect(answers, Warn).Select(Escaping.EscapeWords);
         return item with { Prompt = $"{ReadText(question.Element("questiontext"))}\n\n{Gaps.Format(right)}" };
     }
 
@@ -117,11 +117,11 @@ internal sealed partial class MoodleReader(XElement question, ImportCollector co
     };
 
     // Where the answers are in another language, Moodle takes the first for "true".
-    private ItemPart ReadTruthValue(string word, int place)
+    private ItemPart ReadTruthValue(string word, int index)
     {
         var answers = ReadAnswers().ToList();
         var answer = answers.Find(each => each.Words.Equals(word, StringComparison.OrdinalIgnoreCase));
-        if (answer is null && answers.ElementAtOrDefault(place) is { } translated
+        if (answer is null && answers.ElementAtOrDefault(index) is { } translated
             && translated.Words.ToUpperInvariant() is not ("TRUE" or "FALSE"))
         {
             Warn($"The answer \"{translated.Words}\" was read as \"{word}\", as Moodle does. Check it.");

@@ -69,7 +69,7 @@ internal static class MoodleWriter
             new XElement("layouttype", "VERTICAL"),
             new XElement("selecttype", "ALL"),
             new XElement("gradingtype", "RELATIVE_ALL_PREVIOUS_AND_NEXT"),
-            .. item.Parts.Select((part, place) => WriteAnswer(part, place + 1, "html", Markdown.ToHtml(part.Text))),
+            .. item.Parts.Select((part, index) => WriteAnswer(part, index + 1, "html", Markdown.ToHtml(part.Text))),
         ],
         ItemKind.Open => [new XElement("responseformat", "editor"), new XElement("responserequired", 1)],
         _ => [],

@@ -34,7 +34,7 @@ internal sealed class QtiFormat : IExchangeFormat
     public void Write(IReadOnlyList<Item> items, Stream output)
     {
         using var archive = new ZipArchive(output, ZipArchiveMode.Create, leaveOpen: true);
-        var files = items.Select((item, place) => (File: $"items/{place + 1:D4}.xml", Item: item)).ToList();
+        var files = items.Select((item, index) => (File: $"items/{index + 1:D4}.xml", Item: item)).ToList();
         Add(archive, QtiPackage.Manifest, QtiManifest.Write(files));
         foreach (var (file, item) in files)
         {

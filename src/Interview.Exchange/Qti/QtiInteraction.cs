@@ -21,7 +21,7 @@ internal sealed record QtiInteraction(
     private const int UnlimitedChoices = 0;
 
     /// <summary>Returns the identifier of the option at a zero-based index.</summary>
-    public static string Choice(int place) => string.Create(CultureInfo.InvariantCulture, $"choice-{place + 1}");
+    public static string Choice(int index) => string.Create(CultureInfo.InvariantCulture, $"choice-{index + 1}");
 
     /// <summary>The interaction of a question.</summary>
     public static QtiInteraction Of(Item item) => item.Kind switch
@@ -45,7 +45,7 @@ internal sealed record QtiInteraction(
     private static QtiInteraction Multiple(Item item)
     {
         var share = 1m / Right(item).Count();
-        var worth = item.Parts.Select((part, place) => (Choice(place), part.IsRight ? share : -share));
+        var worth = item.Parts.Select((part, index) => (Choice(index), part.IsRight ? share : -share));
         return new QtiInteraction(
             [Declare("multiple", "identifier", Right(item), Mapping(worth))],
             PromptWith(item, Options(item, max: UnlimitedChoices)),
@@ -77,14 +77,14 @@ internal sealed record QtiInteraction(
     {
         var partners = item.Parts.Select(part => part.Partner).Distinct(StringComparer.Ordinal).ToList();
         var rows = item.Parts.Where(part => part.Text.Length > 0).ToList();
-        var pairs = rows.Select((row, place) => $"{Choice(place)} {Partner(partners.IndexOf(row.Partner))}").ToList();
+        var pairs = rows.Select((row, index) => $"{Choice(index)} {Partner(partners.IndexOf(row.Partner))}").ToList();
         var sets = Interaction(
             "match",
             new XAttribute("shuffle", "true"),
             new XAttribute("max-associations", rows.Count),
-            Element("simple-match-set", rows.Select((row, place) => Associable(Choice(place), row.Text, max: 1))),
-            Element("simple-match-set", partners.Select((text, place) =>
-                Associable(Partner(place), text, rows.Count))));
+            Element("simple-match-set", rows.Select((row, index) => Associable(Choice(index), row.Text, max: 1))),
+            Element("simple-match-set", partners.Select((text, index) =>
+                Associable(Partner(index), text, rows.Count))));
         return new QtiInteraction(
             [Declare("multiple", "directedPair", pairs, Mapping(pairs.Select(pair => (pair, 1m / rows.Count))))],
             PromptWith(item, sets),
@@ -111,11 +111,11 @@ internal sealed record QtiInteraction(
     }
 
     private static XElement InlineChoice(ImmutableArray<string> words) => Element(
-        "inline-choice-interaction", words.Select((word, place) => Named("inline-choice", Choice(place), word)));
+        "inline-choice-interaction", words.Select((word, index) => Named("inline-choice", Choice(index), word)));
 
-    private static string GapName(int place) => string.Create(CultureInfo.InvariantCulture, $"{Response}-{place + 1}");
+    private static string GapName(int index) => string.Create(CultureInfo.InvariantCulture, $"{Response}-{index + 1}");
 
-    private static string Partner(int place) => string.Create(CultureInfo.InvariantCulture, $"partner-{place + 1}");
+    private static string Partner(int index) => string.Create(CultureInfo.InvariantCulture, $"partner-{index + 1}");
 
     private static IEnumerable<string> Right(Item item) =>
         item.Parts.Index().Where(part => part.Item.IsRight).Select(part => Choice(part.Index));
@@ -133,7 +133,7 @@ internal sealed record QtiInteraction(
         Choices(item));
 
     private static IEnumerable<XElement> Choices(Item item) =>
-        item.Parts.Select((part, place) => Named("simple-choice", Choice(place), QtiHtml.Block(part.Text)));
+        item.Parts.Select((part, index) => Named("simple-choice", Choice(index), QtiHtml.Block(part.Text)));
 
     private static XElement Associable(string name, string text, int max) => Named(
         "simple-associable-choice", name, new XAttribute("match-max", max), QtiHtml.Block(text));

@@ -25,7 +25,7 @@ internal static partial class QtiWriter
             Outcome(Feedback, "multiple", "identifier"),
             Element("item-body", interaction.Body),
             Element("response-processing", interaction.Scoring, SetFeedback(interaction)),
-            item.Parts.Select((part, place) => Modal(QtiInteraction.Choice(place), part.Feedback)),
+            item.Parts.Select((part, index) => Modal(QtiInteraction.Choice(index), part.Feedback)),
             Modal(Explanation, item.Explanation));
         MakePictureUrlsRelative(root, item);
         return root;

@@ -74,7 +74,7 @@ internal static class LayoutDetector
     {
         var columns = layout.GetColumns();
         var rows = table.Rows.Skip(layout.HeaderIndex + 1)
-            .Select(row => new QuestionRow(row, columns))
+            .Select(row => new SheetQuestion(row, columns))
             .Where(row => row.HasOptions);
         if (!rows.Any())
         {

@@ -97,7 +97,7 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
         foreach (var row in table.Rows.Skip(layout.HeaderIndex + 1))
         {
             ReportOmitted(row.Number - 1);
-            ReadRow(row, new QuestionRow(row, columns));
+            ReadRow(row, new SheetQuestion(row, columns));
         }
     }
 
@@ -126,7 +126,7 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
         }
     }
 
-    private void ReadRow(TableRow row, QuestionRow question)
+    private void ReadRow(TableRow row, SheetQuestion question)
     {
         if (row.Cells.SequenceEqual(layout.Header?.Cells ?? [], StringComparer.Ordinal))
         {
@@ -152,7 +152,7 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
     }
 
     // A question's cell may be merged over the rows of its answer.
-    private void NoteRepeatedPrompt(TableRow row, QuestionRow question)
+    private void NoteRepeatedPrompt(TableRow row, SheetQuestion question)
     {
         if (!question.HasOptions && question.Prompt == _previousPrompt)
         {
@@ -164,7 +164,7 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
         _previousPrompt = question.Prompt;
     }
 
-    private Item ReadItem(TableRow row, QuestionRow question)
+    private Item ReadItem(TableRow row, SheetQuestion question)
     {
         var isShifted = table.Separator is not (null or '\t') && row.Cells.Count > layout.Header?.Cells.Count
             && layout.Roles.ElementAtOrDefault(row.Cells.Count - 1) == ColumnRole.Ignore;

@@ -7,7 +7,7 @@ using Interview.Questions.Reading;
 namespace Interview.Exchange.Spreadsheets;
 
 /// <summary>Reads the columns that say how a team organizes, asks, and scores a question.</summary>
-internal sealed partial class RowDetails(QuestionRow row, Action<string> lose)
+internal sealed partial class RowDetails(SheetQuestion row, Action<string> lose)
 {
     private const StringSplitOptions NonEmpty = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
 
@@ -72,7 +72,7 @@ internal sealed partial class RowDetails(QuestionRow row, Action<string> lose)
 
     private string ReadList(ColumnRole role) => Sections.List(row.GetCells(role)
         .SelectMany(cell => cell.Split(cell.AsSpan().ContainsAny('\n', '`') ? "\n" : "; ", NonEmpty))
-        .Select(line => QuestionRow.Convert(ListSyntax.BulletRegex().Replace(line, ""))));
+        .Select(line => SheetQuestion.Convert(ListSyntax.BulletRegex().Replace(line, ""))));
 
     private double? ReadNumber(ColumnRole role, double max)
     {

@@ -9,7 +9,7 @@ internal sealed class RowSource(Table table, SheetLayout layout, ImportCollector
     private readonly Dictionary<int, UnusedReason> _ignoredColumns = [];
 
     /// <summary>Lists a row's cells, each with the words that its question must have.</summary>
-    public IEnumerable<SourceText> ListCells(TableRow row, QuestionRow question)
+    public IEnumerable<SourceText> ListCells(TableRow row, SheetQuestion question)
     {
         foreach (var (column, text) in row.Cells.Index().Where(cell => cell.Item.Length > 0))
         {

@@ -66,9 +66,9 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
     }
 
     /// <summary>Parses a function's parameters up to ")", or a lambda's up to ":".</summary>
-    public List<Parameter> ParseParameters(string end)
+    public List<FunctionParameter> ParseParameters(string end)
     {
-        var parameters = new List<Parameter>();
+        var parameters = new List<FunctionParameter>();
         var defaultKind = ParameterKind.Positional;
         while (!tokens.IsNext(end))
         {
@@ -111,7 +111,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         return tokens.TryTake("*") ? ParameterKind.Rest : null;
     }
 
-    private Parameter ParseParameter(ParameterKind kind, string end)
+    private FunctionParameter ParseParameter(ParameterKind kind, string end)
     {
         var name = tokens.TakeName();
 
@@ -122,10 +122,10 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
         }
 
         var defaultValue = tokens.TryTake("=") ? ParseExpression() : null;
-        return new Parameter(name, kind, defaultValue);
+        return new FunctionParameter(name, kind, defaultValue);
     }
 
-    private void RequireOrder(List<Parameter> parameters)
+    private void RequireOrder(List<FunctionParameter> parameters)
     {
         if (parameters is not [.., var before, var last])
         {
@@ -342,7 +342,7 @@ internal sealed partial class ExpressionParser(string source, TokenReader tokens
             tokens.Descend();
             value = tokens.WithExtent<Expression>(start, tokens.Take().Text switch
             {
-                "." => new Member(value, tokens.TakeName()),
+                "." => new MemberAccess(value, tokens.TakeName()),
                 "(" => ParseArguments(value),
                 _ => new Subscript(value, ExpectClosing("]", ParseCommaList(ParseSlice))),
             });

@@ -32,7 +32,7 @@ internal enum DisplayKind
 
 internal sealed record Starred(Expression Value) : Expression;
 
-internal sealed record Member(Expression Target, string Name) : Expression;
+internal sealed record MemberAccess(Expression Target, string Name) : Expression;
 
 internal sealed record Subscript(Expression Target, Expression Key) : Expression;
 
@@ -58,7 +58,8 @@ internal sealed record Walrus(Name Target, Expression Value) : Expression;
 internal sealed record Yield(Expression Value) : Expression;
 
 /// <summary>The body of a function, a lambda, a comprehension, a class, or a module.</summary>
-internal sealed record Routine(RoutineKind Kind, string Name, List<Parameter> Parameters, List<Node> Body) : Expression;
+internal sealed record Routine(
+    RoutineKind Kind, string Name, List<FunctionParameter> Parameters, List<Node> Body) : Expression;
 
 internal enum RoutineKind
 {
@@ -68,7 +69,7 @@ internal enum RoutineKind
     Module,
 }
 
-internal sealed record Parameter(
+internal sealed record FunctionParameter(
     string Name, ParameterKind Kind = ParameterKind.Positional, Expression? Default = null)
 {
     public bool IsPositionalOnly { get; init; }

@@ -229,14 +229,14 @@ internal sealed partial class Parser
     {
         var annotation = _expressions.ParseExpression();
         var kind = annotation is Subscript(var generic, _) ? generic : annotation;
-        if (kind is Name("InitVar") or Member(_, "InitVar"))
+        if (kind is Name("InitVar") or MemberAccess(_, "InitVar"))
         {
             throw new UnsupportedException(
                 "The judge doesn't support `InitVar`. Make it an ordinary field.", target.At.Line);
         }
 
         var statements = new List<Node>();
-        var isClassVariable = kind is Name("ClassVar") or Member(_, "ClassVar");
+        var isClassVariable = kind is Name("ClassVar") or MemberAccess(_, "ClassVar");
         if (target is Name name && !isClassVariable)
         {
             statements.Add(new Annotated(name.Id));

@@ -400,7 +400,8 @@ internal sealed partial class Parser
     {
         var head = _tokens.TryTake("(") ? _expressions.ParseArguments(new Name(name)) : new(new Name(name), [], []);
         var bases = head.Arguments[..^head.Keywords.Count];
-        var isAbstract = head is { Keywords: ["metaclass"], Arguments: [.., Name("ABCMeta") or Member(_, "ABCMeta")] };
+        var isAbstract =
+            head is { Keywords: ["metaclass"], Arguments: [.., Name("ABCMeta") or MemberAccess(_, "ABCMeta")] };
         var unpacksArguments = head.Function is Intrinsic;
         var hasUnsupportedKeywords = head.Keywords is not ([] or ["total"]) && !isAbstract;
         if (unpacksArguments || hasUnsupportedKeywords)

@@ -153,7 +153,7 @@ internal sealed class PatternParser(TokenReader tokens, ExpressionParser express
         while (tokens.TryTake("."))
         {
             tokens.Descend();
-            value = new Member(value, tokens.TakeName());
+            value = new MemberAccess(value, tokens.TakeName());
         }
 
         return value;

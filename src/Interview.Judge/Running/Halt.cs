@@ -27,7 +27,7 @@ internal enum Halt
 /// <param name="Error">The class of the exception; empty for an assert.</param>
 /// <param name="Message">Its message.</param>
 /// <param name="Place">Where it was raised.</param>
-internal sealed record Failure(string Error, string Message, Place? Place);
+internal sealed record PythonError(string Error, string Message, Place? Place);
 
 /// <summary>Carries a Python exception through built-in C# code.</summary>
 internal sealed class PythonException(Value error) : Exception

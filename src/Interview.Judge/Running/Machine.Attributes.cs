@@ -21,7 +21,7 @@ internal sealed partial class Machine
         }
 
         var of = Pop();
-        if (Pool.FindDefinition(of) is Module or Unavailable)
+        if (Pool.FindDefinition(of) is PythonModule or Unavailable)
         {
             return Push(Modules.Use(of, name));
         }
@@ -36,7 +36,7 @@ internal sealed partial class Machine
             return Push(attribute);
         }
 
-        var self = Heap.GetKind(of) == Kind.Super ? Heap[of, Fields.Super.Self] : of;
+        var self = Heap.GetKind(of) == Kind.Super ? Heap[of, HeapField.Super.Self] : of;
         var owner = this.AsOwner(self);
         if (owner.Author == Author.Check && (isComputed || _code.Author == Author.Learner))
         {
@@ -52,7 +52,7 @@ internal sealed partial class Machine
         var own = this.GetOwn(of, name);
 
         // A lookup through super() starts after the class that it names.
-        var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, Fields.Super.Class]]) + 1;
+        var skip = self == of ? 0 : Array.IndexOf(owner.Order, Pool[Heap[of, HeapField.Super.Class]]) + 1;
         var value = own.IsSet ? own : Find(owner, name, skip);
         if (!value.IsSet)
         {
@@ -84,12 +84,12 @@ internal sealed partial class Machine
         var isOnClass = self == owner.Value;
         return Heap.GetKind(member) switch
         {
-            Kind.StaticMethod => Push(Heap[member, Fields.Wrapper.Function]),
-            Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, Fields.Wrapper.Function], owner.Value)),
+            Kind.StaticMethod => Push(Heap[member, HeapField.Wrapper.Function]),
+            Kind.ClassMethod => Push(Heap.New(Kind.Method, Heap[member, HeapField.Wrapper.Function], owner.Value)),
             Kind.Instance when this.FindHook(member, "__get__") is { IsSet: true } hook =>
                 Call(hook, new(member, [isOnClass ? Value.None : self, owner.Value]), ReturnAction.Push),
             Kind.Property when !isOnClass =>
-                Call(Heap[member, Fields.Property.Getter], new(self, []), ReturnAction.Push),
+                Call(Heap[member, HeapField.Property.Getter], new(self, []), ReturnAction.Push),
             _ when !isOnClass && BindsAsMethod(member) => Push(Heap.New(Kind.Method, member, self)),
             _ => Push(member),
         };
@@ -267,9 +267,9 @@ internal sealed partial class Machine
 
         if (Heap.GetKind(member) == Kind.Property)
         {
-            if (Heap[member, Fields.Property.Setter].IsGiven && value.IsSet)
+            if (Heap[member, HeapField.Property.Setter].IsGiven && value.IsSet)
             {
-                return Call(Heap[member, Fields.Property.Setter], new(of, [value]), ReturnAction.Drop);
+                return Call(Heap[member, HeapField.Property.Setter], new(of, [value]), ReturnAction.Drop);
             }
 
             throw this.Error("AttributeError", $"property '{this.ToText(name)}' has no setter");

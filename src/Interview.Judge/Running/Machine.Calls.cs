@@ -2,7 +2,7 @@ using Interview.Judge.Reading;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
-using static Interview.Judge.Running.Values.Fields;
+using static Interview.Judge.Running.Values.HeapField;
 
 namespace Interview.Judge.Running;
 
@@ -84,7 +84,8 @@ internal sealed partial class Machine
 
     /// <summary>The code of a function that is written in Python, or null.</summary>
     public Code? FindFunctionCode(Value function) =>
-        Pool.FindDefinition(Heap.GetKind(function) == Kind.Function ? Heap[function, Fields.Function.Code] : function)
+        Pool.FindDefinition(
+            Heap.GetKind(function) == Kind.Function ? Heap[function, HeapField.Function.Code] : function)
             as Code;
 
     private bool Call(Value function, in Arguments arguments, ReturnAction then, Value result = default)
@@ -92,15 +93,15 @@ internal sealed partial class Machine
         var kind = Heap.GetKind(function);
         if (kind == Kind.Method)
         {
-            Observer?.OnUse(Heap[function, Fields.Method.Self]);
+            Observer?.OnUse(Heap[function, HeapField.Method.Self]);
             return CallNested(
-                Heap[function, Fields.Method.Function],
-                arguments.Prepend(Heap[function, Fields.Method.Self]),
+                Heap[function, HeapField.Method.Function],
+                arguments.Prepend(Heap[function, HeapField.Method.Self]),
                 then,
                 result);
         }
 
-        return Pool.FindDefinition(kind == Kind.Function ? Heap[function, Fields.Function.Code] : function) switch
+        return Pool.FindDefinition(kind == Kind.Function ? Heap[function, HeapField.Function.Code] : function) switch
         {
             Code code => CallCode(function, code, arguments, then, result),
             Native native => CallNative(native, arguments, then, result),

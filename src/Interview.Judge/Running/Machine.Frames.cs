@@ -1,7 +1,7 @@
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
-using static Interview.Judge.Running.Values.Fields;
+using static Interview.Judge.Running.Values.HeapField;
 
 namespace Interview.Judge.Running;
 
@@ -165,7 +165,7 @@ internal sealed partial class Machine
         if (then == ReturnAction.EndLoop)
         {
             // The result is the generator, which has now ended.
-            Heap[result, Fields.Generator.Frame] = Value.Unset;
+            Heap[result, HeapField.Generator.Frame] = Value.Unset;
         }
 
         if (_code.IsAtomic)
@@ -222,8 +222,8 @@ internal sealed partial class Machine
     /// <summary>Runs a generator up to its next item.</summary>
     private bool Continue(Value generator, int end)
     {
-        var frame = Heap[generator, Fields.Generator.Frame];
-        var error = Heap[generator, Fields.Generator.Error];
+        var frame = Heap[generator, HeapField.Generator.Frame];
+        var error = Heap[generator, HeapField.Generator.Error];
         if (!frame.IsSet)
         {
             return JumpTo(end);
@@ -235,7 +235,7 @@ internal sealed partial class Machine
         }
 
         Enter(frame, ReturnAction.EndLoop, generator);
-        Heap[generator, Fields.Generator.Error] = Value.Unset;
+        Heap[generator, HeapField.Generator.Error] = Value.Unset;
         if (error.IsSet)
         {
             return Unwind(error);

@@ -16,7 +16,7 @@ internal sealed partial class Machine
     public int DelayLine { get; private set; }
 
     /// <summary>The frame that called the running function.</summary>
-    public Value CallerFrame => Heap[_frame, Fields.Frame.Caller];
+    public Value CallerFrame => Heap[_frame, HeapField.Frame.Caller];
 
     public bool IsReassigned(Value name) => _reassigned.Contains(name.Bits);
 

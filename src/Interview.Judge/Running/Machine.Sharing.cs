@@ -1,7 +1,7 @@
 using Interview.Judge.Reading;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Values;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Running;
 
@@ -65,9 +65,9 @@ internal sealed partial class Machine
     private bool IsShared(Value value) => Heap.GetKind(value) switch
     {
         Kind.List or Kind.Deque or Kind.Dict or Kind.Set => !IsPrivate(value),
-        Kind.View => IsShared(Heap[value, Fields.View.Dict]),
-        Kind.Iterator => IsShared(Heap[value, Fields.Iterator.Iterable])
-            || (Heap[value, Fields.Iterator.HasName].IsSet && !IsPrivate(value)),
+        Kind.View => IsShared(Heap[value, HeapField.View.Dict]),
+        Kind.Iterator => IsShared(Heap[value, HeapField.Iterator.Iterable])
+            || (Heap[value, HeapField.Iterator.HasName].IsSet && !IsPrivate(value)),
         Kind.Instance => Array.Exists(
             this.GetClass(value).Order, static each => each is { HasOperators: true, Author: not Author.Library }),
         _ => false,

@@ -2,8 +2,8 @@ using Interview.Judge.Reading;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
-using static Interview.Judge.Running.Values.Fields;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using static Interview.Judge.Running.Values.HeapField;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Running;
 
@@ -21,7 +21,7 @@ internal sealed partial class Machine
             var at = IndexIn(memory, owner, name);
             if (at >= 0)
             {
-                return Heap[memory, at + Fields.MemberEntry.Value];
+                return Heap[memory, at + HeapField.MemberEntry.Value];
             }
         }
 
@@ -52,7 +52,8 @@ internal sealed partial class Machine
         }
         else
         {
-            Heap.Splice(ref memory, Math.Max(at, 0), at < 0 ? 0 : Fields.MemberEntry.Count, owner.Value, name, value);
+            Heap.Splice(
+                ref memory, Math.Max(at, 0), at < 0 ? 0 : HeapField.MemberEntry.Count, owner.Value, name, value);
             owner.HasState = true;
         }
 
@@ -88,9 +89,10 @@ internal sealed partial class Machine
     {
         var entries = Heap.GetFields(memory);
         Budget.Spend(entries.Length / 16);
-        for (var at = 0; at < entries.Length; at += Fields.MemberEntry.Count)
+        for (var at = 0; at < entries.Length; at += HeapField.MemberEntry.Count)
         {
-            if (entries[at + Fields.MemberEntry.Name] == name && entries[at + Fields.MemberEntry.Owner] == owner.Value)
+            if (entries[at + HeapField.MemberEntry.Name] == name
+                && entries[at + HeapField.MemberEntry.Owner] == owner.Value)
             {
                 return at;
             }
@@ -134,7 +136,7 @@ internal sealed partial class Machine
     {
         var cell = _cells[_variables + variable];
         var name = _code.Variables[variable];
-        var value = Heap[cell, Fields.Cell.Value];
+        var value = Heap[cell, HeapField.Cell.Value];
         if (!Reads(cell, name, value))
         {
             return false;
@@ -152,12 +154,12 @@ internal sealed partial class Machine
     {
         var cell = _cells[_variables + variable];
         var value = Pop();
-        if (!Writes(cell, _code.Variables[variable], isAgain: Heap[cell, Fields.Cell.Value].IsSet))
+        if (!Writes(cell, _code.Variables[variable], isAgain: Heap[cell, HeapField.Cell.Value].IsSet))
         {
             return false;
         }
 
-        Heap[cell, Fields.Cell.Value] = value;
+        Heap[cell, HeapField.Cell.Value] = value;
         return HasWritten(cell, value);
     }
 
@@ -185,7 +187,7 @@ internal sealed partial class Machine
 
     private bool StoreMember(Namespace owner, Value name, Value value)
     {
-        var oldValue = owner is Class type ? Find(type, name) : Modules.FindGlobal((Module)owner, name);
+        var oldValue = owner is Class type ? Find(type, name) : Modules.FindGlobal((PythonModule)owner, name);
         if (!Writes(Value.Unset, name, isAgain: oldValue.IsSet))
         {
             return false;

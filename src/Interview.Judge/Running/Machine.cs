@@ -1,7 +1,7 @@
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Values;
-using static Interview.Judge.Running.Values.Fields;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using static Interview.Judge.Running.Values.HeapField;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Running;
 
@@ -46,7 +46,7 @@ internal sealed partial class Machine
 
     public Heap Heap { get; }
 
-    public Pool Pool { get; }
+    public ValuePool Pool { get; }
 
     public Names Names { get; }
 
@@ -75,7 +75,7 @@ internal sealed partial class Machine
     public Span<Value> Threads => Heap.GetFields(Heap[_world, World.Threads]);
 
     /// <summary>The cause of the failure after <see cref="Halt.Failed"/>.</summary>
-    public Failure? Failure { get; private set; }
+    public PythonError? Failure { get; private set; }
 
     public Halt Halt => _halt;
 

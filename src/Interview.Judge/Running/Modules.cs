@@ -30,7 +30,7 @@ internal sealed class Modules
     private readonly Machine _machine;
     private readonly SortedSet<string> _starImports = new(StringComparer.Ordinal);
     private readonly HashSet<string> _loaded = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Module> _library = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PythonModule> _library = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Unavailable> _unavailable = new(StringComparer.Ordinal);
 
     public Modules(Machine machine)
@@ -38,23 +38,23 @@ internal sealed class Modules
         _machine = machine;
         foreach (var name in AlwaysLoaded.Concat(OnDemand).Concat(["concurrent", "collections.abc", "urllib"]))
         {
-            _library[name] = machine.Pool.Define(new Module(name, Author.Library));
+            _library[name] = machine.Pool.Define(new PythonModule(name, Author.Library));
         }
 
         Builtins = _library["builtins"];
-        IntrinsicModule = machine.Pool.Define(new Module("vm", Author.Library));
-        Learner = machine.Pool.Define(new Module("solution", Author.Learner));
-        Check = machine.Pool.Define(new Module("check", Author.Check));
+        IntrinsicModule = machine.Pool.Define(new PythonModule("vm", Author.Library));
+        Learner = machine.Pool.Define(new PythonModule("solution", Author.Learner));
+        Check = machine.Pool.Define(new PythonModule("check", Author.Check));
     }
 
-    public Module Builtins { get; }
+    public PythonModule Builtins { get; }
 
     /// <summary>The built-in functions that only the library can call.</summary>
-    public Module IntrinsicModule { get; }
+    public PythonModule IntrinsicModule { get; }
 
-    public Module Learner { get; }
+    public PythonModule Learner { get; }
 
-    public Module Check { get; }
+    public PythonModule Check { get; }
 
     /// <summary>The names that the judged code isn't allowed to import.</summary>
     public ImmutableArray<string> Without { get; set; } = [];
@@ -65,7 +65,7 @@ internal sealed class Modules
     /// <summary>The judged code's globals right after loading: each process starts with a copy.</summary>
     public Value[] InitialMemory { get; set; } = [];
 
-    public Module this[string name] => _library[name];
+    public PythonModule this[string name] => _library[name];
 
     public void LoadLibrary(Func<string, bool> isMentioned)
     {
@@ -76,7 +76,7 @@ internal sealed class Modules
         }
     }
 
-    public Code Compile(Module module, Routine syntax)
+    public Code Compile(PythonModule module, Routine syntax)
     {
         var compilation = new Compilation(module, _machine.Pool);
         var code = compilation.Compile(syntax);
@@ -90,7 +90,7 @@ internal sealed class Modules
     }
 
     /// <summary>Looks up a name in a module, and then in the built-ins. Returns unset if it isn't found.</summary>
-    public Value FindGlobal(Module module, Value name)
+    public Value FindGlobal(PythonModule module, Value name)
     {
         if (_machine.GetMember(module, name) is { IsSet: true } own)
         {
@@ -108,7 +108,7 @@ internal sealed class Modules
     }
 
     /// <summary>Resolves a name that <see cref="FindGlobal"/> didn't find, or returns unset.</summary>
-    public Value FindFallback(Module module, Value name)
+    public Value FindFallback(PythonModule module, Value name)
     {
         if (module.Author == Author.Library)
         {
@@ -140,7 +140,7 @@ internal sealed class Modules
         return FindStarImport(text);
     }
 
-    public Exception Undefined(Module module, Value name)
+    public Exception Undefined(PythonModule module, Value name)
     {
         if (UnsupportedMessages.Builtin(_machine.ToText(name)) is { } reason)
         {
@@ -184,7 +184,7 @@ internal sealed class Modules
     {
         var name = _machine.Pool.Text(member);
         var qualifiedName = $"{module}.{member}";
-        if (_machine.Pool[Import(module)] is not Module home || _library.ContainsKey(qualifiedName))
+        if (_machine.Pool[Import(module)] is not PythonModule home || _library.ContainsKey(qualifiedName))
         {
             return Import(_library.ContainsKey(qualifiedName) ? qualifiedName : module);
         }
@@ -204,7 +204,7 @@ internal sealed class Modules
     {
         var importer = _machine.GetCallStack().First().Code.Module;
         _starImports.Add(module);
-        if (_machine.Pool[Import(module)] is not Module home)
+        if (_machine.Pool[Import(module)] is not PythonModule home)
         {
             return;
         }
@@ -220,7 +220,7 @@ internal sealed class Modules
     public Value Use(Value module, Value name)
     {
         _machine.Budget.Spend(20);
-        var member = _machine.Pool[module] is Module home
+        var member = _machine.Pool[module] is PythonModule home
             ? Import(home.Name, _machine.ToText(name), "AttributeError")
             : module;
         if (_machine.Pool.FindDefinition(member) is Unavailable missing && !_machine.IsLoading)
@@ -300,7 +300,7 @@ internal sealed class Modules
         return Missing(name, new UnsupportedException(UnsupportedMessages.Import(name)));
     }
 
-    private bool Exports(Module module, Value name) =>
+    private bool Exports(PythonModule module, Value name) =>
         _machine.GetMember(module, name).IsSet && _machine.ToText(name) is not ['_', ..];
 
     /// <summary>Whether a banned name is a module, one of its members, or a base class of it.</summary>

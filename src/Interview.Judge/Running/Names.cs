@@ -3,7 +3,7 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Running;
 
 /// <summary>The attribute names that the machine looks up most often.</summary>
-internal sealed class Names(Pool pool)
+internal sealed class Names(ValuePool pool)
 {
     public Value Init { get; } = pool.Text("__init__");
 

@@ -1,6 +1,6 @@
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Values;
-using static Interview.Judge.Running.Values.Fields;
+using static Interview.Judge.Running.Values.HeapField;
 
 namespace Interview.Judge.Running;
 

@@ -1,8 +1,8 @@
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
-using Frame = Interview.Judge.Running.Values.Fields.Frame;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Frame = Interview.Judge.Running.Values.HeapField.Frame;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Running;
 
@@ -89,15 +89,15 @@ internal static class ThreadGroups
 
         var iterator = heap[frame, Frame.Count + loadIterator.Argument];
         var isJoinLoop = jump.Argument == start && storeItem.Argument == loadItem.Argument;
-        if (!isJoinLoop || heap.GetKind(iterator) != Kind.Iterator || heap[iterator, Fields.Iterator.HasName].IsSet)
+        if (!isJoinLoop || heap.GetKind(iterator) != Kind.Iterator || heap[iterator, HeapField.Iterator.HasName].IsSet)
         {
             return [];
         }
 
-        var items = heap[iterator, Fields.Iterator.Iterable];
-        if (heap.GetKind(items) == Kind.List && heap[items, Fields.Items].IsSet)
+        var items = heap[iterator, HeapField.Iterator.Iterable];
+        if (heap.GetKind(items) == Kind.List && heap[items, HeapField.Items].IsSet)
         {
-            heap.MarkConstant(heap[items, Fields.Items]);
+            heap.MarkConstant(heap[items, HeapField.Items]);
         }
 
         return heap.GetKind(items) is Kind.List or Kind.Tuple ? machine.GetItems(items) : [];

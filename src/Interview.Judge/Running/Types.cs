@@ -5,9 +5,9 @@ namespace Interview.Judge.Running;
 /// <summary>The built-in classes.</summary>
 internal sealed class Types
 {
-    private readonly Pool _pool;
+    private readonly ValuePool _pool;
 
-    public Types(Pool pool)
+    public Types(ValuePool pool)
     {
         _pool = pool;
         Object = pool.Define(Class.BuiltIn("object", Kind.Instance, parent: null));

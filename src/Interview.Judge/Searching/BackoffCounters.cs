@@ -144,7 +144,8 @@ internal sealed class BackoffCounters(Machine machine)
     /// <summary>The value of a constant global or of a module's member, or unset.</summary>
     private Value Resolve(Code code, Expression expression)
     {
-        if (expression is Member member && machine.Pool.FindDefinition(Resolve(code, member.Target)) is Module module)
+        if (expression is MemberAccess member
+            && machine.Pool.FindDefinition(Resolve(code, member.Target)) is PythonModule module)
         {
             return machine.GetMember(module, machine.Pool.Text(member.Name));
         }

@@ -6,7 +6,7 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Searching;
 
 /// <summary>Describes a call that has returned to the running thread's judged code.</summary>
-internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueFormatter values, Transcript transcript)
+internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueFormatter values, StepCollector transcript)
 {
     public string Describe(Position at, Value result, bool wasInterrupted = false)
     {
@@ -45,7 +45,7 @@ internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueForma
     private string NamePrimitive(Position at, Position method)
     {
         var quote = quoter.QuoteReceiver(transcript.CurrentThread, at);
-        if (CodeQuoter.GetReceiver(at) is Member(Name("self"), _))
+        if (CodeQuoter.GetReceiver(at) is MemberAccess(Name("self"), _))
         {
             return quote;
         }
@@ -53,7 +53,7 @@ internal sealed class CallPhrases(Machine machine, CodeQuoter quoter, ValueForma
         // The outermost call has the object that the code names: a condition, and not the lock inside it.
         var outermost =
             machine.GetCallStack().TakeWhile(call => call.Code.Author == Author.Library).LastOrDefault(method);
-        var firstVariable = machine.Heap[outermost.Frame, Fields.Frame.Count];
+        var firstVariable = machine.Heap[outermost.Frame, HeapField.Frame.Count];
         var receiver = values.Unwrap(firstVariable);
         return values.FindLabel(receiver) is { } label ? $"{quote} ({label})" : quote;
     }

@@ -32,7 +32,7 @@ internal sealed class CodeQuoter(string code)
     public static Node GetReceiver(Position position) => position.Syntax switch
     {
         With with => with.Target as Name ?? with.Manager,
-        Call(Member(var receiver, _), _, _) => receiver,
+        Call(MemberAccess(var receiver, _), _, _) => receiver,
         var other => other,
     };
 

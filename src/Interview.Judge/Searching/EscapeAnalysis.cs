@@ -1,6 +1,6 @@
 using Interview.Judge.Running;
 using Interview.Judge.Running.Values;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Searching;
 

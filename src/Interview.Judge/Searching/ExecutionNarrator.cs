@@ -8,7 +8,7 @@ namespace Interview.Judge.Searching;
 
 /// <summary>Narrates a machine's execution, using names from the judged code.</summary>
 internal sealed class ExecutionNarrator(
-    Machine machine, Sources sources, StateDisplay display, ValueFormatter values, Transcript transcript)
+    Machine machine, Sources sources, StateDisplay display, ValueFormatter values, StepCollector transcript)
     : IObserver
 {
     private const int MaxPrints = 100;
@@ -275,7 +275,7 @@ internal sealed class ExecutionNarrator(
     }
 
     /// <summary>Ends the story of a broken run with its cause.</summary>
-    public void Fail(Failure failure)
+    public void Fail(PythonError failure)
     {
         var message = Judgments.Broken(failure).Message;
         var isUncaughtException = failure.Error.Length > 0;

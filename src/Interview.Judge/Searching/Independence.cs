@@ -2,8 +2,8 @@ using Interview.Judge.Running;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
-using Frame = Interview.Judge.Running.Values.Fields.Frame;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Frame = Interview.Judge.Running.Values.HeapField.Frame;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Searching;
 
@@ -30,7 +30,7 @@ internal sealed class Independence(Machine machine)
         { Op: Op.Call } call => IsIndependentCall(thread, operands[^(call.Argument + 1)..]),
         { Op: Op.Iterate or Op.Unpack or Op.JumpIfTrue or Op.JumpIfFalse } => CanRead(thread, operands[^1]),
         { Op: Op.Next } =>
-            IsLoopIterator(operands[^1]) && CanRead(thread, _heap[operands[^1], Fields.Iterator.Iterable]),
+            IsLoopIterator(operands[^1]) && CanRead(thread, _heap[operands[^1], HeapField.Iterator.Iterable]),
         { Op: Op.LoadItem } => HasSimpleKeys(operands[^2], operands[^1]) && CanRead(thread, operands[^2]),
         { Op: Op.StoreItem } => HasSimpleKeys(operands[^2], operands[^1]) && CanWrite(thread, operands[^2]),
         _ => false,
@@ -53,8 +53,8 @@ internal sealed class Independence(Machine machine)
         receiver = Value.Unset;
         if (_heap.GetKind(function) == Kind.Method)
         {
-            receiver = _heap[function, Fields.Method.Self];
-            function = _heap[function, Fields.Method.Function];
+            receiver = _heap[function, HeapField.Method.Self];
+            function = _heap[function, HeapField.Method.Function];
         }
 
         return machine.FindFunctionCode(function) ?? machine.Pool.FindDefinition(function);
@@ -96,7 +96,7 @@ internal sealed class Independence(Machine machine)
     }
 
     private bool IsLoopIterator(Value value) =>
-        _heap.GetKind(value) == Kind.Iterator && !_heap[value, Fields.Iterator.HasName].IsSet;
+        _heap.GetKind(value) == Kind.Iterator && !_heap[value, HeapField.Iterator.HasName].IsSet;
 
     private bool IsBuiltInContainer(Value value) =>
         _heap.GetKind(value) is Kind.List or Kind.Deque or Kind.Dict or Kind.Set
@@ -129,7 +129,7 @@ internal sealed class Independence(Machine machine)
             return false;
         }
 
-        var items = _heap[container, Fields.Items];
+        var items = _heap[container, HeapField.Items];
         if (_heap.IsConstant(items) || CanWrite(thread, container))
         {
             return true;

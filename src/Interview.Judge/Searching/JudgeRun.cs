@@ -2,7 +2,7 @@ using Interview.Judge.Reading;
 using Interview.Judge.Running;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Values;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Searching;
 
@@ -17,7 +17,7 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
     private readonly Machine _machine = new(new(limits.Work, cancel), limits.MergesSteps);
     private readonly Sources _sources = new(Clean(code), Clean(exercise?.Check ?? ""));
     private Source _currentSource;
-    private ProgramSystem? _system;
+    private PythonSystem? _system;
     private string _checkDescription = "";
 
     /// <summary>The labels of all <c>possible</c> calls found so far.</summary>
@@ -162,7 +162,7 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
     }
 
     /// <summary>Reductions can add steps that a failure doesn't need, so this searches again without them.</summary>
-    private Judgment ReplayShortest(ProgramSystem system, List<Move> run)
+    private Judgment ReplayShortest(PythonSystem system, List<Move> run)
     {
         var restarts = system.Restarts;
         var hasLongDelay = system.LatestSearch!.HasLongDelay;
@@ -182,7 +182,7 @@ internal sealed class JudgeRun(string code, Exercise? exercise, Limits limits, C
         return judgment with { RunIsShortest = shortest is not null };
     }
 
-    private List<Move>? FindShortest(ProgramSystem system, List<Move> run)
+    private List<Move>? FindShortest(PythonSystem system, List<Move> run)
     {
         static bool IsBroken(List<Move>? moves) => moves is [.., { Next.Failure: not null }];
         try

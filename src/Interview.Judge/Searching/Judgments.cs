@@ -75,7 +75,7 @@ internal static class Judgments
         },
     };
 
-    public static Judgment Broken(Failure failure) =>
+    public static Judgment Broken(PythonError failure) =>
         new(Verdict.Broken, DescribeFailure(failure)) { Place = failure.Place };
 
     /// <summary>Creates the judgment for a stuck run, describing what each thread is doing.</summary>
@@ -94,7 +94,7 @@ internal static class Judgments
     public static string Capitalize(string text) =>
         text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
-    private static string DescribeFailure(Failure failure)
+    private static string DescribeFailure(PythonError failure)
     {
         var text = failure.Message.Length > MaxLength ? failure.Message[..MaxLength] + "…" : failure.Message;
         var where = failure.Place is null ? "" : $" on {FormatLine(failure.Place)}";

@@ -29,7 +29,7 @@ internal sealed class Replay(Machine machine, Sources sources)
         }
     }
 
-    private static string OutlineEnding(Failure? failure, SortedDictionary<int, ThreadStanding> statuses)
+    private static string OutlineEnding(PythonError? failure, SortedDictionary<int, ThreadStanding> statuses)
     {
         if (failure is null)
         {
@@ -39,11 +39,11 @@ internal sealed class Replay(Machine machine, Sources sources)
         return failure.Error.Length > 0 ? failure.Error : failure.Message;
     }
 
-    private Judgment Narrate(State start, IReadOnlyList<Move> moves, Failure? failure)
+    private Judgment Narrate(State start, IReadOnlyList<Move> moves, PythonError? failure)
     {
         var values = new ValueFormatter(machine, _roster);
         var display = new StateDisplay(machine, sources, values);
-        var transcript = new Transcript(machine, _roster, display);
+        var transcript = new StepCollector(machine, _roster, display);
         var narrator = new ExecutionNarrator(machine, sources, display, values, transcript);
         machine.Budget.Renew();
         machine.Load(start.Heap);
@@ -69,7 +69,7 @@ internal sealed class Replay(Machine machine, Sources sources)
 
     /// <summary>Takes the steps, and returns the last state.</summary>
     private Value[] RunMoves(
-        Value[] state, IReadOnlyList<Move> moves, ExecutionNarrator narrator, Transcript transcript)
+        Value[] state, IReadOnlyList<Move> moves, ExecutionNarrator narrator, StepCollector transcript)
     {
         var changesByMove = new List<(List<TranscriptStep> Lines, Value[] State)>();
         foreach (var (index, move) in moves.Index())
@@ -123,7 +123,7 @@ internal sealed class Replay(Machine machine, Sources sources)
     }
 
     private int CountGeneratorsWithCleanup() => machine.Heap.FindAll(Kind.Generator)
-        .Select(generator => machine.Heap[generator, Fields.Generator.Frame])
+        .Select(generator => machine.Heap[generator, HeapField.Generator.Frame])
         .Select(frame => machine.GetCallStack(frame, lag: 1).FirstOrDefault())
         .Count(paused => paused.Code?.Author == Author.Learner && paused.Code.Instructions[paused.Index].Handler >= 0);
 }

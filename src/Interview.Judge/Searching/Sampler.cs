@@ -9,7 +9,7 @@ namespace Interview.Judge.Searching;
 /// occasionally delayed, using a fixed seed. It can find failures but can't prove correctness.
 /// </summary>
 /// <remarks>M. Emmi, S. Qadeer, Z. Rakamarić, "Delay-Bounded Scheduling", POPL 2011, with randomized delays.</remarks>
-internal sealed class Sampler(Machine machine, ProgramSystem system)
+internal sealed class Sampler(Machine machine, PythonSystem system)
 {
     private const int StepsPerDelay = 30;
     private const int MaxChoices = 8;
@@ -54,7 +54,7 @@ internal sealed class Sampler(Machine machine, ProgramSystem system)
 
             // Threads that were never delayed go first, and then the others in the order of their latest delays.
             var newestFirst = machine.Threads.ToArray()
-                .Select((thread, at) => (At: at, Number: machine.Heap[thread, Fields.Thread.Number].Payload))
+                .Select((thread, at) => (At: at, Number: machine.Heap[thread, HeapField.Thread.Number].Payload))
                 .Reverse();
             var order = newestFirst.OrderBy(thread => delayed.LastIndexOf(thread.Number)).ToList();
             int[] script = [.. Enumerable.Range(0, MaxChoices).Select(_ => _random.Below(int.MaxValue))];

@@ -1,7 +1,7 @@
 using Interview.Judge.Running;
 using Interview.Judge.Running.Values;
-using Frame = Interview.Judge.Running.Values.Fields.Frame;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Frame = Interview.Judge.Running.Values.HeapField.Frame;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Searching;
 

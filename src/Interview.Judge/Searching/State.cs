@@ -4,14 +4,14 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Searching;
 
 /// <summary>A search state: the heap between two steps, or a run's successful or failed end.</summary>
-internal sealed class State(Value[] heap, Failure? failure = null)
+internal sealed class State(Value[] heap, PythonError? failure = null)
 {
     public static State Finished { get; } = new([]);
 
     public Value[] Heap => heap;
 
     /// <summary>Why the run is broken, if it is.</summary>
-    public Failure? Failure => failure;
+    public PythonError? Failure => failure;
 }
 
 /// <summary>One step of one thread, and where it leads.</summary>

@@ -1,9 +1,9 @@
 using Interview.Judge.Running;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Values;
-using Frame = Interview.Judge.Running.Values.Fields.Frame;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
-using World = Interview.Judge.Running.Values.Fields.World;
+using Frame = Interview.Judge.Running.Values.HeapField.Frame;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
+using World = Interview.Judge.Running.Values.HeapField.World;
 
 namespace Interview.Judge.Searching;
 
@@ -158,7 +158,7 @@ internal sealed class StateDisplay(Machine machine, Sources sources, ValueFormat
             : [];
 
     private IEnumerable<(string Name, Value Value)> GetGlobals(Value memory, Namespace module) =>
-        machine.Heap.GetFields(machine.Heap[memory, 0]).ToArray().Chunk(Fields.MemberEntry.Count)
+        machine.Heap.GetFields(machine.Heap[memory, 0]).ToArray().Chunk(HeapField.MemberEntry.Count)
             .Where(entry => entry[0] == module.Value)
             .Select(entry => (machine.ToText(entry[1]), entry[2]));
 

@@ -2,8 +2,8 @@ using System.Numerics;
 using Interview.Judge.Running;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
-using Frame = Interview.Judge.Running.Values.Fields.Frame;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Frame = Interview.Judge.Running.Values.HeapField.Frame;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Searching;
 
@@ -46,7 +46,7 @@ internal sealed class StateHasher(Machine machine)
     {
         var threads = machine.Threads;
         _roles.AsSpan(0, threads.Length).Clear();
-        var hash = HashReachable((ulong)threads.Length, _heap.GetFields(Heap.Root)[Fields.World.Memory..]);
+        var hash = HashReachable((ulong)threads.Length, _heap.GetFields(Heap.Root)[HeapField.World.Memory..]);
 
         // The main thread keeps its place. Only the others are sorted.
         hash = HashReachable(hash, threads[..1]);
@@ -160,12 +160,12 @@ internal sealed class StateHasher(Machine machine)
     }
 
     private bool IsSynchronizer(ReadOnlySpan<Value> instance) =>
-        ((Class)machine.Pool[instance[Fields.Type]]).StoresThreadNumbers;
+        ((Class)machine.Pool[instance[HeapField.Type]]).StoresThreadNumbers;
 
     private ulong HashSynchronizer(ulong hash, ReadOnlySpan<Value> instance, int index)
     {
-        var attributes = _heap.GetFields(instance[Fields.Attributes]);
-        hash = Mix(Mix(hash, (uint)instance[Fields.Type].Bits), (uint)attributes.Length);
+        var attributes = _heap.GetFields(instance[HeapField.Attributes]);
+        hash = Mix(Mix(hash, (uint)instance[HeapField.Type].Bits), (uint)attributes.Length);
         for (var i = 0; i < attributes.Length; i += 2)
         {
             var name = attributes[i];

@@ -1,7 +1,7 @@
 using Interview.Judge.Running;
 using Interview.Judge.Running.Builtins;
 using Interview.Judge.Running.Values;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Searching;
 

@@ -74,7 +74,7 @@ internal sealed class ValueFormatter(Machine machine, ThreadRoster roster)
 
     /// <summary>Gets the value of a variable, which is in a cell if an inner function uses it.</summary>
     public Value Unwrap(Value variable) =>
-        machine.Heap.GetKind(variable) == Kind.Cell ? machine.Heap[variable, Fields.Cell.Value] : variable;
+        machine.Heap.GetKind(variable) == Kind.Cell ? machine.Heap[variable, HeapField.Cell.Value] : variable;
 
     /// <summary>Finds a synchronization primitive's label, such as "Lock 2"; null for other values.</summary>
     public string? FindLabel(Value value)

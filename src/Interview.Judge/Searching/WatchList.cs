@@ -1,6 +1,6 @@
 using Interview.Judge.Running;
 using Interview.Judge.Running.Values;
-using World = Interview.Judge.Running.Values.Fields.World;
+using World = Interview.Judge.Running.Values.HeapField.World;
 
 namespace Interview.Judge.Searching;
 

@@ -8,7 +8,7 @@ namespace Interview.Mocks.Conversation;
 /// </summary>
 /// <param name="Move">The kind of line.</param>
 /// <param name="About">
-/// The ID of the point, flag, dive, curveball, rule, or intents that it concerns. May be empty.
+/// The ID of the point, flag, dive, drill, rule, or intents that it concerns. May be empty.
 /// </param>
 internal sealed record Cue(CueKind Move, string About = "")
 {

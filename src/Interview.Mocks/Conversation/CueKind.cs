@@ -38,16 +38,16 @@ internal enum CueKind
     /// <summary>Gives the result of running the drawing, whose hash is the subject. A failure adds a second.</summary>
     DesignRun,
 
-    /// <summary>Relates the next curveball to the candidate's design.</summary>
+    /// <summary>Relates the next drill to the candidate's design.</summary>
     Suppose,
 
-    /// <summary>Says that the candidate has had this interview, or the next curveball, before.</summary>
+    /// <summary>Says that the candidate has had this interview, or the next drill, before.</summary>
     Repeated,
 
     /// <summary>Replies to a message that isn't an answer, such as a request for a moment or a hint.</summary>
     Remark,
 
-    /// <summary>Hands the round to the candidate's own assistant. The subjects are its curveballs.</summary>
+    /// <summary>Hands the round to the candidate's own assistant. The subjects are its drills.</summary>
     Assistant,
 
     /// <summary>Records that the candidate asked for their notes and drawing as text, for that assistant.</summary>
@@ -123,7 +123,7 @@ internal enum CueKind
     /// <summary>Asks what the candidate changes after a failed run of their drawing.</summary>
     Change,
 
-    /// <summary>Throws a curveball.</summary>
+    /// <summary>Throws a drill.</summary>
     Curveball,
 
     /// <summary>Asks the candidate to choose what its run will show.</summary>

@@ -6,10 +6,10 @@ using Interview.Questions.Scripts;
 namespace Interview.Mocks.Conversation;
 
 /// <summary>A fix that the candidate chose, stored as a <see cref="MockEventKind.Repaired"/> event.</summary>
-/// <param name="Curveball">The curveball's index.</param>
+/// <param name="Drill">The drill's index.</param>
 /// <param name="Option">The fix, or null for "None of these".</param>
-/// <param name="OriginalRun">The curveball's run, without the fix.</param>
-internal sealed record FixChoice(int Curveball, FixOption? Option, string OriginalRun)
+/// <param name="OriginalRun">The drill's run, without the fix.</param>
+internal sealed record FixChoice(int Drill, FixOption? Option, string OriginalRun)
 {
     public const string NoneLabel = "None of these";
 
@@ -50,20 +50,20 @@ internal sealed record FixChoice(int Curveball, FixOption? Option, string Origin
             return null;
         }
 
-        var curveball = script.Curveballs.ElementAtOrDefault(place.Number);
-        if (curveball is null || !int.TryParse(option, CultureInfo.InvariantCulture, out var index))
+        var drill = script.Drills.ElementAtOrDefault(place.Number);
+        if (drill is null || !int.TryParse(option, CultureInfo.InvariantCulture, out var index))
         {
             return null;
         }
 
-        return new(place.Number, curveball.Options.ElementAtOrDefault(index), curveball.Run);
+        return new(place.Number, drill.Options.ElementAtOrDefault(index), drill.Run);
     }
 
     /// <summary>Lists the choices in order. Only the first one counts.</summary>
-    public static List<FixChoice> ListForCurveball(Round round, int curveball) =>
+    public static List<FixChoice> ListForDrill(Round round, int drill) =>
     [
         .. round.Session.Events.Select(mockEvent => Parse(round.Script, mockEvent))
             .OfType<FixChoice>()
-            .Where(choice => choice.Curveball == curveball),
+            .Where(choice => choice.Drill == drill),
     ];
 }

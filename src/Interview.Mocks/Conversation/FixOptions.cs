@@ -13,13 +13,13 @@ internal sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels
     public static FixOptions? Find(Round round)
     {
         var cue = round.GetLines(CueKind.Curveball, CueKind.Run).LastOrDefault()?.Cue;
-        if (cue is null || round.Script.Curveballs.ElementAtOrDefault(cue.Number) is not { } drill)
+        if (cue is null || round.Script.Drills.ElementAtOrDefault(cue.Number) is not { } drill)
         {
             return null;
         }
 
         var place = new MockPlace(round.LastStage, cue.Number);
-        var tried = FixChoice.ListForCurveball(round, cue.Number).ConvertAll(choice => choice.Text);
+        var tried = FixChoice.ListForDrill(round, cue.Number).ConvertAll(choice => choice.Text);
         var untried = drill.Options.Select(fix => fix.Text).Except(tried, StringComparer.Ordinal);
         var labels = Shuffle(round.Session.Id, untried);
         if (labels.IsEmpty || !round.Session.Has(MockEventKind.Answered, place))
@@ -40,7 +40,7 @@ internal sealed record FixOptions(MockPlace Place, ImmutableArray<string> Labels
             return [];
         }
 
-        var fixes = round.Script.Curveballs[place.Number].Options.ToList();
+        var fixes = round.Script.Drills[place.Number].Options.ToList();
         return [FixChoice.CreateEvent(place, fixes.FindIndex(fix => fix.Text == label))];
     }
 

@@ -76,7 +76,7 @@ internal static class InterviewerPrompter
 
     /// <summary>Whether the candidate has already discussed a drill's failure in a deep dive.</summary>
     private static bool RepeatsDive(Round round, int drill) =>
-        round.Script.Curveballs[drill].Dive is { } dive && WasDiveAsked(round, dive);
+        round.Script.Drills[drill].Dive is { } dive && WasDiveAsked(round, dive);
 
     private static ScriptLine? CreateLine(Cue cue, string when, string? words) =>
         words is null ? null : new(cue, when, words, [cue.Say(words)]);
@@ -139,7 +139,7 @@ internal static class InterviewerPrompter
 
         if (round.Stage == round.LastStage)
         {
-            return points.Concat(ListCurveballLines(round));
+            return points.Concat(ListDrillLines(round));
         }
 
         return points;
@@ -170,7 +170,7 @@ internal static class InterviewerPrompter
         }
     }
 
-    private static IEnumerable<ScriptLine?> ListCurveballLines(Round round)
+    private static IEnumerable<ScriptLine?> ListDrillLines(Round round)
     {
         var prompts = round.Mock.Stages[^1].Prompts;
         var thrown = round.GetLines(CueKind.Curveball).ToList();
@@ -195,7 +195,7 @@ internal static class InterviewerPrompter
             yield return new(
                 new Cue(CueKind.Curveball, number),
                 thrown.Count == 0 ? "Ask" : AfterAnswerLabel,
-                MockStageText.FormatCurveball(thrown.Count, prompt.Question),
+                MockStageText.FormatDrill(thrown.Count, prompt.Question),
                 [RoundAgenda.Ask(round.LastStage, number)]);
         }
     }

@@ -3,10 +3,10 @@ using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>What the interviewer says when the round, a stage, or a curveball begins.</summary>
+/// <summary>What the interviewer says when the round, a stage, or a drill begins.</summary>
 internal static class MockStageText
 {
-    private static readonly (string Before, string After)[] CurveballPhrasings =
+    private static readonly (string Before, string After)[] DrillPhrasings =
     [
         ("Now let me break it.", "What happens, and why?"),
         ("One more.", "What do you expect, and why?"),
@@ -32,17 +32,17 @@ internal static class MockStageText
     public static string Capitalize(string words) =>
         words.Length > 0 ? char.ToUpperInvariant(words[0]) + words[1..] : "";
 
-    /// <summary>Introduces a curveball, based on how many came before it.</summary>
-    public static string FormatCurveball(int thrown, string title)
+    /// <summary>Introduces a drill, based on how many came before it.</summary>
+    public static string FormatDrill(int thrown, string title)
     {
         var index = thrown;
-        if (index >= CurveballPhrasings.Length)
+        if (index >= DrillPhrasings.Length)
         {
-            // The first phrasing only suits the first curveball, so only the others repeat.
-            index = 1 + ((thrown - 1) % (CurveballPhrasings.Length - 1));
+            // The first phrasing only suits the first drill, so only the others repeat.
+            index = 1 + ((thrown - 1) % (DrillPhrasings.Length - 1));
         }
 
-        var (before, after) = CurveballPhrasings[index];
+        var (before, after) = DrillPhrasings[index];
         return $"{before} {title.Trim('"')} {after}";
     }
 }

@@ -71,7 +71,7 @@ internal sealed class Round
     /// <summary>The stage of the deep dives, or of the follow-ups.</summary>
     public int DiveStage => LastStage - 1;
 
-    /// <summary>The stage of the curveballs.</summary>
+    /// <summary>The stage of the drills.</summary>
     public int LastStage => Mock.Stages.Length - 1;
 
     /// <summary>The stage in which the candidate presents the design.</summary>
@@ -128,15 +128,15 @@ internal sealed class Round
         return new Round(bank, mock, session, documents ?? ImmutableDictionary<MockDocument, DocumentText>.Empty);
     }
 
-    public MockPrompt GetCurveball(int number) => Mock.Stages[LastStage].Prompts[number];
+    public MockPrompt GetDrill(int number) => Mock.Stages[LastStage].Prompts[number];
 
-    /// <summary>The first topic of a curveball's scenario, if it has one.</summary>
-    public Topic? FindTopic(int curveball) => Bank.Scenarios
-        .Where(scenario => scenario.Slug == GetCurveball(curveball).Run?.Split('?')[0])
+    /// <summary>The first topic of a drill's scenario, if it has one.</summary>
+    public Topic? FindTopic(int drill) => Bank.Scenarios
+        .Where(scenario => scenario.Slug == GetDrill(drill).Run?.Split('?')[0])
         .SelectMany(scenario => scenario.Topics.Select(Bank.FindTopic))
         .FirstOrDefault();
 
-    /// <summary>The indexes of the dives or curveballs that were asked, in that order.</summary>
+    /// <summary>The indexes of the dives or drills that were asked, in that order.</summary>
     public List<int> ListAsked(CueKind kind) => [.. GetLines(kind).Select(line => line.Cue!.Number).Distinct()];
 
     public DocumentText GetDocument(MockDocument kind) => _documents.GetValueOrDefault(kind) ?? new("", Number: 0);

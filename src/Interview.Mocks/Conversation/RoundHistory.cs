@@ -9,12 +9,12 @@ namespace Interview.Mocks.Conversation;
 /// <remarks>A repeat is recorded when it's asked, so deleting the other round doesn't change this one.</remarks>
 internal static class RoundHistory
 {
-    public static int CountRoundsWith(Round round, int curveball) => CountTimesSeen(
+    public static int CountRoundsWith(Round round, int drill) => CountTimesSeen(
         round.Bank,
         round.Mock.Slug,
-        round.GetCurveball(curveball),
+        round.GetDrill(drill),
         round.Session.OtherRounds,
-        round.Session.SeenCurveballs);
+        round.Session.SeenDrills);
 
     /// <summary>Curveballs are matched by title or run, because the mock may have been edited in between.</summary>
     public static int CountTimesSeen(
@@ -22,7 +22,7 @@ internal static class RoundHistory
         string slug,
         MockPrompt prompt,
         IEnumerable<OtherRound> rounds,
-        IEnumerable<SeenCurveball> seen)
+        IEnumerable<SeenDrill> seen)
     {
         var inRounds = rounds.Count(WasShownIn);
         var inShortInterviews = seen.Count(asked => asked.Mock == slug && Matches(asked.Question, asked.Run));
@@ -35,26 +35,26 @@ internal static class RoundHistory
             question == prompt.Question || (run is not null && run == prompt.Run);
     }
 
-    /// <summary>Whether the candidate has done the whole mock before, not only one of its curveballs.</summary>
+    /// <summary>Whether the candidate has done the whole mock before, not only one of its drills.</summary>
     public static bool IsRepeated(Round round) => round.HasCue(new Cue(CueKind.Repeated));
 
-    /// <summary>In how many rounds the candidate had seen a curveball when this round threw it.</summary>
+    /// <summary>In how many rounds the candidate had seen a drill when this round threw it.</summary>
     /// <remarks>The count is stored as the cue's second number, its option.</remarks>
-    public static int GetTimesSeen(Round round, int curveball) =>
-        round.GetLines(CueKind.Repeated).FirstOrDefault(line => line.Cue!.Number == curveball)?.Cue!.Option ?? 0;
+    public static int GetTimesSeen(Round round, int drill) =>
+        round.GetLines(CueKind.Repeated).FirstOrDefault(line => line.Cue!.Number == drill)?.Cue!.Option ?? 0;
 
-    /// <summary>The first unseen variant of a curveball's prediction, or the original if none is left.</summary>
-    public static Prediction? FindPrediction(Round round, int curveball) =>
-        FindVariant(round, curveball) ?? round.Script.Curveballs[curveball].Predictions.FirstOrDefault();
+    /// <summary>The first unseen variant of a drill's prediction, or the original if none is left.</summary>
+    public static Prediction? FindPrediction(Round round, int drill) =>
+        FindVariant(round, drill) ?? round.Script.Drills[drill].Predictions.FirstOrDefault();
 
-    public static Prediction? FindVariant(Round round, int curveball)
+    public static Prediction? FindVariant(Round round, int drill)
     {
-        var timesSeen = GetTimesSeen(round, curveball);
+        var timesSeen = GetTimesSeen(round, drill);
         if (timesSeen <= 0)
         {
             return null;
         }
 
-        return round.Script.Curveballs[curveball].Predictions.ElementAtOrDefault(timesSeen);
+        return round.Script.Drills[drill].Predictions.ElementAtOrDefault(timesSeen);
     }
 }

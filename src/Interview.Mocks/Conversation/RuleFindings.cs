@@ -8,24 +8,24 @@ namespace Interview.Mocks.Conversation;
 /// <summary>What the rules detected in a round.</summary>
 /// <param name="Points">The points of the rubric that were met.</param>
 /// <param name="OpenFlags">The red flags that the candidate didn't retract when challenged.</param>
-/// <param name="Curveballs">The curveballs that were thrown, in order.</param>
+/// <param name="Drills">The drills that were thrown, in order.</param>
 internal sealed record RuleFindings(
     IReadOnlyDictionary<MockPlace, MatchedQuote> Points,
     ImmutableArray<OpenFlag> OpenFlags,
-    ImmutableArray<CurveballAnswer> Curveballs)
+    ImmutableArray<DrillAnswer> Drills)
 {
     /// <summary>Anything shorter is just a buzzword, unless it answers a question.</summary>
     private const int MinWords = 4;
 
     public static RuleFindings Collect(Round round)
     {
-        ImmutableArray<CurveballAnswer> curveballs =
-            [.. round.ListAsked(CueKind.Curveball).Select(number => GetCurveballAnswer(round, number))];
+        ImmutableArray<DrillAnswer> drills =
+            [.. round.ListAsked(CueKind.Curveball).Select(number => GetDrillAnswer(round, number))];
         var points = from point in round.Script.Points
-                     let evidence = FindEvidence(round, point) ?? FindInCurveballs(point, curveballs)
+                     let evidence = FindEvidence(round, point) ?? FindInDrills(point, drills)
                      where evidence is not null
                      select KeyValuePair.Create(GetPosition(point), evidence);
-        return new RuleFindings(points.ToDictionary(), [.. ListOpenFlags(round)], curveballs);
+        return new RuleFindings(points.ToDictionary(), [.. ListOpenFlags(round)], drills);
     }
 
     public static MockPlace GetPosition(RubricPoint point) => new(point.Stage, point.Number);
@@ -37,8 +37,8 @@ internal sealed record RuleFindings(
         var lines = round.Lines.Where(line => line.IsCandidates);
         var documents = round.Written;
 
-        var isCurveballOnly = round.IsLegacy && point.Stage == round.LastStage;
-        if (isCurveballOnly)
+        var isDrillOnly = round.IsLegacy && point.Stage == round.LastStage;
+        if (isDrillOnly)
         {
             lines = lines.Where(line => line.RepliesTo?.Cue!.Move is CueKind.Curveball or CueKind.Run or CueKind.Price);
             documents = [];
@@ -61,15 +61,15 @@ internal sealed record RuleFindings(
         bool IsHeard(Utterance text) => round.IsLegacy ? point.Heard.AreIn(text) : round.Listener.Detects(point, text);
     }
 
-    /// <summary>The answer to a curveball so far.</summary>
-    private static CurveballAnswer GetCurveballAnswer(Round round, int number)
+    /// <summary>The answer to a drill so far.</summary>
+    private static DrillAnswer GetDrillAnswer(Round round, int number)
     {
-        var curveball = round.Script.Curveballs[number];
+        var drill = round.Script.Drills[number];
         var holdsLine = round.GetLines(CueKind.Holds).FirstOrDefault(line => line.Cue!.Number == number);
-        var fixes = new Phrases(curveball.LegacyFixes.SelectMany(fix => fix.Heard.Written));
+        var fixes = new Phrases(drill.LegacyFixes.SelectMany(fix => fix.Heard.Written));
         var beforeHolds = round.Lines.Where(line => line.IsCandidates && line.Number < holdsLine?.Number).ToList();
 
-        var cause = FindFirstMatch(curveball.Cause, ListReplies(CueKind.Curveball));
+        var cause = FindFirstMatch(drill.Cause, ListReplies(CueKind.Curveball));
 
         var fixLines = ListReplies(CueKind.Curveball, CueKind.Run).Concat(beforeHolds).Where(StatesFix);
         var fixQuote = FindFirstMatch(fixes, fixLines);
@@ -80,7 +80,7 @@ internal sealed record RuleFindings(
 
         var priceLines = ListReplies(CueKind.Curveball).Where(StatesFix)
             .Concat(ListReplies(CueKind.Run, CueKind.Price));
-        return new CurveballAnswer(number, cause, fixQuote, FindFirstMatch(curveball.Price, priceLines));
+        return new DrillAnswer(number, cause, fixQuote, FindFirstMatch(drill.Price, priceLines));
 
         bool StatesFix(TranscriptLine line) => fixes.AreAffirmedIn(line.Stated);
 
@@ -153,17 +153,17 @@ internal sealed record RuleFindings(
             hint => hint.Number < answer.Number && point.Intents.Contains(hint.Cue!.About, StringComparer.Ordinal))
         select new MatchedQuote(question, question.Words, isHinted);
 
-    /// <summary>A point such as "Says what it costs" must be met in at least half of the curveballs.</summary>
-    private static MatchedQuote? FindInCurveballs(RubricPoint point, ImmutableArray<CurveballAnswer> curveballs)
+    /// <summary>A point such as "Says what it costs" must be met in at least half of the drills.</summary>
+    private static MatchedQuote? FindInDrills(RubricPoint point, ImmutableArray<DrillAnswer> drills)
     {
-        var evidence = curveballs.Select(answer => point.Curveballs switch
+        var evidence = drills.Select(answer => point.Drills switch
         {
-            CurveballPart.Cause => answer.Cause,
-            CurveballPart.Fix => answer.Fix,
-            CurveballPart.Price => answer.Price,
+            DrillPart.Cause => answer.Cause,
+            DrillPart.Fix => answer.Fix,
+            DrillPart.Price => answer.Price,
             _ => null,
         }).OfType<MatchedQuote>().ToList();
-        return evidence.Count * 2 >= curveballs.Length ? evidence.FirstOrDefault() : null;
+        return evidence.Count * 2 >= drills.Length ? evidence.FirstOrDefault() : null;
     }
 
     private static IEnumerable<OpenFlag> ListOpenFlags(Round round) =>
@@ -198,9 +198,9 @@ internal sealed record MatchedQuote(TranscriptLine? Line, string Quote, bool IsH
 /// <param name="Said">The quote that raised the flag.</param>
 internal sealed record OpenFlag(int Number, RedFlag Flag, MatchedQuote Said);
 
-/// <summary>The parts of a candidate's answer to a curveball. Missing parts are null.</summary>
-/// <param name="Number">The curveball's index in its stage.</param>
+/// <summary>The parts of a candidate's answer to a drill. Missing parts are null.</summary>
+/// <param name="Number">The drill's index in its stage.</param>
 /// <param name="Cause">The cause, if it was stated before the run was shown.</param>
 /// <param name="Fix">The fix, in a round from data format 3.</param>
 /// <param name="Price">The fix's trade-off.</param>
-internal sealed record CurveballAnswer(int Number, MatchedQuote? Cause, MatchedQuote? Fix, MatchedQuote? Price);
+internal sealed record DrillAnswer(int Number, MatchedQuote? Cause, MatchedQuote? Fix, MatchedQuote? Price);

@@ -126,7 +126,7 @@ internal sealed class Transcript
 
     private (Cue, string) DescribeQuestion(MockPlace place, MockPrompt prompt)
     {
-        if (!IsCurveball(place))
+        if (!IsDrill(place))
         {
             return place.Stage == 0
                 ? (new Cue(CueKind.Talk), prompt.Question)
@@ -134,17 +134,17 @@ internal sealed class Transcript
         }
 
         var earlierCount = _lines.Count(line => line.Cue?.Move == CueKind.Curveball);
-        return (new Cue(CueKind.Curveball, place.Number), MockStageText.FormatCurveball(earlierCount, prompt.Question));
+        return (new Cue(CueKind.Curveball, place.Number), MockStageText.FormatDrill(earlierCount, prompt.Question));
     }
 
     private (Cue, string) DescribeAnswer(MockPlace place, MockPrompt prompt)
     {
         var intents = _script.Intents.Where(intent => place.Stage == 0 && intent.Prompt == place.Number);
-        var cue = IsCurveball(place)
+        var cue = IsDrill(place)
             ? new Cue(CueKind.Run, place.Number)
             : new Cue(CueKind.Answer, string.Join('+', intents.Select(intent => intent.Id)));
         return (cue, prompt.Answer?.Plain ?? "");
     }
 
-    private bool IsCurveball(MockPlace place) => place.Stage == _mock.Stages.Length - 1;
+    private bool IsDrill(MockPlace place) => place.Stage == _mock.Stages.Length - 1;
 }

@@ -15,10 +15,10 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
     private readonly DesignRun _run = model.Run(conditions);
     private readonly DesignFinding[] _findings = [.. model.ListFindings(conditions)];
 
-    public static string GetLabel(Outcome outcome) => outcome switch
+    public static string GetLabel(DesignOutcome outcome) => outcome switch
     {
-        Outcome.Holds => "Fits",
-        Outcome.Breaks => "Fails",
+        DesignOutcome.Holds => "Fits",
+        DesignOutcome.Breaks => "Fails",
         _ => "Can't tell",
     };
 
@@ -34,7 +34,7 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
     public WidgetFrame Create(string query)
     {
         var (sentence, detail) = DesignText.Summarize(model, conditions);
-        var sizeOutcome = model.Machines > model.Workload.Budget ? Outcome.Breaks : Judge(selected);
+        var sizeOutcome = model.Machines > model.Workload.Budget ? DesignOutcome.Breaks : Judge(selected);
         var boxes = DesignLayout.ListBoxes(model);
         var picture = new DesignScene(boxes.ConvertAll(DrawBox), [.. ListFailingArrows(boxes)], DescribeCapacity());
         return new WidgetFrame
@@ -101,16 +101,16 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
         finding.Rule == DesignRule.Blocked ? DesignCheck.Peak : finding.Check;
 
     /// <summary>The outcome for one box, or for the whole design.</summary>
-    private Outcome Judge(DesignBox? box)
+    private DesignOutcome Judge(DesignBox? box)
     {
         var findings = Array.FindAll(_findings, finding => box is null || finding.Box == box);
         if (findings.Any(finding => finding.IsFault))
         {
-            return Outcome.Breaks;
+            return DesignOutcome.Breaks;
         }
 
         var mayOverload = _run.Boxes.Any(result => (box is null || result.Box == box) && result.Worst.Utilization > 1);
-        return findings.Length > 0 || mayOverload || selected is null ? Outcome.Unavailable : Outcome.Holds;
+        return findings.Length > 0 || mayOverload || selected is null ? DesignOutcome.Unavailable : DesignOutcome.Holds;
     }
 
     private string Describe(DesignCheck check)
@@ -184,7 +184,7 @@ internal sealed class DesignFrame(DesignModel model, Conditions conditions, Desi
     {
         public string? Load { get; init; }
 
-        public Outcome? Outcome { get; init; }
+        public DesignOutcome? Outcome { get; init; }
 
         /// <summary>The utilization in the best and the worst case.</summary>
         public double[]? Bar { get; init; }

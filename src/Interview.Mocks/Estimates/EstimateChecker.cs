@@ -38,7 +38,7 @@ internal static class EstimateChecker
     }
 
     /// <summary>The likeliest attempt at a number that the candidate hasn't gotten right, or null.</summary>
-    public static Estimate? FindIncorrect(Round round, ExpectedNumber expected)
+    public static StatedEstimate? FindIncorrect(Round round, ExpectedNumber expected)
     {
         if (FindCorrect(round, expected) is not null)
         {
@@ -61,21 +61,21 @@ internal static class EstimateChecker
     /// <summary>
     /// Whether an estimate may be an input, a share, another of the script's numbers, or a fact of the mock.
     /// </summary>
-    public static bool HasOtherMeaning(Estimate estimate, ExpectedNumber expected, MockScript script) =>
+    public static bool HasOtherMeaning(StatedEstimate estimate, ExpectedNumber expected, MockScript script) =>
         estimate.IsOperand
         || estimate.IsAlternative
         || (estimate.IsQualified && !IsShare(expected))
         || MatchesAny(estimate, script)
         || (!expected.IsExact && script.StatedNumbers.Any(stated => Repeats(estimate, stated)));
 
-    private static bool MatchesAny(Estimate estimate, MockScript script) =>
+    private static bool MatchesAny(StatedEstimate estimate, MockScript script) =>
         script.Numbers.Any(number => estimate.ConvertTo(number) is { } value && Matches(value, number));
 
     /// <summary>Whether the expected number is for one machine or item, rather than a total.</summary>
     private static bool IsShare(ExpectedNumber expected) =>
         expected.Of.Split(' ').Any(word => word is "per" or "one" or "machine");
 
-    private static bool Repeats(Estimate estimate, StatedNumber stated)
+    private static bool Repeats(StatedEstimate estimate, StatedNumber stated)
     {
         if (!IsRoughlyBetween(estimate.Number.Value, stated.Value, stated.Value))
         {
@@ -118,4 +118,4 @@ internal static class EstimateChecker
 /// <param name="Value">Its value in the unit of the script's number.</param>
 /// <param name="IsNamed">Whether the candidate said that it's this number.</param>
 internal sealed record EstimateAttempt(
-    (TranscriptLine? Line, Utterance Sentence) Source, Estimate Estimate, double Value, bool IsNamed);
+    (TranscriptLine? Line, Utterance Sentence) Source, StatedEstimate Estimate, double Value, bool IsNamed);

@@ -11,7 +11,7 @@ internal static partial class EstimateReader
     /// <summary>The rest of a longer sentence isn't read.</summary>
     private const int MaxLength = 600;
 
-    public static IEnumerable<Estimate> Read(Utterance sentence)
+    public static IEnumerable<StatedEstimate> Read(Utterance sentence)
     {
         var text = sentence.Text[..Math.Min(sentence.Text.Length, MaxLength)];
 
@@ -24,7 +24,7 @@ internal static partial class EstimateReader
             .Select(estimate => estimate with { IsNearRate = isNearRate });
     }
 
-    private static IEnumerable<Estimate> ReadClause(Utterance clause)
+    private static IEnumerable<StatedEstimate> ReadClause(Utterance clause)
     {
         var text = clause.Text;
         var label = new Utterance(LabelEnd.Split(text, 2)[0]);
@@ -39,7 +39,8 @@ internal static partial class EstimateReader
             foreach (var reading in number.Readings)
             {
                 var suffix = SuffixEnd.Split(reading.After, 2)[0];
-                var estimate = new Estimate(reading, EstimateUnit.Parse(suffix), new Utterance(suffix), label, clause)
+                var estimate = new StatedEstimate(
+                    reading, EstimateUnit.Parse(suffix), new Utterance(suffix), label, clause)
                 {
                     IsOperand = isOperand,
                     IsBare = !Noun.IsMatch(suffix),
@@ -51,7 +52,7 @@ internal static partial class EstimateReader
     }
 
     /// <summary>Handles a unit that comes first: "bookings per second = 4", or "storage in TB: 11".</summary>
-    private static Estimate ApplyLabelUnit(Estimate estimate)
+    private static StatedEstimate ApplyLabelUnit(StatedEstimate estimate)
     {
         var unit = estimate.Unit;
         var countsNoun = !estimate.IsBare && unit.Dimension == Dimension.Count;

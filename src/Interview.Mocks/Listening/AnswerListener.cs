@@ -82,12 +82,12 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
                 return new PointSuggestion(quote, point.Model);
             }
 
-            if (point.Curveballs is not { } part || script.Curveballs.IsEmpty)
+            if (point.Drills is not { } part || script.Drills.IsEmpty)
             {
                 return Suggest(listener, point);
             }
 
-            var closest = script.Curveballs.Select(curveball => ToPoint(curveball, part))
+            var closest = script.Drills.Select(drill => ToPoint(drill, part))
                 .MaxBy(candidate => listener.Detects(candidate, WholeText))!;
             return Suggest(listener, closest);
         }
@@ -131,15 +131,15 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
         .SelectMany(sentence => script.Understand(sentence.Text).Answers, (sentence, intent) => (intent.Id, sentence))
         .ToLookup(match => match.Id, match => match.sentence.Text, StringComparer.Ordinal);
 
-    /// <summary>A point such as "Says what it costs" has a different answer for each curveball.</summary>
-    private static RubricPoint ToPoint(Curveball curveball, CurveballPart part)
+    /// <summary>A point such as "Says what it costs" has a different answer for each drill.</summary>
+    private static RubricPoint ToPoint(MockDrill drill, DrillPart part)
     {
         var blank = new RubricPoint(Stage: 0, Number: 0, Text: "");
         return part switch
         {
-            CurveballPart.Cause => blank with { Heard = curveball.Cause, Model = curveball.ModelCause },
-            CurveballPart.Price => blank with { Heard = curveball.Price, Model = curveball.ModelPrice },
-            _ => blank with { Model = curveball.Options.FirstOrDefault(fix => fix.Holds)?.Text },
+            DrillPart.Cause => blank with { Heard = drill.Cause, Model = drill.ModelCause },
+            DrillPart.Price => blank with { Heard = drill.Price, Model = drill.ModelPrice },
+            _ => blank with { Model = drill.Options.FirstOrDefault(fix => fix.Holds)?.Text },
         };
     }
 }

@@ -40,7 +40,7 @@ internal sealed class Listener
 
     /// <summary>Whether a message or a line of notes seems to make a point.</summary>
     public bool Detects(RubricPoint point, Utterance text) =>
-        point.Curveballs is null && Score(point, text) >= PointMatcher.Threshold;
+        point.Drills is null && Score(point, text) >= PointMatcher.Threshold;
 
     /// <summary>Whether a text affirms one of the phrases, such as those of a red flag, word for word.</summary>
     public bool Detects(Phrases phrases, Utterance text)
@@ -131,5 +131,5 @@ internal sealed class Listener
             sentence.Length < KeywordLists.MinWords ? isList : IsKeywordList(sentence);
     }
 
-    private sealed record Sentence(Utterance Text, List<Token> Tokens);
+    private sealed record Sentence(Utterance Text, List<SpokenWord> Tokens);
 }

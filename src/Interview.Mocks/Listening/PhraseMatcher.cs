@@ -18,9 +18,9 @@ internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
     ];
 
     public IEnumerable<string> ContentWords =>
-        _readings.SelectMany(reading => reading.Keywords).Where(Token.IsContentWord);
+        _readings.SelectMany(reading => reading.Keywords).Where(SpokenWord.IsContentWord);
 
-    public IEnumerable<PhraseMatch> FindInOrder(List<Token> tokens) =>
+    public IEnumerable<PhraseMatch> FindInOrder(List<SpokenWord> tokens) =>
         from reading in ListCandidates(tokens)
         from start in Enumerable.Range(0, tokens.Count)
         where tokens[start].Stem == reading.Phrase.Words.First()
@@ -28,11 +28,11 @@ internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
         where match.Count > 0
         select new PhraseMatch(reading.Phrase, match);
 
-    public IEnumerable<PhraseMatch> FindInAnyOrder(List<Token> tokens)
+    public IEnumerable<PhraseMatch> FindInAnyOrder(List<SpokenWord> tokens)
     {
         var words = tokens.FindAll(token => IsKeyword(token.Stem));
         return from reading in ListCandidates(tokens)
-               where reading.Keywords.Count(Token.IsContentWord) > 1
+               where reading.Keywords.Count(SpokenWord.IsContentWord) > 1
                from start in Enumerable.Range(0, words.Count)
                let match = words.Skip(start).Take(reading.Keywords.Length + MaxExtraWords)
                    .IntersectBy(reading.Keywords, token => token.Stem, StringComparer.Ordinal)
@@ -41,17 +41,17 @@ internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
                select new PhraseMatch(reading.Phrase, match);
     }
 
-    private static bool IsKeyword(string stem) => stem == Token.Not || Token.IsContentWord(stem);
+    private static bool IsKeyword(string stem) => stem == SpokenWord.Not || SpokenWord.IsContentWord(stem);
 
-    private IEnumerable<(Phrase Phrase, string[] Keywords)> ListCandidates(List<Token> tokens)
+    private IEnumerable<(Phrase Phrase, string[] Keywords)> ListCandidates(List<SpokenWord> tokens)
     {
         Predicate<string> isPresent = tokens.Select(token => token.Stem).ToHashSet(StringComparer.Ordinal).Contains;
         return _readings.Where(reading => Array.TrueForAll(reading.Keywords, isPresent));
     }
 
-    private static List<Token> MatchAt(Phrase phrase, List<Token> tokens, int position)
+    private static List<SpokenWord> MatchAt(Phrase phrase, List<SpokenWord> tokens, int position)
     {
-        var match = new List<Token>();
+        var match = new List<SpokenWord>();
         var allowedGap = 0;
         foreach (var part in phrase.Parts)
         {
@@ -77,12 +77,12 @@ internal sealed class PhraseMatcher(Phrases phrases, WordNormalizer normalizer)
 }
 
 /// <summary>A phrase, and the tokens that match it.</summary>
-internal sealed record PhraseMatch(Phrase Phrase, List<Token> Tokens)
+internal sealed record PhraseMatch(Phrase Phrase, List<SpokenWord> Tokens)
 {
     /// <summary>Whether the phrase is itself negative, such as "never waits", so its words should be negated.</summary>
     public bool IsNegative => Phrase.Words.Any(StanceTagger.IsNegation);
 
     /// <summary>Whether it's a term such as "unique constraint", which rarely matches by accident.</summary>
     public bool IsCompound =>
-        !Phrase.Parts.Contains(Stems.Gap, StringComparer.Ordinal) && Phrase.Words.Count(Token.IsContentWord) > 1;
+        !Phrase.Parts.Contains(Stems.Gap, StringComparer.Ordinal) && Phrase.Words.Count(SpokenWord.IsContentWord) > 1;
 }

@@ -40,7 +40,7 @@ internal sealed partial class PointMatcher
         _isAboutNumber = !point.Numbers.IsEmpty || point.Text.Any(char.IsAsciiDigit);
 
         var idea = ReadContent(Exclusion.Replace(RubricVerb.Replace(point.Text, ""), "not"));
-        List<Token> reference = [.. idea, .. ReadContent(point.Model ?? "")];
+        List<SpokenWord> reference = [.. idea, .. ReadContent(point.Model ?? "")];
         _mayBeNegated = SelectStems(reference, Stance.Negated);
         _mustBeNegated = SelectStems(idea, Stance.Negated);
         _mustBeNegated.ExceptWith(SelectStems(reference, Stance.Affirmed));
@@ -54,7 +54,7 @@ internal sealed partial class PointMatcher
             _wordScores[stem] = _wordScores.GetValueOrDefault(stem) + (PhraseWordScore * getWeight(stem));
         }
 
-        List<Token> ReadContent(string text) =>
+        List<SpokenWord> ReadContent(string text) =>
         [
             .. new StanceTagger(normalizer).Tag(new Utterance(text).Sentences)
                 .SelectMany(sentence => sentence.Where(token => token.IsContent)),
@@ -62,7 +62,7 @@ internal sealed partial class PointMatcher
     }
 
     /// <summary>Scores consecutive sentences. Without a phrase to tie them together, only the first counts.</summary>
-    public double Score(List<List<Token>> sentences)
+    public double Score(List<List<SpokenWord>> sentences)
     {
         var tokens = sentences.SelectMany(sentence => sentence).ToList();
         if (_point.Model is not null && !tokens.Exists(token => _wordScores.ContainsKey(token.Stem)))
@@ -90,14 +90,14 @@ internal sealed partial class PointMatcher
     }
 
     /// <summary>Scores shared vocabulary, regardless of order and stance.</summary>
-    public double ScoreWords(IEnumerable<Token> tokens) => tokens.Select(token => token.Stem)
+    public double ScoreWords(IEnumerable<SpokenWord> tokens) => tokens.Select(token => token.Stem)
         .Distinct(StringComparer.Ordinal)
         .Sum(stem => _wordScores.GetValueOrDefault(stem));
 
-    private static HashSet<string> SelectStems(List<Token> tokens, Stance stance) =>
+    private static HashSet<string> SelectStems(List<SpokenWord> tokens, Stance stance) =>
         tokens.Where(token => token.Stance == stance).Select(token => token.Stem).ToHashSet(StringComparer.Ordinal);
 
-    private double ScoreWithoutPhrase(List<Token> sentence)
+    private double ScoreWithoutPhrase(List<SpokenWord> sentence)
     {
         var score = ScoreWords(sentence.Where(HasExpectedStance));
         if (_phrases.FindInAnyOrder(sentence).Any(IsAffirmed))
@@ -130,7 +130,7 @@ internal sealed partial class PointMatcher
         return tokens.All(token => token.Stance == Stance.Affirmed || HasExpectedStance(token));
     }
 
-    private bool HasExpectedStance(Token token) => token.Stance switch
+    private bool HasExpectedStance(SpokenWord token) => token.Stance switch
     {
         Stance.Affirmed => !_mustBeNegated.Contains(token.Stem),
         Stance.Negated => _mayBeNegated.Contains(token.Stem),

@@ -17,12 +17,12 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
     public static bool IsNegation(string stem) => Negations.Contains(stem, StringComparer.Ordinal);
 
     /// <summary>The tokens of each sentence.</summary>
-    public List<List<Token>> Tag(IEnumerable<Utterance> sentences)
+    public List<List<SpokenWord>> Tag(IEnumerable<Utterance> sentences)
     {
-        var tagged = new List<List<Token>>();
+        var tagged = new List<List<SpokenWord>>();
         foreach (var sentence in sentences)
         {
-            var tokens = new List<Token>();
+            var tokens = new List<SpokenWord>();
             foreach (var clause in ClauseBoundary.Split(sentence.Text))
             {
                 if (RejectsAntecedent(clause))
@@ -40,19 +40,19 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
         return tagged;
     }
 
-    private IEnumerable<Token> TagClause(string clause)
+    private IEnumerable<SpokenWord> TagClause(string clause)
     {
         var isDismissed = Dismissal.IsMatch(clause) || Omission.IsMatch(clause);
         var canNegate = !AffirmingNegative.IsMatch(clause);
         var negatedWordsLeft = 0;
         foreach (var stem in normalizer.Normalize(clause))
         {
-            yield return new Token(stem, isDismissed || negatedWordsLeft > 0 ? Stance.Negated : Stance.Affirmed);
+            yield return new SpokenWord(stem, isDismissed || negatedWordsLeft > 0 ? Stance.Negated : Stance.Affirmed);
             if (canNegate && IsNegation(stem))
             {
                 negatedWordsLeft = NegationReach;
             }
-            else if (Token.IsContentWord(stem))
+            else if (SpokenWord.IsContentWord(stem))
             {
                 negatedWordsLeft--;
             }
@@ -62,7 +62,7 @@ internal sealed partial class StanceTagger(WordNormalizer normalizer)
     private static bool RejectsAntecedent(string clause) =>
         Refusal.IsMatch(clause) || (PronounSubject.IsMatch(clause) && Dismissal.IsMatch(clause));
 
-    private static void Reject(List<Token> tokens)
+    private static void Reject(List<SpokenWord> tokens)
     {
         for (var i = 0; i < tokens.Count; i++)
         {

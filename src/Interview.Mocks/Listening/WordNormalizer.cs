@@ -36,7 +36,7 @@ internal sealed partial class WordNormalizer
     {
         if (Negative.IsMatch(word))
         {
-            return Token.Not;
+            return SpokenWord.Not;
         }
 
         var stem = Stems.Stem(word);

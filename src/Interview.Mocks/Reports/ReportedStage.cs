@@ -13,7 +13,7 @@ namespace Interview.Mocks.Reports;
 /// <param name="Taken">How long it took.</param>
 /// <param name="Planned">How long it was meant to take.</param>
 /// <param name="Points">The stage's rubric points and their grades.</param>
-/// <param name="Curveballs">The stage's curveballs and the candidate's responses.</param>
+/// <param name="Drills">The stage's drills and the candidate's responses.</param>
 /// <param name="Broken">The candidate's design claims that a run disproved.</param>
 public sealed record ReportedStage(
     MockStage Stage,
@@ -21,7 +21,7 @@ public sealed record ReportedStage(
     TimeSpan Taken,
     TimeSpan Planned,
     ImmutableArray<ReportedPoint> Points,
-    ImmutableArray<ThrownCurveball> Curveballs,
+    ImmutableArray<ThrownDrill> Drills,
     ImmutableArray<BrokenClaim> Broken)
 {
     /// <summary>The number of rubric points that were graded, and how many were met.</summary>
@@ -53,11 +53,11 @@ public sealed record ReportedPoint(
     public bool? GetGrade(MockRole role) => role == MockRole.Candidate ? Candidate : Interviewer;
 }
 
-/// <summary>A curveball that the candidate predicted, or saw run.</summary>
-/// <param name="Prompt">The curveball, with what its run shows.</param>
+/// <summary>A drill that the candidate predicted, or saw run.</summary>
+/// <param name="Prompt">The drill, with what its run shows.</param>
 /// <param name="Words">What the candidate expected before the run was shown; may be empty.</param>
 /// <param name="IsRepaired">In a legacy round, whether the candidate repaired what broke. Otherwise null.</param>
-public sealed record ThrownCurveball(MockPrompt Prompt, string Words, bool? IsRepaired)
+public sealed record ThrownDrill(MockPrompt Prompt, string Words, bool? IsRepaired)
 {
     /// <summary>The first fix that the candidate chose, if any.</summary>
     internal FixChoice? Fix { get; init; }

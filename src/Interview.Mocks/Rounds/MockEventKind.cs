@@ -34,7 +34,7 @@ public enum MockEventKind
     Claimed,
 
     /// <summary>
-    /// The candidate's fix for a curveball: its <see cref="MockPlace"/>, the word <c>option</c>, and the option's index
+    /// The candidate's fix for a drill: its <see cref="MockPlace"/>, the word <c>option</c>, and the option's index
     /// or -1. Up to data format 3, the place was followed by the scenario with the new settings.
     /// </summary>
     Repaired,

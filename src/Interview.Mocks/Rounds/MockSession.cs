@@ -37,8 +37,8 @@ public sealed record MockSession(
     /// <summary>The candidate's other rounds of this mock. Loaded only while a solo round is in progress.</summary>
     public ImmutableArray<OtherRound> OtherRounds { get; init; } = [];
 
-    /// <summary>The curveballs from the candidate's ten-minute interviews, loaded with the other rounds.</summary>
-    public ImmutableArray<SeenCurveball> SeenCurveballs { get; init; } = [];
+    /// <summary>The drills from the candidate's ten-minute interviews, loaded with the other rounds.</summary>
+    public ImmutableArray<SeenDrill> SeenDrills { get; init; } = [];
 
     /// <summary>The hiring team that hosts the interview, or null for a practice interview.</summary>
     public MockHost? Host { get; init; }

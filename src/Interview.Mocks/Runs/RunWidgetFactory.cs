@@ -13,21 +13,21 @@ internal sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs
     /// <summary>Creates the widget for a run, or returns null if the scenario doesn't exist.</summary>
     /// <param name="address">The scenario and its settings, such as <c>hot-key?k=10</c>.</param>
     /// <param name="mock">The mock, or null for a counterexample to a claim.</param>
-    /// <param name="curveball">The index of the curveball that the run, or its fix, belongs to.</param>
-    public WidgetModel? Create(string address, MockInterview? mock, int? curveball)
+    /// <param name="drill">The index of the drill that the run, or its fix, belongs to.</param>
+    public WidgetModel? Create(string address, MockInterview? mock, int? drill)
     {
-        if (mock is null || curveball is not { } index)
+        if (mock is null || drill is not { } index)
         {
-            return Create(address, new Curveball(), isFix: false);
+            return Create(address, new MockDrill(), isFix: false);
         }
 
-        var script = bank.Scripts.GetScript(mock).Curveballs.ElementAtOrDefault(index) ?? new Curveball();
+        var script = bank.Scripts.GetScript(mock).Drills.ElementAtOrDefault(index) ?? new MockDrill();
         var isFix = address != mock.Stages[^1].Prompts.ElementAtOrDefault(index)?.Run
             && !script.Predictions.Any(prediction => prediction.Run == address);
         return Create(address, script, isFix);
     }
 
-    private WidgetModel? Create(string address, Curveball curveball, bool isFix)
+    private WidgetModel? Create(string address, MockDrill drill, bool isFix)
     {
         if (RunUrlParser.Parse(address) is not (var scenario, var settings))
         {
@@ -35,14 +35,14 @@ internal sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs
         }
 
         var widget = new WidgetDefinition(scenario, bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id));
-        var wording = new RunWording(curveball.Slots, HidesFix: !isFix);
+        var wording = new RunWording(drill.Slots, HidesFix: !isFix);
         var frame = WidgetFrame.CreateReadOnly(widget, settings, runs.GetRun(scenario, settings), wording);
 
         // Whether a safe but degraded run is acceptable depends on the mock's requirements.
-        var isFailure = !isFix || curveball.Options.Any(option => option.Run == address && !option.Holds);
-        if (isFailure && frame.Outcome == Outcome.Unavailable)
+        var isFailure = !isFix || drill.Options.Any(option => option.Run == address && !option.Holds);
+        if (isFailure && frame.Outcome == DesignOutcome.Unavailable)
         {
-            frame = frame with { Outcome = Outcome.Breaks };
+            frame = frame with { Outcome = DesignOutcome.Breaks };
         }
 
         return new WidgetModel(widget, settings, frame, presets: []);

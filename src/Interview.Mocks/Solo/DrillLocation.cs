@@ -11,7 +11,7 @@ internal static class DrillLocation
     public static BoardLabel? FindBox(Round round, int drill)
     {
         var matches = WorkedDiagram.ListBrokenParts(round.Mock, drill)
-            .Concat(round.Script.Curveballs[drill].Needs.Written)
+            .Concat(round.Script.Drills[drill].Needs.Written)
             .Select(phrase => round.Board.Boxes.Where(box => new Phrases(phrase).AreIn(Describe(box))).ToList())
             .FirstOrDefault(found => found.Count > 0);
         return matches is [var only] ? only : null;

@@ -10,9 +10,9 @@ internal sealed class DrillStep(StepState state)
 {
     private const int MaxWrongFixes = 3;
 
-    public Curveball Script { get; } = state.Round.Script.Curveballs[state.Step.Index];
+    public MockDrill Script { get; } = state.Round.Script.Drills[state.Step.Index];
 
-    public MockPrompt Prompt { get; } = state.Round.GetCurveball(state.Step.Index);
+    public MockPrompt Prompt { get; } = state.Round.GetDrill(state.Step.Index);
 
     public ImmutableArray<OptionChosen> Tries { get; } = [.. state.Events.OfType<OptionChosen>()];
 

@@ -19,7 +19,7 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
             steps.AddRange(ListAssistantSteps(round));
         }
 
-        var drills = mode == SoloMode.Drills ? Enumerable.Range(0, round.Script.Curveballs.Length) : PickDrills(round);
+        var drills = mode == SoloMode.Drills ? Enumerable.Range(0, round.Script.Drills.Length) : PickDrills(round);
         steps.AddRange(drills.SelectMany(drill => ListDrillSteps(round, drill)));
         var isRepeat = !round.Session.OtherRounds.IsEmpty || steps.Exists(step => step.TimesSeen > 0);
         return new SoloPlan(mode, [.. steps], isRepeat);
@@ -71,7 +71,7 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
     /// <summary>Picks the least seen drills, leaving out those that a deep dive has answered by then.</summary>
     private static IEnumerable<int> PickDrills(Round round)
     {
-        var drills = round.Script.Curveballs;
+        var drills = round.Script.Drills;
         return Enumerable.Range(0, drills.Length)
             .Where(drill => !PickDives(round).Any(dive => dive == drills[drill].Dive))
             .OrderBy(drill => RoundHistory.CountRoundsWith(round, drill))
@@ -81,7 +81,7 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
 
     private static List<SoloStep> ListDrillSteps(Round round, int index)
     {
-        var drill = round.Script.Curveballs[index];
+        var drill = round.Script.Drills[index];
         var kinds = new List<StepKind>();
         if (!drill.Predictions.IsEmpty)
         {

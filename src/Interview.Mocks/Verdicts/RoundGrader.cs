@@ -19,15 +19,15 @@ internal sealed class RoundGrader
     private readonly Round _round;
     private readonly RuleFindings _findings;
     private readonly ReviewLog _log;
-    private readonly ImmutableArray<TestedAnswer> _curveballTests;
+    private readonly ImmutableArray<TestedAnswer> _drillTests;
 
     private RoundGrader(Round round, ReviewLog log)
     {
         _round = round;
         _findings = round.Findings;
         _log = log;
-        _curveballTests = log.Verdict?.Review.Tests.RemoveAll(test => test.Kind == TestKind.Estimate)
-            ?? [.. TestedAnswer.ListForCurveballs(round)];
+        _drillTests = log.Verdict?.Review.Tests.RemoveAll(test => test.Kind == TestKind.Estimate)
+            ?? [.. TestedAnswer.ListForDrills(round)];
     }
 
     /// <summary>Whether a round is graded from its text. Rounds with a partner or legacy grades aren't.</summary>
@@ -55,9 +55,9 @@ internal sealed class RoundGrader
             points,
             [.. _round.Script.Flags.Select(GradeFlag).OfType<GradedFlag>()],
             [.. dives.Select(GradeDive)],
-            _round.IsLegacy ? LegacyGrader.GradeCurveballs(_round, _findings, points) : [])
+            _round.IsLegacy ? LegacyGrader.GradeDrills(_round, _findings, points) : [])
         {
-            Tests = _round.IsLegacy ? [] : [.. ListEstimateTests(points), .. _curveballTests],
+            Tests = _round.IsLegacy ? [] : [.. ListEstimateTests(points), .. _drillTests],
         };
     }
 
@@ -71,7 +71,7 @@ internal sealed class RoundGrader
     }
 
     /// <summary>
-    /// Whether a point is graded. Only what was asked counts, and Clarify points don't. Of the curveball points, the
+    /// Whether a point is graded. Only what was asked counts, and Clarify points don't. Of the drill points, the
     /// fix is tested, and only the cost is left for the candidate to assess.
     /// </summary>
     private bool Counts(RubricPoint point, List<int> dives)
@@ -84,8 +84,8 @@ internal sealed class RoundGrader
         return point switch
         {
             { Dive: { } dive } => dives.Contains(dive),
-            { Curveballs: CurveballPart.Fix } => _curveballTests.Any(IsNewFix),
-            { Curveballs: CurveballPart.Price } => _round.GetLines(CueKind.Price).Any(),
+            { Drills: DrillPart.Fix } => _drillTests.Any(IsNewFix),
+            { Drills: DrillPart.Price } => _round.GetLines(CueKind.Price).Any(),
             { Stage: > 0 } => point.Stage < _round.LastStage && _round.HasCue(new Cue(CueKind.Stage, point.Stage)),
             _ => false,
         };
@@ -122,8 +122,8 @@ internal sealed class RoundGrader
     /// <summary>Grades a point by a test, or returns null if the candidate has to assess it.</summary>
     private GradedPoint? ApplyTest(RubricPoint point, GradedPoint graded)
     {
-        var fixes = _curveballTests.Where(IsNewFix).ToList();
-        if (point.Curveballs == CurveballPart.Fix && fixes.Count > 0)
+        var fixes = _drillTests.Where(IsNewFix).ToList();
+        if (point.Drills == DrillPart.Fix && fixes.Count > 0)
         {
             var isMet = fixes.Count(test => test.IsPassed) * 2 >= fixes.Count;
             var proof = isMet ? new GradeEvidence(Line: null, Quote: "", IsHelped: false, EvidenceSource.Rules) : null;

@@ -8,12 +8,12 @@ namespace Interview.Mocks.Verdicts;
 /// <param name="Points">The points of the rubric that the round could show, in order.</param>
 /// <param name="Flags">The red flags that the interviewer raised.</param>
 /// <param name="Dives">The deep dives that count.</param>
-/// <param name="Curveballs">The curveballs of a legacy round.</param>
+/// <param name="Curveballs">The drills of a legacy round.</param>
 public sealed record RoundReview(
     ImmutableArray<GradedPoint> Points,
     ImmutableArray<GradedFlag> Flags,
     ImmutableArray<GradedDive> Dives,
-    ImmutableArray<GradedCurveball> Curveballs)
+    ImmutableArray<GradedDrill> Curveballs)
 {
     /// <summary>The estimates, predictions, and fixes that the app graded.</summary>
     public ImmutableArray<TestedAnswer> Tests { get; init; } = [];
@@ -98,12 +98,12 @@ public sealed record GradedDive(int Number)
     internal bool IsMarked(int level) => Pick == level || Picks.Contains(level);
 }
 
-/// <summary>What the answer to a curveball covered.</summary>
-/// <param name="Number">The curveball's index.</param>
+/// <summary>What the answer to a drill covered.</summary>
+/// <param name="Number">The drill's index.</param>
 /// <param name="Cause">The evidence that the candidate explained the cause, or null.</param>
 /// <param name="Fix">The evidence for the fix, or null.</param>
 /// <param name="Price">The evidence for the fix's trade-off, or null.</param>
-public sealed record GradedCurveball(int Number, GradeEvidence? Cause, GradeEvidence? Fix, GradeEvidence? Price)
+public sealed record GradedDrill(int Number, GradeEvidence? Cause, GradeEvidence? Fix, GradeEvidence? Price)
 {
     /// <summary>The number of parts covered (cause, fix, and trade-off), from 0 to 3.</summary>
     public int Score => new[] { Cause, Fix, Price }.Count(part => part is not null);

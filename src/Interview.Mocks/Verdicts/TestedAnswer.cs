@@ -4,7 +4,7 @@ namespace Interview.Mocks.Verdicts;
 
 /// <summary>Something that the app checked, as opposed to what the candidate assessed.</summary>
 /// <param name="Kind">What was tested.</param>
-/// <param name="Subject">The curveball, or the point of the rubric.</param>
+/// <param name="Subject">The drill, or the point of the rubric.</param>
 /// <param name="IsPassed">Whether the candidate was right.</param>
 /// <param name="Detail">The candidate's answer, and how it was checked.</param>
 /// <param name="IsRepeat">Whether another round had shown the answer, so that it doesn't count.</param>
@@ -14,25 +14,25 @@ public sealed record TestedAnswer(
 {
     internal const string NotAnswered = "Not answered.";
 
-    /// <summary>Under the earlier rules, this many curveballs count even if they weren't asked.</summary>
-    private const int EarlierMinCurveballs = 2;
+    /// <summary>Under the earlier rules, this many drills count even if they weren't asked.</summary>
+    private const int EarlierMinDrills = 2;
 
-    internal static IEnumerable<TestedAnswer> ListForCurveballs(Round round)
+    internal static IEnumerable<TestedAnswer> ListForDrills(Round round)
     {
         var thrown = round.ListAsked(CueKind.Curveball);
-        var minimum = round.HasEarlierRules ? EarlierMinCurveballs : 0;
-        var counted = thrown.Union(Enumerable.Range(0, round.Script.Curveballs.Length))
+        var minimum = round.HasEarlierRules ? EarlierMinDrills : 0;
+        var counted = thrown.Union(Enumerable.Range(0, round.Script.Drills.Length))
             .Take(Math.Max(thrown.Count, minimum));
 
-        // Under the earlier rules, a skipped curveball's prediction and fix count even if they weren't asked.
+        // Under the earlier rules, a skipped drill's prediction and fix count even if they weren't asked.
         var required = round.HasEarlierRules ? Math.Max(minimum, thrown.Count - 1) : 0;
-        return counted.SelectMany((number, index) => ListForCurveball(round, number, isRequired: index < required));
+        return counted.SelectMany((number, index) => ListForDrill(round, number, isRequired: index < required));
     }
 
-    private static IEnumerable<TestedAnswer> ListForCurveball(Round round, int number, bool isRequired)
+    private static IEnumerable<TestedAnswer> ListForDrill(Round round, int number, bool isRequired)
     {
-        var curveball = round.Script.Curveballs[number];
-        var title = round.GetCurveball(number).Question.Trim('"');
+        var drill = round.Script.Drills[number];
+        var title = round.GetDrill(number).Question.Trim('"');
         var topic = round.FindTopic(number)?.Slug;
         var isSeen = RoundHistory.GetTimesSeen(round, number) > 0;
         var unanswered = WasAsked(CueKind.Curveball) ? NotAnswered : "We didn't get to this one.";
@@ -53,9 +53,9 @@ public sealed record TestedAnswer(
             yield return new(TestKind.Prediction, title, cue?.Option == 0, detail, isRepeat, topic);
         }
 
-        if (!curveball.Options.IsEmpty && (isRequired || WasAsked(CueKind.ChooseFix)))
+        if (!drill.Options.IsEmpty && (isRequired || WasAsked(CueKind.ChooseFix)))
         {
-            var choice = FixChoice.ListForCurveball(round, number).FirstOrDefault();
+            var choice = FixChoice.ListForDrill(round, number).FirstOrDefault();
             var detail = choice is null ? unanswered : $"“{choice.Text}.” {choice.Outcome}";
             yield return new(TestKind.Fix, title, choice?.Option?.Holds == true, detail, isSeen, topic);
         }
@@ -70,9 +70,9 @@ public enum TestKind
     /// <summary>A number from the sizing stage.</summary>
     Estimate,
 
-    /// <summary>What a curveball's run will show.</summary>
+    /// <summary>What a drill's run will show.</summary>
     Prediction,
 
-    /// <summary>The first fix chosen for a curveball.</summary>
+    /// <summary>The first fix chosen for a drill.</summary>
     Fix,
 }

@@ -99,8 +99,8 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
     private WidgetModel CreateForModel(StageScene picture, string ifHolds, string ifBroken)
     {
         var frame = Verdict.Evidence.Satisfies(RunResult.Holds)
-            ? WidgetFrame.CreateStill(picture, ifHolds, Outcome.Holds, Names.Replace)
-            : WidgetFrame.CreateStill(picture, ifBroken, Outcome.Breaks, Names.Replace);
+            ? WidgetFrame.CreateStill(picture, ifHolds, DesignOutcome.Holds, Names.Replace)
+            : WidgetFrame.CreateStill(picture, ifBroken, DesignOutcome.Breaks, Names.Replace);
         return new WidgetModel(ApplyVerdict(frame), pageUrl: "");
     }
 
@@ -124,7 +124,7 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
             frame = frame with
             {
                 Formula = race.Total.IsOne ? [] : [new($"This is one of the {orders} that ran.")],
-                Outcome = full.Outcome == Outcome.Lucky
+                Outcome = full.Outcome == DesignOutcome.Lucky
                     ? full.Outcome
                     : view.Summary.ToOutcome(view.Summary.RunOutcome),
             };
@@ -190,16 +190,16 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
     }
 
     /// <summary>Returns whether a fix reaches the question's goal, or null if the answer isn't such a fix.</summary>
-    private Outcome? JudgeFix()
+    private DesignOutcome? JudgeFix()
     {
         if (question is FixQuestion)
         {
-            return tab.Grade!.Score > 0 ? Outcome.Holds : Outcome.Breaks;
+            return tab.Grade!.Score > 0 ? DesignOutcome.Holds : DesignOutcome.Breaks;
         }
 
         if (tab.Run is { Role: OptionRole.Fix, Always: not null })
         {
-            return Verdict.IsConfirmed ? Outcome.Holds : Outcome.Breaks;
+            return Verdict.IsConfirmed ? DesignOutcome.Holds : DesignOutcome.Breaks;
         }
 
         return null;

@@ -36,7 +36,7 @@ internal sealed record ClusterScene : StepScene
     /// <summary>The text of a node whose operation failed. The result shows that node in amber.</summary>
     public string? FailureText { get; init; }
 
-    public Tally? Tally { get; init; }
+    public DotTally? Tally { get; init; }
 
     public IReadOnlyList<TapTarget>? Targets { get; init; }
 
@@ -53,7 +53,7 @@ internal sealed record ClusterScene : StepScene
 /// <param name="Wrong">How many of them go wrong.</param>
 /// <param name="Caption">What the dots say.</param>
 /// <param name="From">The moment that shows them first.</param>
-internal sealed record Tally(int Wrong, string Caption, int From)
+internal sealed record DotTally(int Wrong, string Caption, int From)
 {
     public int Count { get; init; } = 100;
 
@@ -61,7 +61,7 @@ internal sealed record Tally(int Wrong, string Caption, int From)
     public int FirstWrong { get; init; }
 
     /// <summary>Creates a tally from a failure rate, shown from the situation's deciding moment.</summary>
-    public static Tally Of(double wrong, string caption, Situation situation) =>
+    public static DotTally Of(double wrong, string caption, Situation situation) =>
         new((int)Math.Round(100 * wrong), caption, situation.Deciding);
 }
 

@@ -128,24 +128,24 @@ internal abstract class Narrator
     protected Moment WithVerdict(Moment moment) => moment with { IsKept = InvariantHolds };
 
     /// <summary>Returns the run's outcome. It holds only if every invariant holds and no operation fails.</summary>
-    protected Outcome GetOutcome(bool hasFailedOperation = false)
+    protected DesignOutcome GetOutcome(bool hasFailedOperation = false)
     {
         if (!InvariantHolds)
         {
-            return Outcome.Breaks;
+            return DesignOutcome.Breaks;
         }
 
         if (hasFailedOperation || Run.Verdicts.Any(verdict => !verdict.Holds))
         {
-            return Outcome.Unavailable;
+            return DesignOutcome.Unavailable;
         }
 
-        return Outcome.Holds;
+        return DesignOutcome.Holds;
     }
 
     /// <summary>Like <see cref="GetOutcome"/>, but a good run of an unsafe design is only lucky.</summary>
-    protected Outcome JudgeDesign(bool isSafe, bool hasFailedOperation = false) =>
-        InvariantHolds && !isSafe ? Outcome.Lucky : GetOutcome(hasFailedOperation);
+    protected DesignOutcome JudgeDesign(bool isSafe, bool hasFailedOperation = false) =>
+        InvariantHolds && !isSafe ? DesignOutcome.Lucky : GetOutcome(hasFailedOperation);
 
     protected bool Holds(string invariant) => Run.Verdicts.First(verdict => verdict.Invariant.Name == invariant).Holds;
 

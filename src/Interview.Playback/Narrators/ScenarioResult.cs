@@ -10,7 +10,7 @@ namespace Interview.Playback.Narrators;
 /// <param name="Formula">The formula with the current numbers, or else the reason in a few words.</param>
 /// <param name="Figures">Up to three key numbers.</param>
 internal sealed record ScenarioResult(
-    Outcome Outcome, string Sentence, string Formula, params IReadOnlyList<KeyFigure> Figures)
+    DesignOutcome Outcome, string Sentence, string Formula, params IReadOnlyList<KeyFigure> Figures)
 {
     /// <summary>A line below the picture that says how to use it.</summary>
     public string Hint { get; init; } = "";
@@ -28,7 +28,7 @@ internal sealed record ScenarioResult(
 internal sealed record KeyFigure(string Label, string Value);
 
 /// <summary>A judgment of the design that the settings describe, not only of the run in the picture.</summary>
-internal enum Outcome
+internal enum DesignOutcome
 {
     /// <summary>The design does its job, even if that means rejecting or aborting a request.</summary>
     Holds,

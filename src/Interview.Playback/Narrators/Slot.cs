@@ -3,7 +3,7 @@ using Interview.Playback.Drawing;
 namespace Interview.Playback.Narrators;
 
 /// <summary>A named word or phrase in a run's result and picture, which a mock fills with its own.</summary>
-/// <param name="Name">Its key under a curveball's <c>slots</c>.</param>
+/// <param name="Name">Its key under a drill's <c>slots</c>.</param>
 /// <param name="Default">The scenario's own value.</param>
 /// <param name="Value">The text, optionally followed by an irregular -s form, as in <c>person | people</c>.</param>
 internal sealed record Slot(string Name, string Default, string Value)

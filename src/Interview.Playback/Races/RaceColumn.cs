@@ -66,7 +66,7 @@ internal sealed record RaceColumn(string Name, Func<ProgramState, RaceValue> Rea
         return holder is null ? new("free") : new("held") { Holder = holder };
     }
 
-    private static RaceValue ReadQueue(EventQueue queue)
+    private static RaceValue ReadQueue(BrokerState queue)
     {
         var inserted = queue.Clients.SelectMany(client => client.Inserted).ToList();
         var withUncommitted = queue.Committed.Concat(inserted)

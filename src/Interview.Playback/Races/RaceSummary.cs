@@ -28,10 +28,10 @@ internal sealed class RaceSummary(Race race, RaceRun run)
         : Program.Promise.Where(condition => !condition.Holds(GetValue)).SelectMany(condition => condition.Names);
 
     /// <summary>A clean abort counts as working, because that's how the design keeps its promise.</summary>
-    private Outcome DesignOutcome => race.Outcome switch
+    private DesignOutcome DesignOutcome => race.Outcome switch
     {
-        RaceOutcome.Fails when RunOutcome != RaceOutcome.Fails => Outcome.Lucky,
-        RaceOutcome.NeedsRetry when !HasCaveat && !Program.Promise.IsEmpty => Outcome.Holds,
+        RaceOutcome.Fails when RunOutcome != RaceOutcome.Fails => DesignOutcome.Lucky,
+        RaceOutcome.NeedsRetry when !HasCaveat && !Program.Promise.IsEmpty => DesignOutcome.Holds,
         _ => ToOutcome(race.Outcome),
     };
 
@@ -45,11 +45,11 @@ internal sealed class RaceSummary(Race race, RaceRun run)
 
     private Condition BrokenCondition => Program.Promise.First(condition => !condition.Holds(GetValue));
 
-    public Outcome ToOutcome(RaceOutcome outcome) => outcome switch
+    public DesignOutcome ToOutcome(RaceOutcome outcome) => outcome switch
     {
-        RaceOutcome.Fails => Outcome.Breaks,
-        RaceOutcome.Works when !HasCaveat => Outcome.Holds,
-        _ => Outcome.Unavailable,
+        RaceOutcome.Fails => DesignOutcome.Breaks,
+        RaceOutcome.Works when !HasCaveat => DesignOutcome.Holds,
+        _ => DesignOutcome.Unavailable,
     };
 
     /// <summary>What a number of orders do, such as "fail" or "needs a retry".</summary>
@@ -100,7 +100,7 @@ internal sealed class RaceSummary(Race race, RaceRun run)
 
     private ScenarioResult MentionUnexpiredKeys(ScenarioResult result)
     {
-        if (race.Coverage.UnexpiredKeys.Count == 0 || result.Outcome != Outcome.Holds)
+        if (race.Coverage.UnexpiredKeys.Count == 0 || result.Outcome != DesignOutcome.Holds)
         {
             return result;
         }

@@ -113,7 +113,7 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
             };
         }
 
-        if (view.Narrator.Summarize().Outcome != Narrators.Outcome.Lucky)
+        if (view.Narrator.Summarize().Outcome != Narrators.DesignOutcome.Lucky)
         {
             return this;
         }

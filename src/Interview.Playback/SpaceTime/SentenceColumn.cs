@@ -83,8 +83,8 @@ internal sealed class SentenceColumn
             return [sentence];
         }
 
-        var spaces = Enumerable.Range(0, sentence.Length).Where(place => sentence[place] == ' ');
-        var end = 1 + spaces.MinBy(place => Math.Abs((2 * place) - sentence.Length));
+        var spaces = Enumerable.Range(0, sentence.Length).Where(index => sentence[index] == ' ');
+        var end = 1 + spaces.MinBy(index => Math.Abs((2 * index) - sentence.Length));
         return [sentence[..end], sentence[end..]];
     }
 

@@ -46,14 +46,14 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
         ];
         foreach (var change in changes)
         {
-            var place = variables.FindIndex(stateChange => stateChange.Variable == change.Variable);
-            if (place < 0)
+            var position = variables.FindIndex(stateChange => stateChange.Variable == change.Variable);
+            if (position < 0)
             {
                 variables.Add(change);
             }
             else
             {
-                variables[place] = change;
+                variables[position] = change;
             }
 
             if (change.Variable == Role)
@@ -109,15 +109,15 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
         _ => $"{change.Variable} {change.Value}",
     };
 
-    private static string FormatEntry(RaftServerView server, int place)
+    private static string FormatEntry(RaftServerView server, int index)
     {
-        var entry = $"{server.Log[place]}";
-        if (place < server.Commit)
+        var entry = $"{server.Log[index]}";
+        if (index < server.Commit)
         {
             entry += "*";
         }
 
-        if (server.Lost.Any(lost => lost.WasCommitted && lost.Index == place))
+        if (server.Lost.Any(lost => lost.WasCommitted && lost.Index == index))
         {
             entry += "!";
         }
@@ -135,7 +135,7 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
             return null;
         }
 
-        var entries = server.Log.Select((_, place) => FormatEntry(server, place));
+        var entries = server.Log.Select((_, position) => FormatEntry(server, position));
         return $"[{string.Join(", ", entries)}] term {server.Term}";
     }
 

@@ -75,8 +75,8 @@ internal sealed class RaftServers
     /// <summary>Logs don't change during an election, so they're appended to each server's role.</summary>
     private static ImmutableArray<int> ParseLog(string role)
     {
-        var place = role.IndexOf(LogInRole, StringComparison.Ordinal);
-        return place < 0 ? [] : ParseTerms(role[(place + LogInRole.Length)..]);
+        var index = role.IndexOf(LogInRole, StringComparison.Ordinal);
+        return index < 0 ? [] : ParseTerms(role[(index + LogInRole.Length)..]);
     }
 
     private static ImmutableArray<int> ParseTerms(string log) =>

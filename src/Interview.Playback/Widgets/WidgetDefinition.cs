@@ -37,7 +37,7 @@ internal sealed class WidgetDefinition
 
     public ImmutableArray<Challenge> Challenges { get; }
 
-    public string GetLabel(Outcome outcome) =>
+    public string GetLabel(DesignOutcome outcome) =>
         Story?.Legend.GetValueOrDefault(outcome.ToString().ToLowerInvariant()) ?? outcome.ToString();
 
     /// <summary>The story's situations, and then each fix that none of them applies.</summary>

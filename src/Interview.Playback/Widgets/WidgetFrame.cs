@@ -23,10 +23,10 @@ internal sealed record WidgetFrame
     /// <summary>The query that restores this frame, with every setting in range.</summary>
     public required string Query { get; init; }
 
-    public required Outcome Outcome { get; init; }
+    public required DesignOutcome Outcome { get; init; }
 
     /// <summary>The outcomes for the controls that concern only a part of the picture, by name.</summary>
-    public IReadOnlyDictionary<string, Outcome>? ControlOutcomes { get; init; }
+    public IReadOnlyDictionary<string, DesignOutcome>? ControlOutcomes { get; init; }
 
     public required IReadOnlyList<TextSpan> Sentence { get; init; }
 
@@ -127,7 +127,10 @@ internal sealed record WidgetFrame
 
     /// <summary>Creates a frame that's only a sentence and the end of a picture.</summary>
     public static WidgetFrame CreateStill(
-        StageScene picture, string sentence, Outcome outcome = Outcome.Holds, Func<string, string>? rename = null) =>
+        StageScene picture,
+        string sentence,
+        DesignOutcome outcome = DesignOutcome.Holds,
+        Func<string, string>? rename = null) =>
         new()
         {
             Query = "",

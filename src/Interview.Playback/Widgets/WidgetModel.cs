@@ -51,7 +51,7 @@ public sealed class WidgetModel
 
     internal SettingWords Words { get; init; } = SettingWords.None;
 
-    internal Func<Outcome, string> GetLabel { get; init; } = outcome => $"{outcome}";
+    internal Func<DesignOutcome, string> GetLabel { get; init; } = outcome => $"{outcome}";
 
     /// <summary>The settings, if any, as a query.</summary>
     internal string Query { get; init; } = "";

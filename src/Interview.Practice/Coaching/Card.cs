@@ -17,7 +17,7 @@ internal sealed record Card(string Subject, SkillRecord Skill, DayAnswer Last, b
     public static Card After(Card? before, string subject, DayAnswer answer, SpacedRepetition schedule)
     {
         var score = answer.IsRight ? 1 : 0;
-        var review = new PastAnswer(subject, Midnight(answer.Day), score, score, answer.Certainty);
+        var review = new PastAnswer(subject, Midnight(answer.Day), score, score, answer.Confidence);
         var wasEverMissed = before is { WasEverMissed: true } || !answer.IsRight;
         return new Card(subject, SkillRecord.After(before?.Skill, review, schedule), answer, wasEverMissed);
     }

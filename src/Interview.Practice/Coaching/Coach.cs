@@ -131,7 +131,7 @@ internal sealed class CoachedDay(DayList list, Countdown countdown, StudyProgres
     public required bool IsBack { get; init; }
 
     /// <summary>The open gaps from interviews, including today's.</summary>
-    public ImmutableArray<Gap> Gaps => [.. DayPlanner.ListGaps(progress)];
+    public ImmutableArray<StudyGap> Gaps => [.. DayPlanner.ListGaps(progress)];
 
     /// <summary>The topics that were missed in a quiz or an exam, and that the lists start with.</summary>
     public IEnumerable<string> TestMisses => DueReviews.ListTestMisses(progress);

@@ -12,7 +12,7 @@ internal sealed record DayItem(Activity Activity, ImmutableArray<string> Subject
     public string Key => Gap is null ? $"{Activity}" : $"{Activity}:{Gap.Subject}";
 
     /// <summary>The knowledge gap that this item closes, if any.</summary>
-    public Gap? Gap { get; init; }
+    public StudyGap? Gap { get; init; }
 
     /// <summary>The guides and questions, one entry for each subject. Empty for other kinds of work.</summary>
     public ImmutableArray<Lesson> Lessons { get; init; } = [];

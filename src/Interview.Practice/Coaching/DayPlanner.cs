@@ -78,7 +78,7 @@ internal sealed class DayPlanner
     }
 
     /// <summary>Returns the open gaps by kind and rank, and then the most asked first.</summary>
-    public static IEnumerable<Gap> ListGaps(StudyProgress progress)
+    public static IEnumerable<StudyGap> ListGaps(StudyProgress progress)
     {
         var topicRanks = progress.Syllabus.Topics.Index()
             .ToDictionary(topic => topic.Item.Slug, topic => topic.Index, StringComparer.Ordinal);
@@ -182,10 +182,10 @@ internal sealed class DayPlanner
     {
         var maxMinutes = _daysLeft <= FinalDays ? _minutes / 2.0 : _minutes / 3.0;
         var minutes = Math.Min(FreeMinutes - reserved, maxMinutes);
-        var maxGaps = (int)(minutes / Gap.Minutes);
+        var maxGaps = (int)(minutes / StudyGap.Minutes);
         foreach (var gap in ListGaps(_progress).Take(maxGaps))
         {
-            _items.Add(new DayItem(Activity.StillOpen, [gap.Subject], Gap.Minutes)
+            _items.Add(new DayItem(Activity.StillOpen, [gap.Subject], StudyGap.Minutes)
             {
                 Gap = gap,
                 Lessons = gap.IsRead ? [new Lesson(gap.Subject, HasGuide: true, Question: null)] : [],

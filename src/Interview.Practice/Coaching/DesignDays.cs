@@ -161,7 +161,7 @@ internal static class DesignDays
         return new DesignChoice(rehearsal, repeated);
     }
 
-    private static bool IsNew(Design design, StudyProgress progress) =>
+    private static bool IsNew(SyllabusDesign design, StudyProgress progress) =>
         !progress.HasDone(StudyActionKind.Timed, design.Slug)
         && !progress.HasDone(StudyActionKind.Guided, design.Slug)
         && !progress.HasDone(StudyActionKind.ReadDesign, design.Slug);
@@ -169,5 +169,5 @@ internal static class DesignDays
     public static bool HasDoneDesign(StudyProgress progress, StudyActionKind kind, DateOnly since = default) =>
         progress.Syllabus.Designs.Any(design => progress.FindActionDate(kind, design.Slug) >= since);
 
-    private sealed record DesignChoice(Activity Activity, Design Design);
+    private sealed record DesignChoice(Activity Activity, SyllabusDesign Design);
 }

@@ -14,8 +14,8 @@ internal sealed class ExpectedLearner(StudyProgress progress)
             RecordActions(list.Day, item);
             if (item.Activity == Activity.TimedDesign)
             {
-                progress.Apply(new Gap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/weakest"));
-                progress.Apply(new Gap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/next-weakest"));
+                progress.Apply(new StudyGap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/weakest"));
+                progress.Apply(new StudyGap(list.Day, GapKind.Stage, $"{item.Subjects[0]}/next-weakest"));
             }
         }
     }

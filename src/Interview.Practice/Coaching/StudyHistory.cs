@@ -7,7 +7,7 @@ namespace Interview.Practice.Coaching;
 /// <param name="Deeds">The actions other than answers, in any order.</param>
 /// <param name="Gaps">The knowledge gaps found in mock and real interviews.</param>
 internal sealed record StudyHistory(
-    IReadOnlyList<DayAnswer> Answers, IReadOnlyList<StudyAction> Deeds, IReadOnlyList<Gap> Gaps)
+    IReadOnlyList<DayAnswer> Answers, IReadOnlyList<StudyAction> Deeds, IReadOnlyList<StudyGap> Gaps)
 {
     /// <summary>The result of earlier answers, all from before today. Null if there are none.</summary>
     public StudyProgress? Checkpoint { get; init; }
@@ -50,7 +50,7 @@ internal readonly record struct DayAnswer(DateOnly Day, string Question, bool Is
     /// <summary>The misconception that a wrong answer stands for, if any.</summary>
     public string? Misconception { get; init; }
 
-    public Certainty? Certainty { get; init; }
+    public Certainty? Confidence { get; init; }
 
     /// <summary>How long it took; null if that wasn't measured.</summary>
     public TimeSpan? Took { get; init; }
@@ -112,7 +112,7 @@ internal enum StudyActionKind
 /// <summary>A gap that a mock or a real interview found. It stays on the daily list until it's closed.</summary>
 /// <param name="Day">The day on which the gap was found.</param>
 /// <param name="Subject">The topic, the stage, or the question.</param>
-internal sealed record Gap(DateOnly Day, GapKind Kind, string Subject)
+internal sealed record StudyGap(DateOnly Day, GapKind Kind, string Subject)
 {
     /// <summary>The time that it takes to close a gap.</summary>
     public const int Minutes = 5;

@@ -14,7 +14,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
     private Dictionary<string, DateOnly> _seenOn = new(StringComparer.Ordinal);
     private Dictionary<string, Mistake> _mistakes = new(StringComparer.Ordinal);
     private Dictionary<(StudyActionKind, string), DateOnly> _lastActionDates = [];
-    private Dictionary<(GapKind, string), Gap> _gaps = [];
+    private Dictionary<(GapKind, string), StudyGap> _gaps = [];
     private SortedSet<DateOnly> _studiedOn = [];
 
     public Syllabus Syllabus => syllabus;
@@ -45,7 +45,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
     public IReadOnlyCollection<DateOnly> StudiedOn => _studiedOn;
 
     /// <summary>The open knowledge gaps, in no particular order.</summary>
-    public IEnumerable<Gap> Gaps => _gaps.Select(pair => pair.Value).Where(gap => !IsClosed(gap));
+    public IEnumerable<StudyGap> Gaps => _gaps.Select(pair => pair.Value).Where(gap => !IsClosed(gap));
 
     /// <summary>The topics that the learner hasn't excluded, in order.</summary>
     public IEnumerable<SyllabusTopic> Topics => syllabus.Topics.Where(topic => !IsExcluded(topic.Slug));
@@ -179,7 +179,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         RecordStudyDay(action.Day);
     }
 
-    public void Apply(Gap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
+    public void Apply(StudyGap gap) => _gaps[(gap.Kind, gap.Subject)] = gap;
 
     /// <summary>Returns the last day on which an action was done, or null if it never was.</summary>
     public DateOnly? FindActionDate(StudyActionKind kind, string subject = "") =>
@@ -219,7 +219,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
 
     public bool IsExcluded(string topic) => HasDone(StudyActionKind.Excluded, topic);
 
-    public bool IsClosed(Gap gap)
+    public bool IsClosed(StudyGap gap)
     {
         StudyActionKind[] closingActions = gap.IsRead
             ? [StudyActionKind.Read, StudyActionKind.Closed, StudyActionKind.Skipped]

@@ -9,7 +9,7 @@ namespace Interview.Practice.Coaching;
 /// Maps a question ID to its topic, to itself if it's the learner's own, or to null if it can't be reviewed.
 /// </param>
 internal sealed record Syllabus(
-    ImmutableArray<SyllabusTopic> Topics, ImmutableArray<Design> Designs, Func<string, string?> TopicOf)
+    ImmutableArray<SyllabusTopic> Topics, ImmutableArray<SyllabusDesign> Designs, Func<string, string?> TopicOf)
 {
     /// <summary>The coding exercises, the most asked first.</summary>
     public ImmutableArray<SyllabusExercise> Exercises { get; init; } = [];
@@ -106,7 +106,7 @@ internal sealed record SyllabusQuestion(string Id, int Level, int Quizzes, bool 
 
 /// <summary>A system to design.</summary>
 /// <param name="Topics">The topics that it needs.</param>
-internal sealed record Design(string Slug, ImmutableArray<string> Topics)
+internal sealed record SyllabusDesign(string Slug, ImmutableArray<string> Topics)
 {
     /// <summary>The question IDs of its stages.</summary>
     public ImmutableArray<string> Stages { get; init; } = [];

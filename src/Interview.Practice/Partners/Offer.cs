@@ -3,7 +3,7 @@ namespace Interview.Practice.Partners;
 /// <summary>A proposed match between two users.</summary>
 /// <param name="Seeker">The user looking for a partner.</param>
 /// <param name="Partner">The proposed partner.</param>
-internal sealed record Offer(Seeker Seeker, Seeker Partner, Slot Slot)
+internal sealed record Offer(Seeker Seeker, Seeker Partner, TimeSlot Slot)
 {
     /// <summary>The last time at which both could start.</summary>
     public DateTimeOffset LastStart { get; init; } = Slot.Start;

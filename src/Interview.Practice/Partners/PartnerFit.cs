@@ -80,21 +80,21 @@ internal static class PartnerFit
         TimeSpan.FromHours(seeker.GetsEmails && other.GetsEmails ? NoticeHoursWithEmails : NoticeHoursWithoutEmails);
 
     /// <summary>Returns the hourly slots within free time, starting no sooner than the given time.</summary>
-    public static IEnumerable<Slot> FindSlots(FreeTime free, int rounds, DateTimeOffset earliest) =>
+    public static IEnumerable<TimeSlot> FindSlots(FreeTime free, int rounds, DateTimeOffset earliest) =>
         from period in free.Periods
         let rest = RestFrom(period, earliest)
         from hours in Enumerable.Range(0, Math.Max(0, (int)rest.Length.TotalHours))
-        select Slot.Within(rest with { Start = rest.Start.AddHours(hours) }, rounds)!.Value;
+        select TimeSlot.Within(rest with { Start = rest.Start.AddHours(hours) }, rounds)!.Value;
 
     private static bool EitherAvoids(Seeker seeker, Seeker other) =>
         seeker.Avoids.Contains(other.Id) || other.Avoids.Contains(seeker.Id);
 
-    private static Slot? FindBest(FreeTime free, int rounds, DateTimeOffset earliest)
+    private static TimeSlot? FindBest(FreeTime free, int rounds, DateTimeOffset earliest)
     {
-        Slot? best = null;
+        TimeSlot? best = null;
         foreach (var period in free.Periods)
         {
-            var slot = Slot.Within(RestFrom(period, earliest), rounds);
+            var slot = TimeSlot.Within(RestFrom(period, earliest), rounds);
             if (slot?.Minutes > (best?.Minutes ?? 0))
             {
                 best = slot;

@@ -36,6 +36,6 @@ internal static class QueueMatching
             return null;
         }
 
-        return Slot.Within(free[0], rounds) is { } slot ? new Offer(seeker, other, slot) : null;
+        return TimeSlot.Within(free[0], rounds) is { } slot ? new Offer(seeker, other, slot) : null;
     }
 }

@@ -6,7 +6,7 @@ using Interview.Questions.Reading;
 
 namespace Interview.Questions.Checking;
 
-/// <summary>Checks that the questions and curveballs that a guide names for its interview can be asked.</summary>
+/// <summary>Checks that the questions and drills that a guide names for its interview can be asked.</summary>
 internal static class ShortInterviewChecks
 {
     public static void Check(ReadGuide read, BankContent content, FaultList faults)
@@ -38,10 +38,10 @@ internal static class ShortInterviewChecks
             }
         }
 
-        CheckCurveballs(interview, line, content, faults);
+        CheckDrills(interview, line, content, faults);
     }
 
-    private static void CheckCurveballs(ShortInterviewScript interview, int line, BankContent content, FaultList faults)
+    private static void CheckDrills(ShortInterviewScript interview, int line, BankContent content, FaultList faults)
     {
         if (interview.Mock is null)
         {
@@ -57,7 +57,7 @@ internal static class ShortInterviewChecks
 
         var whatIfStage = mock.Stages[^1];
         var titles = whatIfStage.Prompts.Select(prompt => prompt.Question.Trim('"'));
-        foreach (var title in interview.Curveballs.Except(titles, StringComparer.Ordinal))
+        foreach (var title in interview.Drills.Except(titles, StringComparer.Ordinal))
         {
             faults.Add(
                 line,

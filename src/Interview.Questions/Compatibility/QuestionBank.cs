@@ -1,16 +1,5 @@
-using System.Collections.Frozen;
-using System.Collections.Immutable;
 using System.ComponentModel;
-using Interview.Questions.Checking;
-using Interview.Questions.Claims;
-using Interview.Questions.Kinds.Code;
-using Interview.Questions.Mocks;
 using Interview.Questions.Reading;
-using Interview.Questions.Rendering;
-using Interview.Questions.Scripts;
-using Interview.Questions.Stories;
-using Interview.Simulation.Designs;
-using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions;
 

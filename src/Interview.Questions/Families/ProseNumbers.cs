@@ -11,15 +11,15 @@ internal static partial class ProseNumbers
 
     /// <summary>Determines whether a position is in prose rather than code, a URL, or a parsed value.</summary>
     /// <param name="file">The text of the file.</param>
-    /// <param name="place">The place in it, from 0.</param>
-    public static bool IsProse(string file, int place)
+    /// <param name="index">The place in it, from 0.</param>
+    public static bool IsProse(string file, int index)
     {
-        var before = file.AsSpan(0, place);
+        var before = file.AsSpan(0, index);
         var bodyStart = before.IndexOf("\n---", StringComparison.Ordinal);
         var isInFrontMatter = bodyStart < 0;
         if (isInFrontMatter)
         {
-            var lastKey = KeysRegex().Matches(file[..place]).LastOrDefault();
+            var lastKey = KeysRegex().Matches(file[..index]).LastOrDefault();
             return lastKey?.Groups["key"].Value switch
             {
                 "title" or "feedback" or "caption" or "situation" => true,

@@ -17,8 +17,8 @@ internal abstract class ChoiceKind<TQuestion> : QuestionKind<TQuestion>
     protected override TypedInput? GetTypedInput(TQuestion question) => null;
 
     protected override IEnumerable<QuestionOption> ListOptions(TQuestion question, ImmutableArray<int> order) =>
-        order.Select((index, place) => new QuestionOption(
-            index, Positions.Format(place), Positions.Format(index), question.Options[index].LabelHtml));
+        order.Select((index, position) => new QuestionOption(
+            index, Positions.Format(position), Positions.Format(index), question.Options[index].LabelHtml));
 
     protected override IEnumerable<RichText> ListSpokenOptions(TQuestion question, ImmutableArray<int> order) =>
         order.Select(index => question.Options[index].Text);
@@ -33,8 +33,8 @@ internal abstract class ChoiceKind<TQuestion> : QuestionKind<TQuestion>
 
     protected override string FromResponse(TQuestion question, string response, ImmutableArray<int> order)
     {
-        var places = Positions.Parse(response).Select(index => order.IndexOf(index ?? -1));
-        return string.Join(',', places.Order().Select(Positions.Format));
+        var indexes = Positions.Parse(response).Select(index => order.IndexOf(index ?? -1));
+        return string.Join(',', indexes.Order().Select(Positions.Format));
     }
 
     protected override IEnumerable<string> ListParts(TQuestion question) =>

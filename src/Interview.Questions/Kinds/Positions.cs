@@ -17,7 +17,7 @@ internal static class Positions
 
     /// <summary>Converts screen positions to file positions.</summary>
     public static string ToFile(string shown, ImmutableArray<int> order) =>
-        Map(shown, place => place < order.Length ? Format(order[place]) : Invalid);
+        Map(shown, index => index < order.Length ? Format(order[index]) : Invalid);
 
     /// <summary>Replaces each position. An empty entry stays empty.</summary>
     public static string Map(string text, Func<int, string> replace)
@@ -39,7 +39,7 @@ internal static class Positions
     public static string Reorder(string text, IEnumerable<int> order)
     {
         var entries = text.Split(',');
-        return string.Join(',', order.Select(place => place < entries.Length ? entries[place] : Invalid));
+        return string.Join(',', order.Select(index => index < entries.Length ? entries[index] : Invalid));
     }
 
     private static int? ParseEntry(string entry) =>

@@ -64,9 +64,9 @@ public sealed record MockStage(
 
 /// <summary>A question from the candidate in the first stage, or from the interviewer in later ones.</summary>
 /// <param name="Question">The question.</param>
-/// <param name="Answer">The answer, or what the run of a curveball shows; null if the levels say it all.</param>
+/// <param name="Answer">The answer, or what the run of a drill shows; null if the levels say it all.</param>
 /// <param name="Levels">What engineers of each level answer; may be empty.</param>
-/// <param name="Run">What a curveball runs, such as <c>hot-key?k=10</c>; null if there's no run.</param>
+/// <param name="Run">What a drill runs, such as <c>hot-key?k=10</c>; null if there's no run.</param>
 /// <param name="More">What comes after it, such as the fix for what the run shows; null if nothing does.</param>
 public sealed record MockPrompt(
     string Question, RichText? Answer, ImmutableArray<LevelAnswer> Levels, string? Run, RichText? More);

@@ -200,7 +200,7 @@ internal sealed class MockReader
     private IEnumerable<MockPrompt> ReadPrompts(Section section) => section.Name switch
     {
         MockPlan.Clarify => GetItems(section).Select(ReadClarification),
-        MockPlan.WhatIf => SplitSections(section.Blocks, PromptHeading).Select(ReadCurveball),
+        MockPlan.WhatIf => SplitSections(section.Blocks, PromptHeading).Select(ReadDrill),
         _ => SplitSections(section.Blocks, PromptHeading).Select(ReadQuestion),
     };
 
@@ -255,11 +255,11 @@ internal sealed class MockReader
     }
 
     /// <summary>Reads an optional run, a paragraph on what happens, and the fix.</summary>
-    private MockPrompt ReadCurveball(Section section)
+    private MockPrompt ReadDrill(Section section)
     {
         if (section.Blocks is [ParagraphBlock { Inline: { } first }, ..] && first.All(IsCodeOrSpace))
         {
-            return ReadSimulatedCurveball(section, first);
+            return ReadSimulatedDrill(section, first);
         }
 
         if (section.Blocks.Count < 2)
@@ -278,8 +278,8 @@ internal sealed class MockReader
     private static bool IsCodeOrSpace(Inline inline) => inline is CodeInline or LineBreakInline
         || (inline is LiteralInline literal && literal.Content.IsEmptyOrWhitespace());
 
-    /// <summary>Reads a curveball that begins with a run and its facts, in backquotes.</summary>
-    private MockPrompt ReadSimulatedCurveball(Section section, ContainerInline firstLine)
+    /// <summary>Reads a drill that begins with a run and its facts, in backquotes.</summary>
+    private MockPrompt ReadSimulatedDrill(Section section, ContainerInline firstLine)
     {
         var hasOutcomeAndFix = section.Blocks.Count >= 3;
         var codes = hasOutcomeAndFix ? firstLine.OfType<CodeInline>().Select(code => code.Content).ToArray() : [];
@@ -331,6 +331,6 @@ internal sealed class MockReader
 /// <param name="Slug">The file name without its extension.</param>
 /// <param name="File">The source file and its errors.</param>
 /// <param name="Mock">The interview, or null if the file has errors.</param>
-/// <param name="Links">The links in it, and what its curveballs run.</param>
+/// <param name="Links">The links in it, and what its drills run.</param>
 internal sealed record ReadMock(
     string Slug, BankFile File, MockInterview? Mock, ImmutableArray<LinkUse> Links);

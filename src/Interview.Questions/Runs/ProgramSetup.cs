@@ -107,7 +107,7 @@ internal sealed record ProgramSetup : RunSetup
     {
         var values = run.Program.Variables.Select(variable => variable.Name)
             .Concat(run.Program.Counters)
-            .Concat(EventQueue.Metrics)
+            .Concat(BrokerState.Metrics)
             .Where(run.Program.HasValue)
             .Select(name => (name, GetValue(run, name)));
         return new RunResult(this, [(RunResult.Holds, !run.System.IsBroken(run.Last)), .. values]) { Race = run };

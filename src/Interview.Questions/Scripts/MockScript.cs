@@ -38,7 +38,7 @@ internal sealed class MockScript
     public ImmutableArray<DeepDive> Dives { get; init; }
 
     /// <summary>The what-if scripts, one per prompt of the last stage.</summary>
-    public ImmutableArray<Curveball> Curveballs { get; init; }
+    public ImmutableArray<MockDrill> Drills { get; init; }
 
     /// <summary>The replies to a question with no known answer. Never empty.</summary>
     public ImmutableArray<string> UnknownReplies { get; init; }

@@ -18,7 +18,7 @@ internal sealed record RubricPoint(int Stage, int Number, string Text)
     public ImmutableArray<string> Intents { get; init; } = [];
 
     /// <summary>The part of a what-if answer that satisfies the point, or null if none does.</summary>
-    public CurveballPart? Curveballs { get; init; }
+    public DrillPart? Drills { get; init; }
 
     /// <summary>The deep dive that it belongs to, from 0; null if it belongs to the whole stage.</summary>
     public int? Dive { get; init; }

@@ -33,7 +33,7 @@ internal sealed class ScriptReader
 
     private MockStage DiveStage => _mock.Stages[^2];
 
-    private MockStage CurveballStage => _mock.Stages[^1];
+    private MockStage DrillStage => _mock.Stages[^1];
 
     /// <summary>Builds the script from the file and the intents common to all mocks.</summary>
     /// <param name="common">What all mocks share.</param>
@@ -53,7 +53,7 @@ internal sealed class ScriptReader
             Points = ReadPoints(numbers),
             Flags = [.. ReadEntries("flags", ["flag", "heard", "unless", "ask", "open", "read"]).Select(ReadFlag)],
             Dives = ReadPrompts(DiveStage, "dive", ["ask", "easier", "harder"], ReadDive),
-            Curveballs = ReadPrompts(CurveballStage, "curveball", CurveballReader.Keys, ReadCurveball),
+            Drills = ReadPrompts(DrillStage, "curveball", DrillReader.Keys, ReadDrill),
             UnknownReplies = common.UnknownReplies,
             StatedNumbers = _statedNumbers,
         };
@@ -111,11 +111,11 @@ internal sealed class ScriptReader
         Against = [.. known.Against, .. own.Against],
     };
 
-    private static Intent FromMock(int place, MockPrompt prompt) =>
-        new($"question-{place + 1}", $"“{prompt.Question.TrimEnd('?')}”", prompt.Answer?.Plain ?? "", IsFact: true)
+    private static Intent FromMock(int index, MockPrompt prompt) =>
+        new($"question-{index + 1}", $"“{prompt.Question.TrimEnd('?')}”", prompt.Answer?.Plain ?? "", IsFact: true)
         {
             Name = prompt.Question,
-            Prompt = place,
+            Prompt = index,
             Asked = [prompt.Question],
         };
 
@@ -143,8 +143,8 @@ internal sealed class ScriptReader
         return stated.FirstOrDefault()?.Value ?? 0;
     }
 
-    private IEnumerable<RubricPoint> Rubric => _mock.Stages.SelectMany((stage, place) =>
-        stage.Rubric.Select((point, number) => new RubricPoint(place, number, point.Plain)));
+    private IEnumerable<RubricPoint> Rubric => _mock.Stages.SelectMany((stage, index) =>
+        stage.Rubric.Select((point, number) => new RubricPoint(index, number, point.Plain)));
 
     private ImmutableArray<RubricPoint> ReadPoints(List<ExpectedNumber> numbers)
     {
@@ -157,9 +157,9 @@ internal sealed class ScriptReader
         string[] keys = ["point", "model", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
         foreach (var entry in ReadEntries("points", keys))
         {
-            if (ReadRequired(entry, "point", points.Select(point => point.Text), "point of the rubric") is { } place)
+            if (ReadRequired(entry, "point", points.Select(point => point.Text), "point of the rubric") is { } index)
             {
-                points[place] = ReadPoint(points[place], entry, numbers);
+                points[index] = ReadPoint(points[index], entry, numbers);
             }
         }
 
@@ -181,8 +181,8 @@ internal sealed class ScriptReader
         {
             Heard = ReadPhrases(entry, "heard"),
             Numbers = [.. numbers.Where(number => numberNames.Any(name => name.Value == number.Of))],
-            Curveballs =
-                (CurveballPart?)FindIndex(entry, "curveballs", Enum.GetNames<CurveballPart>(), "part of an answer"),
+            Drills =
+                (DrillPart?)FindIndex(entry, "curveballs", Enum.GetNames<DrillPart>(), "part of an answer"),
             Dive = ReadDiveIndex(entry),
             Ask = entry.OptionalText("ask"),
             Model = entry.OptionalText("model"),
@@ -203,14 +203,14 @@ internal sealed class ScriptReader
     private static DeepDive ReadDive(MockPrompt prompt, Fields? dive) => new(
         dive?.Text("ask") ?? prompt.Question.Trim('"'), dive?.OptionalText("easier"), dive?.OptionalText("harder"));
 
-    private Curveball ReadCurveball(MockPrompt prompt, Fields? entry)
+    private MockDrill ReadDrill(MockPrompt prompt, Fields? entry)
     {
         if (entry is null)
         {
-            return new Curveball();
+            return new MockDrill();
         }
 
-        return new CurveballReader(prompt, entry, _faults).Read() with
+        return new DrillReader(prompt, entry, _faults).Read() with
         {
             Dive = ReadDiveIndex(entry),
         };
@@ -227,7 +227,7 @@ internal sealed class ScriptReader
         var titles = stage.Prompts.Select(prompt => prompt.Question);
         var entries = ReadEntries($"{key}s", [key, .. keys])
             .ToLookup(entry => ReadRequired(entry, key, titles, $"heading under \"{stage.Name}\""));
-        return [.. stage.Prompts.Select((prompt, place) => read(prompt, entries[place].FirstOrDefault()))];
+        return [.. stage.Prompts.Select((prompt, index) => read(prompt, entries[index].FirstOrDefault()))];
     }
 
     private IEnumerable<Fields> ReadEntries(string key, string[] keys) =>

@@ -62,13 +62,13 @@ internal sealed partial class Utterance(string text)
     private int[] ClauseStarts => field ??= FindClauseStarts();
 
     /// <summary>Returns the stems from the start of the clause up to an index.</summary>
-    public ArraySegment<string> ClauseBefore(int place)
+    public ArraySegment<string> ClauseBefore(int index)
     {
         // Without an exact match, the search returns the complement of the next clause's index.
-        var found = Array.BinarySearch(ClauseStarts, place);
+        var found = Array.BinarySearch(ClauseStarts, index);
         var clause = found >= 0 ? found : ~found - 1;
         var start = ClauseStarts[clause];
-        return new ArraySegment<string>(Stems, start, place - start);
+        return new ArraySegment<string>(Stems, start, index - start);
     }
 
     private int[] FindClauseStarts()

@@ -40,18 +40,18 @@ internal sealed class InFlightMessages<TMessage>(Network network)
     public void Send(Part<Envelope<TMessage>> sent)
     {
         var messages = CollectionsMarshal.AsSpan(_messages);
-        var place = 0;
-        while (place < messages.Length && ComesBefore(messages[place].Value, sent.Value))
+        var index = 0;
+        while (index < messages.Length && ComesBefore(messages[index].Value, sent.Value))
         {
-            place++;
+            index++;
         }
 
         // A duplicating network can deliver a message any number of times, so one copy is enough.
         var isRedundant =
-            network == Network.UnorderedDuplicating && place < messages.Length && messages[place].Equals(sent);
+            network == Network.UnorderedDuplicating && index < messages.Length && messages[index].Equals(sent);
         if (!isRedundant)
         {
-            _messages.Insert(place, sent);
+            _messages.Insert(index, sent);
         }
     }
 
@@ -59,8 +59,8 @@ internal sealed class InFlightMessages<TMessage>(Network network)
 
     public void Duplicate(ClusterAction action)
     {
-        var place = IndexOf(action);
-        _messages.Insert(place + 1, _messages[place]);
+        var index = IndexOf(action);
+        _messages.Insert(index + 1, _messages[index]);
     }
 
     public Part<Envelope<TMessage>>[] ToArray() => [.. _messages];

@@ -69,19 +69,19 @@ internal sealed record Surroundings
     /// <summary>Returns a copy with a timer set or canceled.</summary>
     public Surroundings With(SetTimer timer, bool isSet)
     {
-        var place = 0;
-        while (place < Timers.Count && Timers[place].CompareTo(timer) < 0)
+        var index = 0;
+        while (index < Timers.Count && Timers[index].CompareTo(timer) < 0)
         {
-            place++;
+            index++;
         }
 
-        var wasSet = place < Timers.Count && Timers[place] == timer;
+        var wasSet = index < Timers.Count && Timers[index] == timer;
         if (wasSet == isSet)
         {
             return this;
         }
 
-        var timers = isSet ? Timers.Items.Insert(place, timer) : Timers.Items.RemoveAt(place);
+        var timers = isSet ? Timers.Items.Insert(index, timer) : Timers.Items.RemoveAt(index);
         return this with { Timers = Sequence.Over(timers) };
     }
 

@@ -15,7 +15,7 @@ internal sealed class ClientOrder : IOrderRule
     /// </summary>
     private const int FirstLag = 16;
 
-    public SearchResult Find<TState, TOperation, TResult>(
+    public OrderSearchResult Find<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
         Operation<TOperation, TResult>[] operations,
         StateBudget budget)

@@ -60,7 +60,7 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
     }
 
     /// <summary>Searches for each object's order, in parallel for large histories.</summary>
-    private IEnumerable<SearchResult> Search(int[][] parts, StateBudget budget, long maxStates)
+    private IEnumerable<OrderSearchResult> Search(int[][] parts, StateBudget budget, long maxStates)
     {
         if (parts.Length == 1 || history.Count < MinParallelOperations)
         {
@@ -83,7 +83,7 @@ internal sealed class HistoryCheck<TState, TOperation, TResult>(
 
     private Operation<TOperation, TResult>[] GetOperations(int[] part) => [.. part.Select(index => history[index])];
 
-    private ConsistencyResult Illegal(int[] part, SearchResult found, long states, StateBudget budgetOfCore)
+    private ConsistencyResult Illegal(int[] part, OrderSearchResult found, long states, StateBudget budgetOfCore)
     {
         // The caller may change its list before it asks for the core.
         var operations = GetOperations(part);

@@ -92,9 +92,9 @@ public static class HistoryText
 
     private static long ReadTime(TextCursor cursor, HistoryTimes times, string expected)
     {
-        var place = cursor.Position;
+        var position = cursor.Position;
         var text = ReadTimeText(cursor, expected);
-        return times.Read(text, wanted => cursor.FaultAt(place, wanted));
+        return times.Read(text, wanted => cursor.FaultAt(position, wanted));
     }
 
     private static string ReadTimeText(TextCursor cursor, string expected)
@@ -105,12 +105,12 @@ public static class HistoryText
             return cursor.Take(isoLength);
         }
 
-        var place = cursor.Position;
+        var position = cursor.Position;
         var number = cursor.ReadInteger(expected);
         var looksLikeDateOrTime = cursor.Next is '-' or ':' or '/';
         if (looksLikeDateOrTime)
         {
-            throw cursor.FaultAt(place, HistoryTimes.Expected);
+            throw cursor.FaultAt(position, HistoryTimes.Expected);
         }
 
         return HistoryTimes.Write(number, TimeNotation.Whole);
@@ -126,12 +126,12 @@ public static class HistoryText
             throw cursor.Fault("two dots");
         }
 
-        var place = cursor.Position;
+        var position = cursor.Position;
         var hasEnd = char.IsAsciiDigit(cursor.Next) || cursor.Next == '-';
         long? end = hasEnd ? ReadTime(cursor, times, "the return time") : null;
         if (end < call)
         {
-            throw cursor.FaultAt(place, "a return time no earlier than the call");
+            throw cursor.FaultAt(position, "a return time no earlier than the call");
         }
 
         var request = ReadRequest(cursor);
@@ -147,7 +147,7 @@ public static class HistoryText
     private static Request ReadRequest(TextCursor cursor)
     {
         cursor.SkipBlanks();
-        var place = cursor.Position;
+        var position = cursor.Position;
         var word = cursor.ReadWord("a request");
         foreach (var (known, verb, hasExpected, hasValue) in Verbs)
         {
@@ -160,7 +160,7 @@ public static class HistoryText
             }
         }
 
-        throw cursor.FaultAt(place, KnownVerbs);
+        throw cursor.FaultAt(position, KnownVerbs);
     }
 
     /// <summary>The answer; null if the operation failed or its outcome is unknown.</summary>

@@ -4,7 +4,7 @@ namespace Interview.Simulation.Histories;
 internal interface IOrderRule
 {
     /// <summary>Searches for a valid order within the state budget.</summary>
-    SearchResult Find<TState, TOperation, TResult>(
+    OrderSearchResult Find<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
         Operation<TOperation, TResult>[] operations,
         StateBudget budget)
@@ -15,7 +15,7 @@ internal interface IOrderRule
 /// <summary>The ordering rule for linearizability: non-overlapping operations keep their real-time order.</summary>
 internal sealed class RealTimeOrder : IOrderRule
 {
-    public SearchResult Find<TState, TOperation, TResult>(
+    public OrderSearchResult Find<TState, TOperation, TResult>(
         ISequentialModel<TState, TOperation, TResult> model,
         Operation<TOperation, TResult>[] operations,
         StateBudget budget)

@@ -37,12 +37,12 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
     protected abstract ReadOnlySpan<ulong> Done { get; }
 
     /// <summary>Searches for a valid order within the state budget.</summary>
-    public SearchResult Run()
+    public OrderSearchResult Run()
     {
         var seen = new Configurations<TState>(Done.Length);
         if (!TryTakeReads())
         {
-            return SearchResult.Unknown;
+            return OrderSearchResult.Unknown;
         }
 
         var operation = First;
@@ -53,7 +53,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
                 RecordDeadEnd();
                 if (!TryBacktrack(out operation))
                 {
-                    return new SearchResult(Outcome.Illegal, _placed.Longest, _blocking);
+                    return new OrderSearchResult(Outcome.Illegal, _placed.Longest, _blocking);
                 }
             }
             else if (!IsViableUpdate(operation, out var after))
@@ -62,7 +62,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
             }
             else if (!TryTake(operation, after) || !TryTakeReads())
             {
-                return SearchResult.Unknown;
+                return OrderSearchResult.Unknown;
             }
             else if (seen.Add(Done, _state, model.Fingerprint(_state)))
             {
@@ -74,7 +74,7 @@ internal abstract class OrderSearch<TState, TOperation, TResult>(
             }
         }
 
-        return new SearchResult(Outcome.Legal, _placed.Order, null);
+        return new OrderSearchResult(Outcome.Legal, _placed.Order, null);
     }
 
     /// <summary>Returns the next candidate for the same position, or None.</summary>

@@ -119,8 +119,8 @@ internal sealed class SequentialSearch<TState, TOperation, TResult>
             }
 
             // If no call has that time, the search returns the complement of the next call's index.
-            var place = Array.BinarySearch(calls, end);
-            var callAtReturn = place >= 0 ? place : ~place - 1;
+            var index = Array.BinarySearch(calls, end);
+            var callAtReturn = index >= 0 ? index : ~index - 1;
             var last = callAtReturn + (long)lag;
             return last < calls.Length ? calls[last] : long.MaxValue;
         });

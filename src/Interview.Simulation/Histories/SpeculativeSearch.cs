@@ -5,9 +5,9 @@ namespace Interview.Simulation.Histories;
 /// <summary>A search that runs in parallel but is charged to the shared budget as if it had run sequentially.</summary>
 /// <param name="search">The search.</param>
 /// <param name="budget">The limit on states explored.</param>
-internal sealed class SpeculativeSearch(Func<StateBudget, SearchResult> search, StateBudget budget)
+internal sealed class SpeculativeSearch(Func<StateBudget, OrderSearchResult> search, StateBudget budget)
 {
-    private SearchResult? _found;
+    private OrderSearchResult? _found;
     private ExceptionDispatchInfo? _fault;
 
     /// <summary>Runs the search on the calling thread.</summary>
@@ -25,11 +25,11 @@ internal sealed class SpeculativeSearch(Func<StateBudget, SearchResult> search, 
     }
 
     /// <summary>Charges the shared budget and returns the result, or Unknown if too little budget remained.</summary>
-    public SearchResult Charge(StateBudget whole)
+    public OrderSearchResult Charge(StateBudget whole)
     {
         if (!whole.TryTake(budget.Used))
         {
-            return SearchResult.Unknown;
+            return OrderSearchResult.Unknown;
         }
 
         _fault?.Throw();

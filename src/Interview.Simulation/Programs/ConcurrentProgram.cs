@@ -120,7 +120,7 @@ public sealed class ConcurrentProgram
     {
         var isVariable = Variable(name) >= 0 && name != Queue?.Name;
         var isCounter = Counters.Contains(name, StringComparer.Ordinal);
-        var isQueueMetric = Queue is not null && EventQueue.Metrics.Contains(name, StringComparer.Ordinal);
+        var isQueueMetric = Queue is not null && BrokerState.Metrics.Contains(name, StringComparer.Ordinal);
         return isVariable || isCounter || isQueueMetric;
     }
 

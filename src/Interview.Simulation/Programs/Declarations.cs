@@ -5,7 +5,7 @@ namespace Interview.Simulation.Programs;
 /// <summary>Collects what a program says outside its threads: variables, the setup, the promise, and labels.</summary>
 internal sealed class Declarations(SqlSchema schema)
 {
-    private readonly List<(string Name, LineReader Line, int At)> _places = [];
+    private readonly List<(string Name, LineReader Line, int At)> _indexes = [];
 
     public List<SharedVariable> Variables { get; } = [];
 
@@ -21,14 +21,14 @@ internal sealed class Declarations(SqlSchema schema)
 
     public ProgramLabels Labels { get; set; } = new();
 
-    public bool Contains(string name) => _places.Exists(place => place.Name == name);
+    public bool Contains(string name) => _indexes.Exists(place => place.Name == name);
 
     /// <summary>Finds a declaration by its index among the variables, the mutexes, and the counters.</summary>
     public (LineReader Line, int At)? FindPlace(int index)
     {
         var names = Variables.Select(variable => variable.Name).Concat(Mutexes).Concat(Counters).ToList();
         var earlierCount = names.Take(index).Count(name => name == names[index]);
-        var found = _places.Where(place => place.Name == names[index]).Skip(earlierCount).ToList();
+        var found = _indexes.Where(place => place.Name == names[index]).Skip(earlierCount).ToList();
         return found.Count == 0 ? null : (found[0].Line, found[0].At);
     }
 
@@ -39,7 +39,7 @@ internal sealed class Declarations(SqlSchema schema)
         {
             var at = line.At;
             Variables.Add(DeclarationParser.ParseVariable(line, storage));
-            _places.Add((Variables[^1].Name, line, at));
+            _indexes.Add((Variables[^1].Name, line, at));
         }
         else if (line.TryTake("mutex"))
         {
@@ -147,7 +147,7 @@ internal sealed class Declarations(SqlSchema schema)
     {
         var at = line.At;
         var name = line.ReadName(meaning);
-        _places.Add((name, line, at));
+        _indexes.Add((name, line, at));
         return name;
     }
 

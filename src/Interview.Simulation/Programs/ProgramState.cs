@@ -13,7 +13,7 @@ public sealed record ProgramState(
     /// <summary>The remaining seconds of each variable that's a Redis key. Empty if there are no keys.</summary>
     internal Sequence<long> Ttls { get; init; }
 
-    internal EventQueue? Events { get; init; }
+    internal BrokerState? Events { get; init; }
 
     internal ProgramState With(int thread, ThreadState state) => this with { Threads = Threads.With(thread, state) };
 

@@ -38,7 +38,7 @@ public sealed class ProgramSystem
             [])
         {
             Ttls = GetInitialTtls(program),
-            Events = program.Queue is { } queue ? EventQueue.Create((int)queue.Initial, program.Threads.Length) : null,
+            Events = program.Queue is { } queue ? BrokerState.Create((int)queue.Initial, program.Threads.Length) : null,
         };
     }
 
@@ -133,7 +133,7 @@ public sealed class ProgramSystem
     /// <exception cref="ArgumentOutOfRangeException">No variable or counter has that name.</exception>
     public long ValueOf(ProgramState state, string name)
     {
-        if (state.Events is { } queue && EventQueue.Metrics.Contains(name, StringComparer.Ordinal))
+        if (state.Events is { } queue && BrokerState.Metrics.Contains(name, StringComparer.Ordinal))
         {
             return queue.GetMetric(name);
         }

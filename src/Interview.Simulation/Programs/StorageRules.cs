@@ -101,9 +101,9 @@ internal static class StorageRules
             return $"A program can have one queue, which starts with 0 to {MaxEvents} events.";
         }
 
-        if (program.Variables.Select(other => other.Name).Concat(program.Counters).Any(EventQueue.Metrics.Contains))
+        if (program.Variables.Select(other => other.Name).Concat(program.Counters).Any(BrokerState.Metrics.Contains))
         {
-            return $"A queue reserves these names: {string.Join(", ", EventQueue.Metrics)}.";
+            return $"A queue reserves these names: {string.Join(", ", BrokerState.Metrics)}.";
         }
 
         if (program.Statements.Any(statement => statement is Begin { Level: not IsolationLevel.ReadCommitted }))

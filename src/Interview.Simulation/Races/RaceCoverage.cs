@@ -113,7 +113,7 @@ internal sealed record RaceCoverage(string? Caveat, IReadOnlyList<string> Unexpi
         CountOnce count => [count.Counter],
         Insert insert => [insert.Marker],
         KeyStatement command and not GetKey => [command.Key],
-        QueueStatement => EventQueue.Metrics,
+        QueueStatement => BrokerState.Metrics,
         _ => statement.ListAssignments().Select(assignment => assignment.Name),
     };
 

@@ -11,7 +11,7 @@ internal static class ShiVizOrder
         Check(logged, hosts);
         var lanes = hosts.Index().ToDictionary(host => host.Item, host => host.Index, StringComparer.Ordinal);
         var stampedEvents = logged
-            .Select((entry, place) => new Stamped(entry, place, lanes[entry.Host], StampOf(entry, lanes)))
+            .Select((entry, index) => new Stamped(entry, index, lanes[entry.Host], StampOf(entry, lanes)))
             .ToArray();
         var order = Sort(stampedEvents, hosts.Length);
         var byLane = order.Index().ToLookup(item => item.Item.Lane, item => item.Index);

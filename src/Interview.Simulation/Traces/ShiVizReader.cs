@@ -148,11 +148,11 @@ internal sealed class ShiVizReader(string log)
         do
         {
             cursor.SkipBlanks();
-            var place = cursor.Position;
+            var position = cursor.Position;
             var host = ReadName(cursor);
             if (!seenHosts.Add(host))
             {
-                throw cursor.FaultAt(place, "a process that is not yet in the clock");
+                throw cursor.FaultAt(position, "a process that is not yet in the clock");
             }
 
             Expect(cursor, ':', "a colon");
@@ -176,12 +176,12 @@ internal sealed class ShiVizReader(string log)
     private static int ReadTime(TextCursor cursor, int min)
     {
         cursor.SkipBlanks();
-        var place = cursor.Position;
+        var position = cursor.Position;
         var expected = min == 0 ? "a whole number, 0 or more" : "a whole number, 1 or more";
         var time = cursor.ReadInteger(expected);
         if (time < min || time > int.MaxValue)
         {
-            throw cursor.FaultAt(place, expected);
+            throw cursor.FaultAt(position, expected);
         }
 
         return (int)time;

@@ -14,7 +14,7 @@ internal static class TeamEndpoints
 {
     public static void MapTeams(this IEndpointRouteBuilder routes)
     {
-        var team = routes.MapGroup("/teams/{organization:guid}").RequireAuthorization();
+        var team = routes.MapGroup("/teams/{teamId:guid}").RequireAuthorization();
         team.MapMembers();
         team.MapSets();
         team.MapTeamQuestions();

@@ -18,7 +18,7 @@ public abstract class TeamPage : DeferredComponent
     public HttpContext Context { get; set; } = null!;
 
     /// <summary>The team, or null if the current user isn't a member.</summary>
-    protected Organization? Team { get; private set; }
+    protected Team? Team { get; private set; }
 
     /// <summary>The current user's ID.</summary>
     protected Guid User => Context.User.GetVisitorId() ?? default;
@@ -31,7 +31,7 @@ public abstract class TeamPage : DeferredComponent
 
     /// <summary>The service that loads and updates teams.</summary>
     [Inject]
-    protected Organizations Teams { get; set; } = null!;
+    protected TeamStore Teams { get; set; } = null!;
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()

@@ -36,9 +36,9 @@ internal static class TeamRefusals
         TeamOutcome.InvalidChoice => "That option isn't available. Reload the page, and choose again.",
         TeamOutcome.EditConflict => "This has changed in the meantime. Read it again, then decide.",
         TeamOutcome.InvalidTeamName =>
-            $"Give your team a name of up to {Organizations.MaxNameLength} characters, without a link.",
+            $"Give your team a name of up to {TeamStore.MaxNameLength} characters, without a link.",
         TeamOutcome.TooManyTeams =>
-            $"You can own up to {Organizations.MaxOwned} teams. Hand one over to a colleague first.",
+            $"You can own up to {TeamStore.MaxOwned} teams. Hand one over to a colleague first.",
         TeamOutcome.LastOwner => "A team needs an owner. Make someone else an owner first.",
         TeamOutcome.UnverifiedDomain => "Sign in with your company account for this domain first.",
         TeamOutcome.InvalidTitle => $"Enter a title of up to {QuestionSets.MaxTitleLength} characters.",

@@ -21,7 +21,7 @@ public sealed partial class TeamsPage
     private HttpContext Context { get; set; } = null!;
 
     [Inject]
-    private Organizations Teams { get; set; } = null!;
+    private TeamStore Teams { get; set; } = null!;
 
     [Inject]
     private NavigationManager Navigation { get; set; } = null!;

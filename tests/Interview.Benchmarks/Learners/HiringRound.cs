@@ -79,12 +79,12 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
     private async Task CreateTeam()
     {
         _members.Add(await HiringTeam.Register(services, HiringTeam.Owner, cancel));
-        _team = (await GetService<Organizations>().Create(_members[0], "Team", cancel)).Value;
+        _team = (await GetService<TeamStore>().Create(_members[0], "Team", cancel)).Value;
         foreach (var number in Enumerable.Range(1, 2))
         {
             _members.Add(await HiringTeam.Register(services, $"reviewer-{number}@example.org", cancel));
-            var key = await GetService<Organizations>().Invite(_members[0], _team, TeamRole.Reviewer, cancel);
-            await GetService<Organizations>().Join(_members[^1], key!, cancel);
+            var key = await GetService<TeamStore>().Invite(_members[0], _team, TeamRole.Reviewer, cancel);
+            await GetService<TeamStore>().Join(_members[^1], key!, cancel);
         }
     }
 
@@ -93,20 +93,20 @@ internal sealed class HiringRound(IServiceProvider services, CancellationToken c
         var browser = await GetService<VisitorAccounts>().Create(cancel);
         var candidate = await GetService<AssessmentSeats>().Start(key, browser, cancel);
         var (learner, session) = (await GetService<AssessmentSeats>().Find(browser, candidate!.Value, cancel))!;
-        foreach (var place in Enumerable.Range(0, Questions))
+        foreach (var index in Enumerable.Range(0, Questions))
         {
-            var text = place < Written ? OpenQuestion.Submission("", Text) : $"{_random.Next(2)}";
+            var text = index < Written ? OpenQuestion.Submission("", Text) : $"{_random.Next(2)}";
             await GetService<QuizSessions>()
-                .Answer(new Submission(learner, session, place, 1, text, Certainty: null), cancel);
+                .Answer(new Submission(learner, session, index, 1, text, Confidence: null), cancel);
         }
 
         await GetService<QuizSessions>().Finish(learner, session, cancel);
         foreach (
-            var (member, place) in _members.Skip(1)
+            var (member, index) in _members.Skip(1)
                 .SelectMany(_ => Enumerable.Range(0, Written), (one, at) => (one, at)))
         {
             await GetService<BlindGrading>()
-                .SaveGrade(member, _team, _assessment, session, new(place, [_random.Next(2)]), cancel);
+                .SaveGrade(member, _team, _assessment, session, new(index, [_random.Next(2)]), cancel);
         }
     }
 

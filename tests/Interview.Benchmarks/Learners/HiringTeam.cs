@@ -33,7 +33,7 @@ internal static class HiringTeam
         await using var services = await AppServices.Create(
             database, QuestionBank.Load(PublishedApps.Content), cancel);
         var owner = await Register(services, Owner, cancel);
-        var created = await services.GetRequiredService<Organizations>().Create(owner, "Team", cancel);
+        var created = await services.GetRequiredService<TeamStore>().Create(owner, "Team", cancel);
         var team = created.Succeeded ? created.Value : throw new NotMeasuredException("The team was not created.");
         var assessment = await Assess(services, owner, team, [.. Questions.Select(id => new FixedPart(id))], cancel)
             ?? throw new NotMeasuredException("The assessment was not created.");

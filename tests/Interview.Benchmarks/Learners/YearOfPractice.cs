@@ -75,20 +75,20 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
 
         var asked = (
             from session in sessions
-            from place in Enumerable.Range(0, AnswersPerDay)
-            select (session, place, Question: bank.Questions[chance.Next(bank.Questions.Length)])).ToArray();
+            from index in Enumerable.Range(0, AnswersPerDay)
+            select (session, index, Question: bank.Questions[chance.Next(bank.Questions.Length)])).ToArray();
         await database.Add("session_items", ItemColumns, asked.Select(item => new object?[]
         {
-            item.session.Id, item.place, "a", "A module", item.Question.Id, item.Question.ContentHash, 0L, false, 0,
+            item.session.Id, item.index, "a", "A module", item.Question.Id, item.Question.ContentHash, 0L, false, 0,
             false,
         }), cancel);
         await database.Add("attempts", AttemptColumns, asked.Select(item =>
         {
-            var at = item.session.Start.AddMinutes(item.place);
+            var at = item.session.Start.AddMinutes(item.index);
             var score = chance.NextDouble() < 1.05 - (item.Question.Level * 0.15) ? 1.0 : 0.0;
             return new object?[]
             {
-                NextId(), learner, item.session.Id, item.place, item.Question.Id,
+                NextId(), learner, item.session.Id, item.index, item.Question.Id,
                 item.Question.ContentHash, 0L, 1, "0", score, chance.Next(1, 4), at, 0, chance.Next(5_000, 90_000),
                 true,
             };

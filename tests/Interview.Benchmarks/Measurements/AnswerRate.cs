@@ -66,7 +66,7 @@ internal static class AnswerRate
             var quizzes = services.GetRequiredService<QuizSessions>();
             var user = await services.GetRequiredService<VisitorAccounts>().Create(cancel);
             var sessions = await Task.WhenAll(Enumerable.Range(0, count).Select(_ =>
-                quizzes.Start(user, quiz, QuizMode.Practice, asksCertainty: false, cancel)));
+                quizzes.Start(user, quiz, QuizMode.Practice, asksConfidence: false, cancel)));
             return new Writer(quizzes, quiz, user, sessions);
         }
 
@@ -80,7 +80,7 @@ internal static class AnswerRate
                 {
                     var began = Stopwatch.GetTimestamp();
                     var result = await Quizzes.Answer(
-                        new Submission(User, session, index, 1, AnAnswer(question)!, Certainty: null), cancel);
+                        new Submission(User, session, index, 1, AnAnswer(question)!, Confidence: null), cancel);
                     times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
                     if (result.Outcome != AnswerOutcome.Saved)
                     {

@@ -32,9 +32,9 @@ internal static class AssessmentLoad
                 await Start(new Uri(app.Address, invitation), attempts, cancel);
             }
 
-            var each = await Task.WhenAll(invitations[First..].Select(async (invitation, place) =>
+            var each = await Task.WhenAll(invitations[First..].Select(async (invitation, index) =>
             {
-                await Task.Delay(Minute * place / Candidates, cancel);
+                await Task.Delay(Minute * index / Candidates, cancel);
                 return await Start(new Uri(app.Address, invitation), attempts, cancel);
             }));
             var waits = each.SelectMany(ofOne => ofOne).ToArray();

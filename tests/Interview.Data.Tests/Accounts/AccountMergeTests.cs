@@ -85,7 +85,7 @@ public abstract class AccountMergeTests(Database database)
 
         Assert.Equal(AccountOutcome.Succeeded, await Merge(team.Reviewer, team.Owner));
 
-        var seen = await database.Organizations.Find(team.Reviewer, team.Id, Cancel);
+        var seen = await database.TeamStore.Find(team.Reviewer, team.Id, Cancel);
         await using var db = database.Context();
         Assert.Equal((TeamRole.Owner, 3), (seen!.Role, seen.Members.Length));
         Assert.Equal(2, await db.Estimates.CountAsync(row => row.AssessmentId == assessment, Cancel));

@@ -119,7 +119,7 @@ internal sealed class FilledTables(Database database)
 
     private async Task HasTeamWithNews(Guid learner)
     {
-        var team = (await database.Organizations.Create(learner, "A team", Learner.Cancel)).Value;
+        var team = (await database.TeamStore.Create(learner, "A team", Learner.Cancel)).Value;
         await using var db = database.Context();
         db.Notices.Add(new()
         {

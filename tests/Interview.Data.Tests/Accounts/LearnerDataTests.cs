@@ -95,7 +95,7 @@ public abstract class LearnerDataTests(Database database)
         var team = await _tables.TalkToTeam(await database.Visitors.Create(Learner.Cancel));
         Assert.NotEmpty((await _tables.Export(team.Reviewer))["events as interviewer"]);
 
-        await database.Organizations.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel);
+        await database.TeamStore.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel);
 
         Assert.Empty((await _tables.Export(team.Reviewer))["events as interviewer"]);
     }

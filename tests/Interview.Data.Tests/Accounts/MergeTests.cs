@@ -82,7 +82,7 @@ public abstract class MergeTests(Database database)
         await database.SignIn(owner.User, visitor.User);
 
         var answer = await database.Sessions.Answer(
-            new Submission(owner.User, visitor.Session, 1, 1, "1", Certainty: null), Learner.Cancel);
+            new Submission(owner.User, visitor.Session, 1, 1, "1", Confidence: null), Learner.Cancel);
         Assert.Equal(AnswerOutcome.Saved, answer.Outcome);
     }
 

@@ -5,9 +5,9 @@ using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
-using Interview.Data.Tests.Teams;
 using Interview.Practice.Planning;
 using Microsoft.Extensions.DependencyInjection;
+using Team = Interview.Data.Tests.Teams.Team;
 
 namespace Interview.Data.Tests.Accounts;
 
@@ -83,11 +83,11 @@ public abstract class UserTests(Database database)
     public async Task Keys_and_invitations_of_a_blocked_owner_stop_until_another_owner_keeps_the_keys()
     {
         var (team, key) = await TeamWithKey();
-        var invitation = await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Owner, Cancel);
+        var invitation = await database.TeamStore.Invite(team.Owner, team.Id, TeamRole.Owner, Cancel);
 
         await Acts.Perform(UserAct.Block, team.Owner, by: null, Cancel);
 
-        Assert.Null(await database.Organizations.FindOffer(invitation!, Cancel));
+        Assert.Null(await database.TeamStore.FindOffer(invitation!, Cancel));
         Assert.Null(await database.Keys.Find(key, Cancel));
         Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<OrphanedGrants>()
             .Keep(team.Curator, team.Id, team.Owner, Cancel));
@@ -122,7 +122,7 @@ public abstract class UserTests(Database database)
     private async Task<(Team Team, string Key)> TeamWithKey()
     {
         var team = await Team.Create(database);
-        await database.Organizations.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Cancel);
+        await database.TeamStore.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Cancel);
         return (team, (await database.Keys.Create(
             team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel)).Value!);
     }

@@ -191,7 +191,7 @@ public abstract class AssessedCodeTests(Database database)
         var (typed, seat) = (database.Services.GetRequiredService<TypedAnswers>(), attempt.Seat);
         await typed.Write(
             attempt.Browser, seat.Session, 0, new Draft(code, number), (_, text) => text, cancel: Learner.Cancel);
-        await typed.Annotate(seat.Learner, seat.Session, 0, certainty: null, TimeSpan.FromSeconds(1), Learner.Cancel);
+        await typed.Annotate(seat.Learner, seat.Session, 0, confidence: null, TimeSpan.FromSeconds(1), Learner.Cancel);
     }
 
     private async Task Test(Attempt attempt, string code)

@@ -81,7 +81,7 @@ public abstract class CodeAttemptTests(Database database)
     {
         var user = await database.Visitors.Create(Learner.Cancel);
 
-        var result = await database.Cards.Answer(user, Exercise, CodeSamples.Holds, certainty: null, Learner.Cancel);
+        var result = await database.Cards.Answer(user, Exercise, CodeSamples.Holds, confidence: null, Learner.Cancel);
 
         Assert.Equal(AnswerOutcome.Unreadable, result.Outcome);
     }

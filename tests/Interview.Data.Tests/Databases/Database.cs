@@ -98,7 +98,7 @@ public abstract class Database : IAsyncLifetime
 
     public LearnerData Data => Services.GetRequiredService<LearnerData>();
 
-    public Organizations Organizations => Services.GetRequiredService<Organizations>();
+    public TeamStore TeamStore => Services.GetRequiredService<TeamStore>();
 
     public JoinRules JoinRules => Services.GetRequiredService<JoinRules>();
 

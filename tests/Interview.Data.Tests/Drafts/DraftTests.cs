@@ -26,7 +26,7 @@ public abstract class DraftTests(Database database)
     private TypedAnswers Answers => database.Services.GetRequiredService<TypedAnswers>();
 
     [Fact]
-    public async Task In_an_exam_the_answer_is_what_the_field_holds_and_keeps_its_certainty()
+    public async Task In_an_exam_the_answer_is_what_the_field_holds_and_keeps_its_confidence()
     {
         var learner = await Start(QuizMode.Exam);
         await Type(learner, "9", basedOn: 0);
@@ -39,7 +39,7 @@ public abstract class DraftTests(Database database)
         await Type(learner, "no idea", basedOn: 2);
         var unreadable = (await learner.GetSession()).Items[0];
 
-        Assert.Equal((1, Right, Certainty.High), (whole.Answer!.Try, whole.Answer.Response, whole.Answer.Certainty));
+        Assert.Equal((1, Right, Certainty.High), (whole.Answer!.Try, whole.Answer.Response, whole.Answer.Confidence));
         Assert.Equal((null, new UncountedText("no idea", Late: null)), (unreadable.Answer, unreadable.Uncounted));
     }
 
@@ -153,7 +153,7 @@ public abstract class DraftTests(Database database)
             TimeLimit = Limit,
             Sections = [new QuizSection("A", "Numbers", [database.Bank.Put(question ?? Number.Value)])],
         };
-        return learner.With(await database.Sessions.Start(learner.User, quiz, mode, asksCertainty: true, Cancel));
+        return learner.With(await database.Sessions.Start(learner.User, quiz, mode, asksConfidence: true, Cancel));
     }
 }
 

@@ -226,8 +226,8 @@ public sealed class FailedSavesOnPostgreSql(PostgreSqlWithoutBank fixture)
         Assert.Equal(_deadline, await ReadDeadline());
     }
 
-    private Submission Choose(int place) =>
-        new(_attempt.Seat.Learner, _attempt.Seat.Session, place, Try: 1, Correct, Certainty: null)
+    private Submission Choose(int index) =>
+        new(_attempt.Seat.Learner, _attempt.Seat.Session, index, Try: 1, Correct, Confidence: null)
         {
             ReceivedAt = _database.Clock.Now,
         };

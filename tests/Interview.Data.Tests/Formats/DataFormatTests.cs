@@ -47,15 +47,15 @@ public abstract class DataFormatTests
         Assert.Equal(shown.Run.Number, run.Position + 1);
         Assert.All(run.Items, item => Assert.True(item.CanBeAnswered));
         var item = run.Items[run.Position];
-        Assert.Equal(shown.Run.Choices, item.OptionOrder.Select(place => item.Question switch
+        Assert.Equal(shown.Run.Choices, item.OptionOrder.Select(index => item.Question switch
         {
-            OrderQuestion order => order.Steps[place].Text.Plain,
-            var choice => ((ChoiceQuestion)choice).Options[place].Text.Plain,
+            OrderQuestion order => order.Steps[index].Text.Plain,
+            var choice => ((ChoiceQuestion)choice).Options[index].Text.Plain,
         }));
     }
 
     [Theory, MemberData(nameof(DataFormat.Sample), MemberType = typeof(DataFormat))]
-    public async Task An_exam_has_the_score_and_the_certainty_that_its_result_page_showed(string format)
+    public async Task An_exam_has_the_score_and_the_confidence_that_its_result_page_showed(string format)
     {
         await using var database = await Open(new(format));
         var (shown, owner) = await Owner(database, format);
@@ -73,9 +73,9 @@ public abstract class DataFormatTests
 
         // From format 6 on, so does its table of confidence levels.
         var levelsShowPoints = int.Parse(format, CultureInfo.InvariantCulture) < 6;
-        var certainty = CertaintyMarking.Summarize(answers.Select(answer =>
-            (levelsShowPoints ? answer.Score : Math.Floor(answer.Score), answer.Certainty!.Value)));
-        Assert.Equal(shown.Exam.Certainty, certainty!.Levels.Select(level => string.Create(
+        var confidence = CertaintyMarking.Summarize(answers.Select(answer =>
+            (levelsShowPoints ? answer.Score : Math.Floor(answer.Score), answer.Confidence!.Value)));
+        Assert.Equal(shown.Exam.Certainty, confidence!.Levels.Select(level => string.Create(
             CultureInfo.InvariantCulture, $"{(int)level.Level} {level.Count} {level.Share:0.#%}")));
     }
 

@@ -27,7 +27,7 @@ internal static class StoredRows
             await using var reader = await command.ExecuteReaderAsync(cancel);
             while (await reader.ReadAsync(cancel))
             {
-                var values = columns.SelectMany((column, place) => Values(db, column, reader, place));
+                var values = columns.SelectMany((column, index) => Values(db, column, reader, index));
                 rows.Add(table.Name + string.Concat(values.Select(value => $"\n  {value.Key}: {Text(value.Value)}")));
             }
         }
@@ -37,28 +37,28 @@ internal static class StoredRows
 
     /// <summary>The value of a column as the app reads it; for a JSON object, each of its values.</summary>
     private static IEnumerable<KeyValuePair<string, object?>> Values(
-        InterviewDb db, IColumn column, DbDataReader reader, int place)
+        InterviewDb db, IColumn column, DbDataReader reader, int index)
     {
-        if (reader.IsDBNull(place))
+        if (reader.IsDBNull(index))
         {
             return [new(column.Name, null)];
         }
 
         return column.PropertyMappings is [var mapping, ..]
-            ? [new(column.Name, Value(db, mapping.Property.ClrType, reader, place))]
-            : JsonColumns.Read(db.Model, column.Table.Name, column.Name, reader.GetString(place))
+            ? [new(column.Name, Value(db, mapping.Property.ClrType, reader, index))]
+            : JsonColumns.Read(db.Model, column.Table.Name, column.Name, reader.GetString(index))
                 .Select(value => KeyValuePair.Create($"{column.Name}.{value.Key}", value.Value));
     }
 
     /// <summary>Reads a typed value. SQLite stores timestamps, IDs, and Booleans as numbers or text.</summary>
-    private static object Value(InterviewDb db, Type type, DbDataReader reader, int place) =>
+    private static object Value(InterviewDb db, Type type, DbDataReader reader, int index) =>
         (Nullable.GetUnderlyingType(type) ?? type) switch
         {
-            var time when time == typeof(DateTimeOffset) => db.ReadTime(reader, place),
-            var day when day == typeof(DateOnly) => reader.GetFieldValue<DateOnly>(place),
-            var id when id == typeof(Guid) => reader.GetGuid(place),
-            var truth when truth == typeof(bool) => reader.GetBoolean(place),
-            _ => reader.GetValue(place),
+            var time when time == typeof(DateTimeOffset) => db.ReadTime(reader, index),
+            var day when day == typeof(DateOnly) => reader.GetFieldValue<DateOnly>(index),
+            var id when id == typeof(Guid) => reader.GetGuid(index),
+            var truth when truth == typeof(bool) => reader.GetBoolean(index),
+            _ => reader.GetValue(index),
         };
 
     private static string Text(object? value) => value switch

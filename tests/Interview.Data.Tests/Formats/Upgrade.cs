@@ -58,18 +58,18 @@ internal static class Upgrade
         {
             var columns = Read(file, $"SELECT name FROM pragma_table_info('{table}')").ConvertAll(row => $"{row[0]}");
             var names = string.Join(", ", columns.Select(column => $"\"{column}\""));
-            var places = string.Join(", ", columns.Select((_, place) => $"${place + 1}"));
+            var places = string.Join(", ", columns.Select((_, index) => $"${index + 1}"));
             var types = await Types(server, $"SELECT {names} FROM \"{table}\"");
             foreach (var row in Read(file, $"SELECT {names} FROM \"{table}\""))
             {
                 await Run(server, $"INSERT INTO \"{table}\" ({names}) VALUES ({places})", [.. row.Select(Text)]);
             }
 
-            object Text(object value, int place) => (value, types[place]) switch
+            object Text(object value, int index) => (value, types[index]) switch
             {
                 (DBNull, _) => value,
                 (long time, "timestamp with time zone") => DateTimeOffset.FromUnixTimeMilliseconds(time).ToString("O"),
-                (string json, "jsonb") => JsonColumns.FromSqlite(model, table, columns[place], json),
+                (string json, "jsonb") => JsonColumns.FromSqlite(model, table, columns[index], json),
                 (byte[] bytes, _) => $"\\x{Convert.ToHexString(bytes)}",
                 _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
             };

@@ -13,7 +13,7 @@ public abstract class AnswerLogTests(Database database)
     {
         var learner = await Learner.StartWithConfidence(database);
         var start = database.Clock.Now;
-        await learner.Answers(0, "0.5", certainty: Certainty.High);
+        await learner.Answers(0, "0.5", confidence: Certainty.High);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await database.Sessions.Answer(
             new Submission(learner.User, learner.Session, 1, 1, "1", Certainty.Low) { Took = TimeSpan.FromSeconds(20) },
@@ -57,7 +57,7 @@ public abstract class AnswerLogTests(Database database)
     [Fact]
     public async Task The_first_try_stays_the_first_and_the_last_the_last_where_the_clock_goes_back()
     {
-        var practice = await Learner.Start(database, QuizMode.Practice, asksCertainty: false);
+        var practice = await Learner.Start(database, QuizMode.Practice, asksConfidence: false);
         await practice.Answers(0, "0");
         var exam = await Learner.StartExam(database);
         await exam.Answers(0, "0");

@@ -52,9 +52,9 @@ public abstract class AnswerProjectionTests(Database database)
     {
         using var projection = CreateProjection();
         var learner = await Learner.StartPractice(database);
-        for (var place = 0; place < 4; place++)
+        for (var index = 0; index < 4; index++)
         {
-            await learner.Answers(place, "1");
+            await learner.Answers(index, "1");
             database.Clock.Advance(TimeSpan.FromDays(3));
             await Read(projection, learner.User);
         }
@@ -129,7 +129,7 @@ public abstract class AnswerProjectionTests(Database database)
     /// <summary>Merges a visitor who has an old answer and an open session, and continues in that session.</summary>
     private async Task<Learner> MergeVisitor(Learner learner, QuizMode mode)
     {
-        var visitor = await Learner.Start(database, mode, asksCertainty: false);
+        var visitor = await Learner.Start(database, mode, asksConfidence: false);
         await visitor.Answers(0, "0");
         var late = new OfflineAttempt(Guid.NewGuid(), null, TimeSpan.FromDays(9));
         await database.Cards.AnswerOffline(visitor.User, SelfGraded.Ask("projected/q0"), new("1"), late, Cancel);

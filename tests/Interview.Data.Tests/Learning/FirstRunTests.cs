@@ -46,7 +46,8 @@ public abstract class FirstRunTests(Database database)
     {
         var learner = await Learner.StartPractice(database);
         return learner.With(
-            await database.Sessions.Start(learner.User, quiz, QuizMode.Practice, asksCertainty: false, Learner.Cancel));
+            await database.Sessions.Start(
+                learner.User, quiz, QuizMode.Practice, asksConfidence: false, Learner.Cancel));
     }
 }
 

@@ -63,8 +63,8 @@ public sealed class TimeTests
 
     private static MockTimes At(int now, params (int At, MockEventKind Kind, string Text)[] past)
     {
-        var events = past.Select((one, place) => new MockEvent(
-            place + 1, Start.AddMinutes(one.At), MockRole.Interviewer, one.Kind, one.Text));
+        var events = past.Select((one, index) => new MockEvent(
+            index + 1, Start.AddMinutes(one.At), MockRole.Interviewer, one.Kind, one.Text));
         var session = new MockSession(
             Guid.Empty,
             "chat",

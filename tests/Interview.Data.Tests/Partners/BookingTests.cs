@@ -246,12 +246,12 @@ public abstract class BookingTests(Database database)
         {
             await Task.WhenAll([
                 .. makers.Select(maker => Task.Run(() => maker.Match(Cancel), Cancel)),
-                .. people.Select((user, place) =>
-                    makers[place % 2].StartSearch(user, (club.At(Evening), InterviewLevel.Senior), Cancel)),
+                .. people.Select((user, index) =>
+                    makers[index % 2].StartSearch(user, (club.At(Evening), InterviewLevel.Senior), Cancel)),
             ]);
             var open = await Task.WhenAll(people.Select(club.Open));
-            await Task.WhenAll(people.SelectMany((user, place) => open[place].Select((match, number) =>
-                nodes[(place + number) % 2].Accept(user, match.Id, ["feed"], cancel: Cancel))));
+            await Task.WhenAll(people.SelectMany((user, index) => open[index].Select((match, number) =>
+                nodes[(index + number) % 2].Accept(user, match.Id, ["feed"], cancel: Cancel))));
         }
 
         var booked = (await Task.WhenAll(people.Select(club.Open)))

@@ -85,10 +85,10 @@ public abstract class OwnQuestionTests(Database database)
         await database.Practice.Start(
             owner,
             new PracticeOptions(Wish.Best, 1, [], []),
-            asksCertainty: false,
+            asksConfidence: false,
             new ChosenQuestion(question, new Module("own", "Your questions"), "Because."),
             Learner.Cancel);
-        await database.Cards.Answer(owner, question, "1", certainty: null, Learner.Cancel);
+        await database.Cards.Answer(owner, question, "1", confidence: null, Learner.Cancel);
 
         await database.Data.Delete(owner, Learner.Cancel);
 

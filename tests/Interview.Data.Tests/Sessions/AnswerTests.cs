@@ -24,7 +24,7 @@ public abstract class AnswerTests(Database database)
     [Fact]
     public async Task In_a_single_try_quiz_the_first_answer_stands()
     {
-        var learner = await Learner.Start(database, QuizMode.SingleTry, asksCertainty: false);
+        var learner = await Learner.Start(database, QuizMode.SingleTry, asksConfidence: false);
         var first = await learner.Answers(0, "0");
 
         var second = await learner.Answers(0, "1", attempt: 2);
@@ -63,7 +63,7 @@ public abstract class AnswerTests(Database database)
     [InlineData(QuizMode.Exam)]
     public async Task A_page_whose_reply_was_lost_may_send_the_same_again(QuizMode mode)
     {
-        var learner = await Learner.Start(database, mode, asksCertainty: false);
+        var learner = await Learner.Start(database, mode, asksConfidence: false);
         var first = await learner.Answers(0, "0.5");
 
         var again = await learner.Answers(0, "0.50");
@@ -98,34 +98,34 @@ public abstract class AnswerTests(Database database)
     [Theory]
     [InlineData((Certainty)0)]
     [InlineData((Certainty)4)]
-    public async Task A_session_that_asks_how_sure_one_is_takes_only_its_levels(Certainty certainty)
+    public async Task A_session_that_asks_how_sure_one_is_takes_only_its_levels(Certainty confidence)
     {
         var learner = await Learner.StartWithConfidence(database);
 
-        var without = await learner.Answers(0, "1", certainty: certainty);
-        var with = await learner.Answers(0, "1", certainty: Certainty.High);
+        var without = await learner.Answers(0, "1", confidence: confidence);
+        var with = await learner.Answers(0, "1", confidence: Certainty.High);
 
         Assert.Equal(AnswerOutcome.Unreadable, without.Outcome);
         Assert.Contains("how sure", without.Problem, StringComparison.Ordinal);
-        Assert.Equal((AnswerOutcome.Saved, Certainty.High), (with.Outcome, with.Answer!.Certainty));
+        Assert.Equal((AnswerOutcome.Saved, Certainty.High), (with.Outcome, with.Answer!.Confidence));
     }
 
     [Fact]
-    public async Task An_answer_counts_without_a_certainty_that_was_asked_for()
+    public async Task An_answer_counts_without_a_confidence_that_was_asked_for()
     {
         var learner = await Learner.StartWithConfidence(database);
 
         var result = await learner.Answers(0, "1");
 
-        Assert.Equal((AnswerOutcome.Saved, 1, null), (result.Outcome, result.Answer!.Score, result.Answer.Certainty));
+        Assert.Equal((AnswerOutcome.Saved, 1, null), (result.Outcome, result.Answer!.Score, result.Answer.Confidence));
     }
 
     [Fact]
-    public async Task A_certainty_that_nobody_asked_for_is_not_kept()
+    public async Task A_confidence_that_nobody_asked_for_is_not_kept()
     {
         var learner = await Learner.StartPractice(database);
 
-        Assert.Null((await learner.Answers(0, "1", certainty: Certainty.Low)).Answer!.Certainty);
+        Assert.Null((await learner.Answers(0, "1", confidence: Certainty.Low)).Answer!.Confidence);
     }
 
     [Fact]

@@ -40,10 +40,10 @@ public abstract class HistoryTests(Database database)
     [Fact]
     public async Task Practice_scores_first_tries_whatever_the_hints()
     {
-        var learner = await Learner.Start(database, QuizMode.Practice, asksCertainty: false);
-        foreach (var place in new[] { 0, 0, 1, 1, 2, 2 })
+        var learner = await Learner.Start(database, QuizMode.Practice, asksConfidence: false);
+        foreach (var index in new[] { 0, 0, 1, 1, 2, 2 })
         {
-            await database.Practice.RecordHint(learner.User, learner.Session, place, Learner.Cancel);
+            await database.Practice.RecordHint(learner.User, learner.Session, index, Learner.Cancel);
         }
 
         await learner.Answers(0, "1");
@@ -181,7 +181,7 @@ public abstract class HistoryTests(Database database)
     {
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         return learner.With(await database.Sessions.Start(
-            learner.User, Learner.FourQuestions(database), mode, asksCertainty: false, Learner.Cancel));
+            learner.User, Learner.FourQuestions(database), mode, asksConfidence: false, Learner.Cancel));
     }
 }
 

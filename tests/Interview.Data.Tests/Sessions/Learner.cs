@@ -30,11 +30,11 @@ public sealed class Learner
 
     public static Task<Learner> StartWithConfidence(Database database) => Start(database, QuizMode.Practice, true);
 
-    public static async Task<Learner> Start(Database database, QuizMode mode, bool asksCertainty)
+    public static async Task<Learner> Start(Database database, QuizMode mode, bool asksConfidence)
     {
         var user = await database.Visitors.Create(Cancel);
         return new Learner(
-            database, user, await database.Sessions.Start(user, FourQuestions(database), mode, asksCertainty, Cancel));
+            database, user, await database.Sessions.Start(user, FourQuestions(database), mode, asksConfidence, Cancel));
     }
 
     /// <summary>Creates a quiz with new questions, which the test can safely edit.</summary>
@@ -47,8 +47,8 @@ public sealed class Learner
 
     public Learner With(Guid session) => new(Database, User, session);
 
-    public Task<AnswerResult> Answers(int index, string text, int attempt = 1, Certainty? certainty = null) =>
-        Database.Sessions.Answer(new Submission(User, Session, index, attempt, text, certainty), Cancel);
+    public Task<AnswerResult> Answers(int index, string text, int attempt = 1, Certainty? confidence = null) =>
+        Database.Sessions.Answer(new Submission(User, Session, index, attempt, text, confidence), Cancel);
 
     public async Task<Session> GetSession() =>
         await Database.Sessions.Find(User, Session, Cancel) ?? throw new InvalidOperationException("no session");

@@ -178,7 +178,7 @@ public abstract class PracticeSessionTests(Database database)
     }
 
     private Task<Guid> Start(Guid user, string first, Wish wish, int length) => database.Practice.Start(
-        user, new PracticeOptions(wish, length, [], []), asksCertainty: false, Chosen(first), Learner.Cancel);
+        user, new PracticeOptions(wish, length, [], []), asksConfidence: false, Chosen(first), Learner.Cancel);
 
     private async Task<SessionOutcome> Ask(Learner learner, string id) =>
         await database.Practice.Ask(learner.User, await learner.GetSession(), Chosen(id), Learner.Cancel);

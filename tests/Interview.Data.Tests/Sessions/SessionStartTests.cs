@@ -59,7 +59,7 @@ public abstract class SessionStartTests(Database database)
         await using var node = await database.Start(services =>
             services.AddLogging(logging => logging.SetMinimumLevel(LogLevel.Debug).AddProvider(counter)));
         await node.GetRequiredService<QuizSessions>()
-            .Start(user, quiz, QuizMode.Practice, asksCertainty: false, Learner.Cancel);
+            .Start(user, quiz, QuizMode.Practice, asksConfidence: false, Learner.Cancel);
         return counter.Count;
     }
 

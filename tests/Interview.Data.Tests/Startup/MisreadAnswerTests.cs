@@ -27,7 +27,7 @@ public abstract class MisreadAnswerTests(Database database)
         string keys, string body, string stored, string response, double score)
     {
         var (question, user) = (Ask(keys, body), await database.Visitors.Create(Cancel));
-        await database.Cards.Answer(user, question, stored, certainty: null, Cancel);
+        await database.Cards.Answer(user, question, stored, confidence: null, Cancel);
         await using var db = database.Context();
         var answers = db.Attempts.Where(attempt => attempt.UserId == user);
         var saved = await answers.SingleAsync(Cancel);
@@ -47,11 +47,11 @@ public abstract class MisreadAnswerTests(Database database)
         var session = await database.Practice.Start(
             user,
             new PracticeOptions(Wish.Best, 1, [], []),
-            asksCertainty: false,
+            asksConfidence: false,
             new ChosenQuestion(question, new Module("tests", "Tests"), "Because."),
             Cancel);
-        await database.Sessions.Answer(new Submission(user, session, 0, 1, "2", Certainty: null), Cancel);
-        await database.Sessions.Answer(new Submission(user, session, 0, 2, "1500", Certainty: null), Cancel);
+        await database.Sessions.Answer(new Submission(user, session, 0, 1, "2", Confidence: null), Cancel);
+        await database.Sessions.Answer(new Submission(user, session, 0, 2, "1500", Confidence: null), Cancel);
 
         await Upgrade(database, question);
 
@@ -64,10 +64,10 @@ public abstract class MisreadAnswerTests(Database database)
     public async Task It_happens_once_so_a_later_2_is_a_2()
     {
         var (question, user) = (Ask(Number, "How many?"), await database.Visitors.Create(Cancel));
-        await database.Cards.Answer(user, question, "2", certainty: null, Cancel);
+        await database.Cards.Answer(user, question, "2", confidence: null, Cancel);
         await Upgrade(database, question);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
-        await database.Cards.Answer(user, question, "2", certainty: null, Cancel);
+        await database.Cards.Answer(user, question, "2", confidence: null, Cancel);
 
         await database.Services.PrepareInterviewDatabase(Cancel);
 
@@ -91,7 +91,7 @@ public abstract class MisreadAnswerTests(Database database)
     private protected async Task<Guid> AnswersInAnEarlierVersion()
     {
         var (question, user) = (Ask(Number, "How many?"), await database.Visitors.Create(Cancel));
-        await database.Cards.Answer(user, question, "2", certainty: null, Cancel);
+        await database.Cards.Answer(user, question, "2", confidence: null, Cancel);
         await Age(database, question);
         return user;
     }

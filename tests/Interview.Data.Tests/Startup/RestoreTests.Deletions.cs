@@ -126,7 +126,7 @@ public abstract partial class RestoreTests
         var backup = await BackUp();
         foreach (var member in new[] { team.Curator, team.Reviewer, team.Viewer })
         {
-            await database.Organizations.Remove(team.Owner, team.Id, member, Cancel);
+            await database.TeamStore.Remove(team.Owner, team.Id, member, Cancel);
         }
 
         await database.Data.Delete(team.Owner, Cancel);

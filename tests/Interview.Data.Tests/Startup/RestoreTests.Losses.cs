@@ -8,6 +8,7 @@ using Interview.Data.Tests.Teams;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Team = Interview.Data.Tests.Teams.Team;
 
 namespace Interview.Data.Tests.Startup;
 

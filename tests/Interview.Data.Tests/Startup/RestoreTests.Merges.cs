@@ -42,16 +42,16 @@ public abstract partial class RestoreTests
         await Merge(team.Curator, into: demoted);
         await Acts.Perform(UserAct.Block, blocked, by: null, Cancel);
         await Acts.Perform(UserAct.RemoveOperator, demoted, by: null, Cancel);
-        await database.Organizations.Remove(team.Owner, team.Id, blocked, Cancel);
-        await database.Organizations.ChangeRole(team.Owner, team.Id, demoted, TeamRole.Viewer, Cancel);
+        await database.TeamStore.Remove(team.Owner, team.Id, blocked, Cancel);
+        await database.TeamStore.ChangeRole(team.Owner, team.Id, demoted, TeamRole.Viewer, Cancel);
 
         var result = await Restore(backup);
         await Restore(backup);
 
         Assert.NotNull((await Users.Find(team.Reviewer, Cancel))!.Account.BlockedAt);
-        Assert.Null(await database.Organizations.Find(team.Reviewer, team.Id, Cancel));
+        Assert.Null(await database.TeamStore.Find(team.Reviewer, team.Id, Cancel));
         Assert.True(await Users.Find(team.Curator, Cancel) is { Account: { BlockedAt: null, IsOperator: false } });
-        Assert.True(await database.Organizations.Find(team.Curator, team.Id, Cancel)
+        Assert.True(await database.TeamStore.Find(team.Curator, team.Id, Cancel)
             is { Role: TeamRole.Viewer, SeesAll: false });
         Assert.Contains($"merge of user {team.Curator} into {demoted}", result.ToString(), StringComparison.Ordinal);
     }

@@ -159,15 +159,15 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     public async Task A_team_is_kept_with_a_warning_if_its_new_owner_is_not_in_the_backup()
     {
         var founder = await Team.Account(database);
-        var team = (await database.Organizations.Create(founder, "Payments", Cancel)).Value;
+        var team = (await database.TeamStore.Create(founder, "Payments", Cancel)).Value;
         var backup = await BackUp();
-        var invitation = await database.Organizations.Invite(founder, team, TeamRole.Owner, Cancel);
-        await database.Organizations.Join(await Team.Account(database), invitation!, Cancel);
+        var invitation = await database.TeamStore.Invite(founder, team, TeamRole.Owner, Cancel);
+        await database.TeamStore.Join(await Team.Account(database), invitation!, Cancel);
         await database.Data.Delete(founder, Cancel);
 
         var result = await Restore(backup);
 
-        Assert.NotNull(await database.Organizations.Find(founder, team, Cancel));
+        Assert.NotNull(await database.TeamStore.Find(founder, team, Cancel));
         Assert.Contains(
             $"Couldn't reapply the deletion of user {founder}", result.ToString(), StringComparison.Ordinal);
     }
@@ -213,7 +213,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     {
         await using var db = database.Context();
         var owner = team.Owner;
-        var teams = database.Organizations;
+        var teams = database.TeamStore;
         var candidates = await db.Candidates.OrderBy(row => row.Number).ToListAsync(Cancel);
         TeamOutcome[] outcomes =
         [

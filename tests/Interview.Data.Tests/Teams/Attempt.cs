@@ -17,9 +17,9 @@ internal sealed record Attempt(Database Database, Guid Browser, Guid Candidate, 
         return new Attempt(database, browser, candidate, seat);
     }
 
-    public async Task<AnswerOutcome> Answers(int place, string text, int attempt = 1)
+    public async Task<AnswerOutcome> Answers(int index, string text, int attempt = 1)
     {
-        var submission = new Submission(Seat.Learner, Seat.Session, place, attempt, text, Certainty: null);
+        var submission = new Submission(Seat.Learner, Seat.Session, index, attempt, text, Confidence: null);
         return (await Database.Sessions.Answer(submission, Learner.Cancel)).Outcome;
     }
 

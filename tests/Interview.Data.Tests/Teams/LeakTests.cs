@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;
 
-/// <summary>Checks authorization on every method that accesses an organization's data.</summary>
+/// <summary>Checks authorization on every method that accesses a team's data.</summary>
 public abstract class LeakTests(Database database)
 {
     /// <summary>The minimum role for each method. A viewer can remove only themselves, and is on no panel.</summary>
@@ -202,7 +202,7 @@ public abstract class LeakTests(Database database)
             .Where(type => type.Namespace!.StartsWith(typeof(TeamRole).Namespace!, StringComparison.Ordinal))
             .SelectMany(type => type.GetMethods(
                 BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly))
-            .Where(method => method.GetParameters() is [{ Name: "user" }, { Name: "organization" }, ..])
+            .Where(method => method.GetParameters() is [{ Name: "user" }, { Name: "teamId" }, ..])
             .OrderBy(Name, StringComparer.Ordinal),
     ];
 
@@ -210,7 +210,7 @@ public abstract class LeakTests(Database database)
         Lowest.Split('\n').Select(line => line.Split(": ")).Select(line => (line[0], Enum.Parse<TeamRole>(line[1])));
 
     [Fact]
-    public async Task Nobody_reaches_into_another_organization()
+    public async Task Nobody_reaches_into_another_team()
     {
         var things = await TeamThings.Create(await Team.Create(database));
         var other = await Team.Create(database);
@@ -240,7 +240,7 @@ public abstract class LeakTests(Database database)
             .SetAssessments(team.Owner, team.Id, team.Viewer, [], Learner.Cancel));
 
         foreach (var method in Methods.Where(
-            method => things.AreNamedBy(method) && Name(method) != "Organizations.Remove"))
+            method => things.AreNamedBy(method) && Name(method) != "TeamStore.Remove"))
         {
             Assert.True(await Call(things, method, TeamRole.Viewer) is null, $"{Name(method)} answers.");
         }
@@ -278,7 +278,7 @@ public abstract class LeakTests(Database database)
         {
             if (name is "TeamItems.PublishWaiting" or "ItemBatches.Publish")
             {
-                await database.Organizations.RequireApproval(
+                await database.TeamStore.RequireApproval(
                     things.Team.Owner, things.Team.Id, isWanted: false, Learner.Cancel);
             }
 
@@ -290,7 +290,7 @@ public abstract class LeakTests(Database database)
                 Assert.True(IsSuccess(result), $"{name} refuses a {lowest}: {result}.");
             }
 
-            if (name is "Organizations.ChangeRole" or "ItemBatches.Retire")
+            if (name is "TeamStore.ChangeRole" or "ItemBatches.Retire")
             {
                 things = await TeamThings.Create(await Team.Create(database)); // its viewer or question is gone
             }
@@ -305,8 +305,8 @@ public abstract class LeakTests(Database database)
     private Task<object?> Call(TeamThings things, MethodInfo method, TeamRole role) =>
         Call(things, method, things.Team.As(role), things.Team.Id);
 
-    private Task<object?> Call(TeamThings things, MethodInfo method, Guid user, Guid organization) =>
-        things.Call(database.Services.GetRequiredService(method.DeclaringType!), method, user, organization);
+    private Task<object?> Call(TeamThings things, MethodInfo method, Guid user, Guid teamId) =>
+        things.Call(database.Services.GetRequiredService(method.DeclaringType!), method, user, teamId);
 
     private async Task<IReadOnlyList<string>> Rows()
     {

@@ -15,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;
 
-/// <summary>A test driver for an organization with a member in each role.</summary>
+/// <summary>A test driver for a team with a member in each role.</summary>
 internal sealed class Team
 {
     private readonly Dictionary<TeamRole, Guid> _members;
@@ -48,7 +48,7 @@ internal sealed class Team
         return await Create(database, members);
     }
 
-    /// <summary>Another organization with the same members.</summary>
+    /// <summary>Another team with the same members.</summary>
     public Task<Team> Again() => Create(Database, _members);
 
     /// <summary>Creates an account and returns its ID.</summary>
@@ -59,7 +59,7 @@ internal sealed class Team
         return user;
     }
 
-    /// <summary>Signs in with a provider-verified email, and returns the number of organizations joined.</summary>
+    /// <summary>Signs in with a provider-verified email, and returns the number of teams joined.</summary>
     public static async Task<int> SignsIn(
         Database database, Guid user, string? email, string provider = "Company")
     {
@@ -76,11 +76,11 @@ internal sealed class Team
     private static async Task<Team> Create(Database database, Dictionary<TeamRole, Guid> members)
     {
         var owner = members[TeamRole.Owner];
-        var id = (await database.Organizations.Create(owner, "Payments", Learner.Cancel)).Value;
+        var id = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Value;
         foreach (var (role, member) in members.Where(member => member.Key != TeamRole.Owner))
         {
-            var key = await database.Organizations.Invite(owner, id, role, Learner.Cancel);
-            await database.Organizations.Join(member, key!, Learner.Cancel);
+            var key = await database.TeamStore.Invite(owner, id, role, Learner.Cancel);
+            await database.TeamStore.Join(member, key!, Learner.Cancel);
         }
 
         // Use a legacy viewer, who sees all assessments.

@@ -23,7 +23,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;
 
-/// <summary>One of each entity that an organization can own, used as arguments for any service method.</summary>
+/// <summary>One of each entity that a team can own, used as arguments for any service method.</summary>
 internal sealed class TeamThings
 {
     private readonly Dictionary<string, Guid> _ids;
@@ -72,8 +72,8 @@ internal sealed class TeamThings
         await held.Clock(MockEventKind.Started, MockEventKind.Ended);
 
         var item = await Item(team);
-        await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel);
-        var invitations = (await database.Organizations.ListInvitations(team.Owner, team.Id, Learner.Cancel))!;
+        await database.TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel);
+        var invitations = (await database.TeamStore.ListInvitations(team.Owner, team.Id, Learner.Cancel))!;
 
         var link = await Link(team, assessment);
 
@@ -101,18 +101,18 @@ internal sealed class TeamThings
         return await AddSetStates(team, ids, invited.Candidate, item, asked);
     }
 
-    /// <summary>Determines whether a method takes the ID of an entity that the organization owns.</summary>
+    /// <summary>Determines whether a method takes the ID of an entity that the team owns.</summary>
     public bool AreNamedBy(MethodInfo method) => method.GetParameters().Any(parameter =>
         _ids.ContainsKey(parameter.Name!) || parameter.Name is "id" or "question" or "questions" or "subject"
             or "import" or "applied" or "discarded" or "interviewIds" or "query" or "roundIds");
 
     /// <summary>Calls a method. Returns a command's outcome, a query's result, or null for "not found".</summary>
-    public async Task<object?> Call(object service, MethodInfo method, Guid user, Guid organization)
+    public async Task<object?> Call(object service, MethodInfo method, Guid user, Guid teamId)
     {
         var values = method.GetParameters().Select(parameter => parameter.Name switch
         {
             "user" => user,
-            "organization" => organization,
+            "teamId" => teamId,
             "cancel" => Learner.Cancel,
             _ => Value(method, parameter),
         });
@@ -147,7 +147,7 @@ internal sealed class TeamThings
     /// <summary>Creates a results link as the viewer, while they're temporarily a curator.</summary>
     private static async Task<Guid> Link(Team team, Guid assessment)
     {
-        var (teams, reports) = (team.Database.Organizations, team.Database.Services.GetRequiredService<ReportLinks>());
+        var (teams, reports) = (team.Database.TeamStore, team.Database.Services.GetRequiredService<ReportLinks>());
         await teams.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Curator, Learner.Cancel);
         await reports.Share(team.Viewer, team.Id, assessment, days: 1, Learner.Cancel);
         await teams.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Viewer, Learner.Cancel);
@@ -248,7 +248,7 @@ internal sealed class TeamThings
         "sample" => new Email($"{Team.Curator:n}@example.org", "Some words", "Some words"),
         "write" => (Func<string, Email>)(key => new Email("name@example.org", "Some words", key)),
         "wanted" => NoticeKinds.None,
-        "place" => 0,
+        "index" => 0,
         "draft" => SetDefinition.Empty,
         "basis" when method.DeclaringType == typeof(TeamItems) => _item.ContentHash,
         "basis" or "source" when method.DeclaringType == typeof(ItemAutosave) => _item.Source,

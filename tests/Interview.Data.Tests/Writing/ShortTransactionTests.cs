@@ -123,7 +123,7 @@ public abstract class ShortTransactionTests(Database database)
             _ => Task.Run(() => database.Clock.Advance(TimeSpan.FromMinutes(30)), Cancel),
         });
 
-        var submission = new Submission(attempt.Seat.Learner, attempt.Seat.Session, 0, 1, "1", Certainty: null);
+        var submission = new Submission(attempt.Seat.Learner, attempt.Seat.Session, 0, 1, "1", Confidence: null);
         var result = await node.Get<QuizSessions>().Answer(submission, Cancel);
 
         Assert.Empty(node.BeforeTransaction);

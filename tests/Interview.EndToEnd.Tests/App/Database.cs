@@ -25,7 +25,7 @@ internal sealed class Database
     public string File { get; }
 
     /// <summary>Returns a session's stored answers: zero-based position, try, and score.</summary>
-    public IReadOnlyList<(int Place, int Try, double Score)> Answers(Guid session)
+    public IReadOnlyList<(int Index, int Try, double Score)> Answers(Guid session)
     {
         using var connection = Open();
         using var command = connection.CreateCommand();
@@ -60,13 +60,13 @@ internal sealed class Database
     }
 
     /// <summary>Returns the question at a zero-based position in a session.</summary>
-    public string QuestionAt(Guid session, int place)
+    public string QuestionAt(Guid session, int index)
     {
         using var connection = Open();
         using var command = connection.CreateCommand();
         command.CommandText = "SELECT question_id FROM session_items WHERE session_id = $session AND place = $place";
         command.Parameters.AddWithValue("$session", Key(session));
-        command.Parameters.AddWithValue("$place", place);
+        command.Parameters.AddWithValue("$place", index);
         return (string)command.ExecuteScalar()!;
     }
 

@@ -66,7 +66,7 @@ public sealed class DecidingTests(Chromium chromium, AppProcess app) : BrowserTe
             await seats.Start(link.Key, browser, cancel);
             var (learner, session) = (await seats.Find(browser, link.Candidate, cancel))!;
             var answer = OpenQuestion.Submission("", "I don't know.");
-            await sessions.Answer(new Submission(learner, session, 0, 1, answer, Certainty: null), cancel);
+            await sessions.Answer(new Submission(learner, session, 0, 1, answer, Confidence: null), cancel);
             await sessions.Finish(learner, session, cancel);
         }
 

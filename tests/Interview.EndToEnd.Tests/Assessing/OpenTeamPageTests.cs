@@ -134,7 +134,7 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
     /// <summary>A new owner gives the member another role, or removes them.</summary>
     private async Task ChangeMembership(TeamRole? newRole)
     {
-        var teams = _otherNode.GetRequiredService<Organizations>();
+        var teams = _otherNode.GetRequiredService<TeamStore>();
         var teamId = Guid.Parse(_team.Address.Split('/')[^1]);
         var member = (await _otherNode.GetRequiredService<UserManager<Account>>().FindByEmailAsync(_team.Email))!.Id;
         var owner = (await _otherNode.GetRequiredService<UserActs>().Add($"new-{_team.Email}", null, Cancel))!.Value;

@@ -74,7 +74,7 @@ public sealed class RemovalTests(Chromium chromium, AppProcess app) : BrowserTes
         await services.GetRequiredService<ApiKeys>().Create(user, id, "Tracker", ApiScopes.ReadResults, Cancel);
         var room = await services.GetRequiredService<CandidateMocks>().Create(
             user, id, (await team.Invite()).Candidate, "url-shortener", InterviewLevel.Senior, 45, null, Cancel);
-        var key = await services.GetRequiredService<Organizations>().Invite(user, id, TeamRole.Owner, Cancel);
+        var key = await services.GetRequiredService<TeamStore>().Invite(user, id, TeamRole.Owner, Cancel);
         return (team, $"/mock/sessions/{room}", $"/teams/join/{key}");
     }
 }

@@ -32,12 +32,12 @@ internal sealed partial class BadInput(IPage page)
         var forms = page.Locator("main form");
         var filled = 0;
         await Open(address);
-        for (var place = 0; place < await forms.CountAsync(); place++)
+        for (var index = 0; index < await forms.CountAsync(); index++)
         {
-            if (await Fill(forms.Nth(place)) is > 0 and var fields)
+            if (await Fill(forms.Nth(index)) is > 0 and var fields)
             {
                 filled += fields;
-                await Submit(forms.Nth(place));
+                await Submit(forms.Nth(index));
                 await StaysText(address);
                 await Open(address);
             }
@@ -86,9 +86,9 @@ internal sealed partial class BadInput(IPage page)
     {
         var fields = part.Locator(Fields);
         var filled = 0;
-        for (var place = 0; place < await fields.CountAsync(); place++)
+        for (var index = 0; index < await fields.CountAsync(); index++)
         {
-            var field = fields.Nth(place);
+            var field = fields.Nth(index);
             if (await field.IsVisibleAsync() && await field.IsEditableAsync())
             {
                 var isLong = await field.EvaluateAsync<bool>("field => field.matches('textarea')");

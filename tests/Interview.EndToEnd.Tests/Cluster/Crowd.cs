@@ -20,10 +20,10 @@ internal sealed class Crowd : IAsyncDisposable
     }
 
     /// <summary>The session and zero-based position of each answer that was acknowledged as saved.</summary>
-    public IEnumerable<(Guid Session, int Place)> Saved => _learners.SelectMany(learner => learner.Saved);
+    public IEnumerable<(Guid Session, int Index)> Saved => _learners.SelectMany(learner => learner.Saved);
 
     /// <summary>The answers that were still unacknowledged when the connection closed.</summary>
-    public IEnumerable<(Guid Session, int Place)> Unacknowledged =>
+    public IEnumerable<(Guid Session, int Index)> Unacknowledged =>
         _learners.SelectMany(learner => learner.Unacknowledged);
 
     /// <summary>Waits for every learner to save another answer. Throws as soon as any learner fails.</summary>

@@ -23,10 +23,10 @@ internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
     public static Act Pick { get; } = new("onchange", Details: """{"value":"1"}""");
 
     /// <summary>The session and zero-based position of each answer that was acknowledged as saved.</summary>
-    public ConcurrentBag<(Guid Session, int Place)> Saved { get; } = [];
+    public ConcurrentBag<(Guid Session, int Index)> Saved { get; } = [];
 
     /// <summary>The answers that were still unacknowledged when the connection closed.</summary>
-    public ConcurrentBag<(Guid Session, int Place)> Unacknowledged { get; } = [];
+    public ConcurrentBag<(Guid Session, int Index)> Unacknowledged { get; } = [];
 
     /// <summary>A task that completes when the next answer is acknowledged.</summary>
     public Task NextSave => _nextSave.Task;
@@ -58,15 +58,15 @@ internal sealed partial class Learner(Uri site, IPAddress from) : IDisposable
         var first = int.Parse(Heading.Match(page.Html).Groups["number"].Value, CultureInfo.InvariantCulture) - 1;
         await using var circuit = await Circuit.Open(page, _visitor, "onchange", stop);
         using var tick = new PeriodicTimer(Second);
-        for (var place = first; place < Questions; place++)
+        for (var index = first; index < Questions; index++)
         {
-            await Answer(circuit, (session, place), stop);
+            await Answer(circuit, (session, index), stop);
             await circuit.Send(new Act("onsubmit"), stop);
             await await Task.WhenAny(tick.WaitForNextTickAsync(stop).AsTask(), circuit.Ended);
         }
     }
 
-    private async Task Answer(Circuit circuit, (Guid Session, int Place) question, CancellationToken stop)
+    private async Task Answer(Circuit circuit, (Guid Session, int Index) question, CancellationToken stop)
     {
         try
         {

@@ -50,7 +50,7 @@ public sealed class Site : IAsyncDisposable
     public AppProcess NodeOf(string request) => Nodes.Single(node => node.Address.Authority == _nginx.NodeOf(request));
 
     /// <summary>Returns the number of stored answers for each session and position.</summary>
-    public async Task<IReadOnlyDictionary<(Guid Session, int Place), int>> Answers()
+    public async Task<IReadOnlyDictionary<(Guid Session, int Index), int>> Answers()
     {
         await using var command = Database.CreateCommand(
             "SELECT session_id, place, count(*)::int FROM attempts GROUP BY session_id, place");

@@ -132,14 +132,14 @@ internal sealed partial class Tour(IServiceProvider services)
     private async Task Practice()
     {
         var sessions = GetService<QuizSessions>();
-        var over = await sessions.Start(_owner, Repository.MainQuiz, QuizMode.Exam, asksCertainty: false, Cancel);
-        await sessions.Answer(new Submission(_owner, over, 0, 1, "0", Certainty: null), Cancel);
+        var over = await sessions.Start(_owner, Repository.MainQuiz, QuizMode.Exam, asksConfidence: false, Cancel);
+        await sessions.Answer(new Submission(_owner, over, 0, 1, "0", Confidence: null), Cancel);
         await sessions.Finish(_owner, over, Cancel);
         _samples["/quiz/{}/{}/result"] = [$"/quiz/{QuizPage.Slug}/{over}/result"];
         _samples["/quiz/{}/{}/review"] = [$"/quiz/{QuizPage.Slug}/{over}/review"];
         _samples["/quiz/{}/{}/review/{}"] = [$"/quiz/{QuizPage.Slug}/{over}/review/1"];
         var missed = Guid.Parse((await Start(Number, QuizMode.Practice)).Split('/')[^1]);
-        await sessions.Answer(new Submission(_owner, missed, 0, 1, "1", Certainty: null), Cancel);
+        await sessions.Answer(new Submission(_owner, missed, 0, 1, "1", Confidence: null), Cancel);
         _samples["/today/mistakes/{}"] = ["/today/mistakes/1"];
         _samples["/today/mistakes/{}/{}"] = [$"/today/mistakes/{Missing}/{Missing}"];
         _samples["/quiz/{}/{}"] = [await Start(Open, QuizMode.Practice), await Start(Number, QuizMode.Exam)];
@@ -154,7 +154,7 @@ internal sealed partial class Tour(IServiceProvider services)
     {
         var quiz = Repository.MainQuiz;
         var asked = quiz with { Sections = [quiz.Sections[0] with { Questions = [question] }] };
-        var session = await GetService<QuizSessions>().Start(_owner, asked, mode, asksCertainty: false, Cancel);
+        var session = await GetService<QuizSessions>().Start(_owner, asked, mode, asksConfidence: false, Cancel);
         return $"/quiz/{quiz.Slug}/{session}";
     }
 
@@ -193,7 +193,7 @@ internal sealed partial class Tour(IServiceProvider services)
 
     private async Task CreateTeam()
     {
-        var teams = GetService<Organizations>();
+        var teams = GetService<TeamStore>();
         _team = (await teams.Create(_owner, "Payments", Cancel)).Value;
         foreach (var role in Enum.GetValues<TeamRole>().Where(role => role != TeamRole.Owner))
         {

@@ -32,7 +32,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
     private readonly IPage _page = visitor.Page;
     private readonly AccountPages _pages = new(visitor.Page, app) { Email = "ada@example.org" };
 
-    private ILocator Certainty => _page.Locator("fieldset.certainty input");
+    private ILocator Confidence => _page.Locator("fieldset.certainty input");
 
     public async Task<Shown> UseAll()
     {
@@ -121,13 +121,13 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
 
     private async Task<ExamShown> TakeExam()
     {
-        var quiz = await QuizPage.Start(_page, QuizMode.Exam, withCertainty: true, "replication");
+        var quiz = await QuizPage.Start(_page, QuizMode.Exam, withConfidence: true, "replication");
         var questions = Repository.Bank.FindQuiz("replication")!.Questions;
-        foreach (var (place, question) in questions[..^1].Index()) // the last one stays unanswered
+        foreach (var (index, question) in questions[..^1].Index()) // the last one stays unanswered
         {
-            await quiz.FillIn(question, isRight: place % 3 != 1);
-            await Certainty.Nth(place % 3).CheckAsync();
-            await quiz.AdvanceTo(place + 2);
+            await quiz.FillIn(question, isRight: index % 3 != 1);
+            await Confidence.Nth(index % 3).CheckAsync();
+            await quiz.AdvanceTo(index + 2);
         }
 
         await _page.Locator("button[aria-pressed=false]").ClickAsync(); // the flag
@@ -155,7 +155,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         await _page.GetByRole(AriaRole.Button, new() { Name = "Hint" }).ClickAsync();
         await Expect(_page.Locator(".question-hint")).ToBeVisibleAsync();
         await quiz.FillIn(question, isRight: false);
-        await Certainty.Last.CheckAsync();
+        await Confidence.Last.CheckAsync();
         await quiz.Primary.ClickAsync();
         await quiz.Settle();
 
@@ -175,7 +175,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
         for (var number = 1; number < Stop; number++)
         {
             await quiz.FillIn(questions[number - 1], isRight: number % 2 == 0);
-            await Certainty.First.CheckAsync();
+            await Confidence.First.CheckAsync();
             await quiz.Primary.ClickAsync();
             await quiz.Settle();
             await quiz.AdvanceTo(number + 1);

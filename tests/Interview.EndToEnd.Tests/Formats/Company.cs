@@ -63,14 +63,14 @@ internal sealed class Company(IServiceProvider services)
         await GetService<SavedItemStore>().Bookmark(owner, "guide/replication/lag", isBookmarked: true, Cancel);
         await GetService<SavedItemStore>().Bookmark(owner, "guide/replication/lag", isBookmarked: false, Cancel);
 
-        var organizations = GetService<Organizations>();
-        var team = (await organizations.Create(owner, "Payments", Cancel)).Value;
-        Assert.NotNull(await organizations.Join(
-            colleague, (await organizations.Invite(owner, team, TeamRole.Curator, Cancel))!, Cancel));
-        Assert.NotNull(await organizations.Invite(owner, team, TeamRole.Viewer, Cancel));
+        var teams = GetService<TeamStore>();
+        var team = (await teams.Create(owner, "Payments", Cancel)).Value;
+        Assert.NotNull(await teams.Join(
+            colleague, (await teams.Invite(owner, team, TeamRole.Curator, Cancel))!, Cancel));
+        Assert.NotNull(await teams.Invite(owner, team, TeamRole.Viewer, Cancel));
         await LetColleaguesJoin(owner, team);
-        await organizations.RequireApproval(owner, team, isWanted: true, Cancel);
-        await organizations.RequireSetApproval(owner, team, isWanted: false, Cancel);
+        await teams.RequireApproval(owner, team, isWanted: true, Cancel);
+        await teams.RequireSetApproval(owner, team, isWanted: false, Cancel);
         var asked = await Publish(owner, colleague, team, GetService<OwnQuestions>().NewIds().First(), Item);
         var assessment = await Assess(owner, team, asked.Id);
         await Connect(owner, team, assessment);
@@ -119,7 +119,8 @@ internal sealed class Company(IServiceProvider services)
     private async Task CountGroups(Guid owner, Guid team, Guid assessment)
     {
         var person = new NewCandidate("Third Name", "third@example.org") { ExternalId = "4711" };
-        var (id, key) = (await GetService<IdempotentInvitations>().InviteAll(owner, team, assessment, [person], Cancel)).Value![0];
+        var (id, key) =
+            (await GetService<IdempotentInvitations>().InviteAll(owner, team, assessment, [person], Cancel)).Value![0];
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));

@@ -85,9 +85,9 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
         await Page.GotoAsync("/quiz/parts");
         await Page.GetByRole(AriaRole.Button, new() { Name = "Start" }).PressAsync("Enter");
         var quiz = new QuizPage(Page);
-        foreach (var (place, kind) in new[] { "order", "match", "cloze" }.Index())
+        foreach (var (index, kind) in new[] { "order", "match", "cloze" }.Index())
         {
-            await quiz.IsAt(place + 1);
+            await quiz.IsAt(index + 1);
             await Page.Keyboard.PressAsync("1");
             await Expect(Inputs.First).ToBeFocusedAsync();
             await Fill(kind);
@@ -164,9 +164,9 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
             "match" => texts.Select(row => row == "Sell a seat" ? "A write" : "Any"),
             _ => ["Term", "three", "read write lease"],
         };
-        foreach (var (place, text) in keys.ToList().Index())
+        foreach (var (index, text) in keys.ToList().Index())
         {
-            if (place > 0)
+            if (index > 0)
             {
                 await Page.Keyboard.PressAsync("Tab");
             }

@@ -46,10 +46,10 @@ public sealed class QuizPage(IPage page, ILocator? form = null)
 
     /// <summary>Starts a run from the quiz's own page.</summary>
     public static async Task<QuizPage> Start(
-        IPage page, QuizMode mode = QuizMode.Practice, bool withCertainty = false, string slug = Slug)
+        IPage page, QuizMode mode = QuizMode.Practice, bool withConfidence = false, string slug = Slug)
     {
         await page.GotoAsync($"/quiz/{slug}");
-        if (withCertainty)
+        if (withConfidence)
         {
             // Saves a visit to the settings, whose choice applies when the form has none.
             await page.Locator("form.ways").EvaluateAsync("""

@@ -8,9 +8,9 @@ namespace Interview.EndToEnd.Tests.Quizzes;
 public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     [Fact]
-    public async Task A_practice_with_certainty_shows_the_calibration_at_the_end()
+    public async Task A_practice_with_confidence_shows_the_calibration_at_the_end()
     {
-        var quiz = await QuizPage.Start(Page, withCertainty: true);
+        var quiz = await QuizPage.Start(Page, withConfidence: true);
         await quiz.Pick(0);
         await HowSure("3 · very sure");
         await quiz.Primary.ClickAsync();
@@ -29,7 +29,7 @@ public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserT
     [Fact]
     public async Task An_answer_of_an_exam_counts_with_and_without_a_confidence_level()
     {
-        var quiz = await QuizPage.Start(Page, QuizMode.Exam, withCertainty: true);
+        var quiz = await QuizPage.Start(Page, QuizMode.Exam, withConfidence: true);
         var session = quiz.Session;
         await quiz.PickAndSave(2);
         await quiz.AdvanceTo(2);
@@ -39,7 +39,7 @@ public sealed class CertaintyTests(Chromium chromium, AppProcess app) : BrowserT
         await quiz.Finish();
 
         await Expect(Page.Locator(".calibration tbody tr")).ToHaveCountAsync(1);
-        Assert.Equal([0, 1], App.Database.Answers(session).Select(answer => answer.Place).Distinct());
+        Assert.Equal([0, 1], App.Database.Answers(session).Select(answer => answer.Index).Distinct());
     }
 
     private Task HowSure(string level) => Page.GetByLabel(level, new() { Exact = true }).CheckAsync();

@@ -48,7 +48,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
     }
 
     /// <summary>Returns the zero-based position and score of each stored answer in a session.</summary>
-    protected abstract Task<IReadOnlyList<(int Place, double Score)>> Answers(Guid session);
+    protected abstract Task<IReadOnlyList<(int Index, double Score)>> Answers(Guid session);
 
     private async Task CrashOnce()
     {
@@ -76,12 +76,12 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
     }
 
     /// <summary>Kills the app while visitors are answering, and returns the answers that each page shows.</summary>
-    private async Task<HashSet<(int Place, bool IsRight)>[]> KillWhileAllAnswer(List<Visitor> visitors)
+    private async Task<HashSet<(int Index, bool IsRight)>[]> KillWhileAllAnswer(List<Visitor> visitors)
     {
         visitors.ForEach(visitor => visitor.ExpectLostServer());
         var marked = 0;
         var enough = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var shown = visitors.Select(_ => new ConcurrentBag<(int Place, bool IsRight)>()).ToList();
+        var shown = visitors.Select(_ => new ConcurrentBag<(int Index, bool IsRight)>()).ToList();
         var learners = visitors.Zip(shown, (visitor, seen) => AnswerAll(visitor.Page, seen)).ToArray();
         await Task.WhenAny(enough.Task, Task.WhenAll(learners));
         await App.Kill();
@@ -96,7 +96,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
         await Assert.ThrowsAnyAsync<PlaywrightException>(() => Task.WhenAll(learners));
         return [.. shown.Select(seen => seen.ToHashSet())];
 
-        async Task AnswerAll(IPage page, ConcurrentBag<(int Place, bool IsRight)> seen)
+        async Task AnswerAll(IPage page, ConcurrentBag<(int Index, bool IsRight)> seen)
         {
             var quiz = new QuizPage(page);
             for (var number = 1; number < QuizPage.Questions; number++)
@@ -114,7 +114,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
     }
 
     /// <summary>Adds the question on the screen, if it's finished. Unlike the overview, this needs no server.</summary>
-    private static async Task RecordVerdict(IPage page, ConcurrentBag<(int Place, bool IsRight)> seen)
+    private static async Task RecordVerdict(IPage page, ConcurrentBag<(int Index, bool IsRight)> seen)
     {
         var screen = await page.EvaluateAsync<int[]>("""
             () => [
@@ -129,7 +129,7 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
     }
 
     /// <summary>Returns the position and correctness of each answer in the overview.</summary>
-    private static async Task<HashSet<(int Place, bool IsRight)>> ReadOverview(QuizPage page)
+    private static async Task<HashSet<(int Index, bool IsRight)>> ReadOverview(QuizPage page)
     {
         await page.OpenOverview();
         var cells = page.Overview.Locator(".quiz-cells button");
@@ -139,8 +139,8 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
                 match.Groups["state"].Value == "correct"))];
     }
 
-    private async Task<HashSet<(int Place, bool IsRight)>> Stored(IPage page) =>
-        [.. (await Answers(new QuizPage(page).Session)).Select(answer => (answer.Place, answer.Score >= 1))];
+    private async Task<HashSet<(int Index, bool IsRight)>> Stored(IPage page) =>
+        [.. (await Answers(new QuizPage(page).Session)).Select(answer => (answer.Index, answer.Score >= 1))];
 
     [GeneratedRegex(
         "^Question (?<number>[0-9]+), (?<state>correct|missed)$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
@@ -150,9 +150,9 @@ public abstract partial class CrashUnderLoadTests(Chromium chromium, AppProcess 
 public sealed class CrashesOnSqlite(Chromium chromium) : CrashUnderLoadTests(chromium, new AppProcess())
 {
     /// <inheritdoc/>
-    protected override Task<IReadOnlyList<(int Place, double Score)>> Answers(Guid session) =>
+    protected override Task<IReadOnlyList<(int Index, double Score)>> Answers(Guid session) =>
         Task.FromResult<IReadOnlyList<(int, double)>>(
-            [.. App.Database.Answers(session).Select(answer => (answer.Place, answer.Score))]);
+            [.. App.Database.Answers(session).Select(answer => (answer.Index, answer.Score))]);
 }
 
 [Trait("Category", "OptIn")]
@@ -168,7 +168,7 @@ public sealed class CrashesOnPostgreSql(Chromium chromium, OwnServer server)
     }
 
     /// <inheritdoc/>
-    protected override async Task<IReadOnlyList<(int Place, double Score)>> Answers(Guid session)
+    protected override async Task<IReadOnlyList<(int Index, double Score)>> Answers(Guid session)
     {
         await using var source = NpgsqlDataSource.Create(((PostgreSqlAppProcess)App).Connection);
         await using var command = source.CreateCommand("SELECT place, score FROM attempts WHERE session_id = $1");

@@ -44,7 +44,7 @@ public sealed class ExamClockTests(Chromium chromium, AppProcess app) : BrowserT
         await quiz.Pick(1);
 
         await Expect(Page.Locator(".score")).ToContainTextAsync("of 30");
-        Assert.Equal([0], App.Database.Answers(session).Select(answer => answer.Place));
+        Assert.Equal([0], App.Database.Answers(session).Select(answer => answer.Index));
     }
 
     [Fact]

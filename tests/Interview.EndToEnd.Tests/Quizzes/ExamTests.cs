@@ -48,8 +48,8 @@ public sealed class ExamTests(Chromium chromium, AppProcess app) : BrowserTest(c
         await quiz.Confirm();
 
         await Expect(Page.Locator(".score")).ToContainTextAsync("of 30");
-        var places = App.Database.Answers(quiz.Session).Select(answer => (answer.Place, answer.Try));
-        Assert.Equal([(0, 1), (0, 2), (1, 1)], places);
+        var indexes = App.Database.Answers(quiz.Session).Select(answer => (answer.Index, answer.Try));
+        Assert.Equal([(0, 1), (0, 2), (1, 1)], indexes);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
     [Fact]
     public async Task A_practice_has_no_finding_from_the_first_question_to_the_history()
     {
-        var quiz = await QuizPage.Start(Page, withCertainty: true);
+        var quiz = await QuizPage.Start(Page, withConfidence: true);
         await RunAxe("practice, open");
         await quiz.Primary.ClickAsync();
         await Expect(quiz.Status).ToContainTextAsync("Choose an answer first");

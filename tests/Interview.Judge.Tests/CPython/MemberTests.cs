@@ -34,7 +34,7 @@ public sealed class MemberTests
 
         var members = modules.Concat<Namespace>(classes).SelectMany(owner => owner.Constants.Keys
             .Select(bits => machine.ToText(new(bits))).Where(name => name[0] != '_')
-            .Select(name => $"{(owner is Module ? "module " : "")}{owner.Name}: {name}"));
+            .Select(name => $"{(owner is PythonModule ? "module " : "")}{owner.Name}: {name}"));
 
         var compared = MemberSection.All.SelectMany(each => each.Members.Select(name => $"{each.Owner}: {name}"));
         AssertNone(members.Except(compared).Except(Extras));

@@ -66,11 +66,11 @@ public sealed class ShippedSoloTests
         var script = PlayedRound.Bank.Scripts.GetScript(mock);
         if (mode == SoloMode.Drills)
         {
-            return 2 * script.Curveballs.Length;
+            return 2 * script.Drills.Length;
         }
 
         var estimates = mode == SoloMode.Alone && mock.IsDesign ? script.Numbers.Length : 0;
         var runs = mock.Workload is { IsOfferedInRounds: true } ? 1 : 0;
-        return estimates + runs + (2 * script.Curveballs.Count(drill => drill.Dive is null));
+        return estimates + runs + (2 * script.Drills.Count(drill => drill.Dive is null));
     }
 }

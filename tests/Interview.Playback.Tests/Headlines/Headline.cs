@@ -24,7 +24,7 @@ internal sealed class Headline
         _result = Narrator.Create(story, settings, _run, selection).Summarize();
     }
 
-    public Outcome Outcome => _result.Outcome;
+    public DesignOutcome Outcome => _result.Outcome;
 
     public string Sentence => RemoveColors(_result.Sentence);
 

@@ -46,8 +46,8 @@ public sealed class HeadlineTests
             ("after B has read", lost == "A" && GetTime("a-writes") >= readOfB),
             ("before expiry", lateness < 0),
             ("after expiry", lateness > 0));
-        Assert.Equal(isSafe, headline.Outcome == Outcome.Holds);
-        Assert.Equal(lost != "none", headline.Outcome == Outcome.Breaks);
+        Assert.Equal(isSafe, headline.Outcome == DesignOutcome.Holds);
+        Assert.Equal(lost != "none", headline.Outcome == DesignOutcome.Breaks);
         Assert.Equal($"Up to {ttl + readOfB - GetTime("lease-ends"):0} s", headline.Figures[2]);
 
         decimal GetTime(string fact) => decimal.Parse(headline.GetFact(fact), CultureInfo.InvariantCulture);
@@ -78,7 +78,7 @@ public sealed class HeadlineTests
             ("Reads and writes are rejected", works == "neither"),
             (", greater than N", w + r > n),
             ("not greater than N", w + r <= n));
-        Assert.Equal(!isSloppy && works == "both" && overlaps, headline.Outcome == Outcome.Holds);
+        Assert.Equal(!isSloppy && works == "both" && overlaps, headline.Outcome == DesignOutcome.Holds);
         Assert.Equal($"Tolerates {n - (isSloppy ? r : Math.Max(w, r))} down", headline.Figures[0]);
     });
 
@@ -105,7 +105,7 @@ public sealed class HeadlineTests
             ("vector", usesVectors),
             ("Lamport timestamps work here", !usesVectors && misleading.Count == 0),
         ]);
-        Assert.Equal(usesVectors, headline.Outcome == Outcome.Holds);
+        Assert.Equal(usesVectors, headline.Outcome == DesignOutcome.Holds);
         Assert.Equal(
             [$"{(pairs.Count - concurrent.Count) / 2}", $"{concurrent.Count / 2}", $"{misleading.Count}"],
             headline.Figures);
@@ -119,7 +119,7 @@ public sealed class HeadlineTests
 
     [Fact]
     public void A_sticky_replica_is_lucky_because_it_can_fail() =>
-        Assert.Equal(Outcome.Lucky, new Headline("monotonic-reads", "routing=sticky").Outcome);
+        Assert.Equal(DesignOutcome.Lucky, new Headline("monotonic-reads", "routing=sticky").Outcome);
 
     private static string Format(bool isOn) => isOn ? "on" : "off";
 

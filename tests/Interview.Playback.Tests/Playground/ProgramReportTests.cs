@@ -29,7 +29,7 @@ public sealed class ProgramReportTests
         var report = ProgramReport.Analyze(Example(name), Counting.Schedules, "", CancellationToken.None);
 
         Assert.Equal(wrong, report.Counts!.Wrong);
-        Assert.Equal(wrong > 0, report.Widget!.Frame.Outcome == Outcome.Breaks);
+        Assert.Equal(wrong > 0, report.Widget!.Frame.Outcome == DesignOutcome.Breaks);
     }
 
     // Rules of the catalogue: four executions of two transactions with opposite lock orders, two of them deadlocks.

@@ -25,7 +25,7 @@ public sealed class RaceNarratorTests
             var settings = Settings.Read(scenario, query).Settings;
             var narrator = RaceNarrator.Find(scenario, settings)!;
 
-            Assert.Equal(narrator.Verdict.Holds, narrator.Summarize().Outcome != Outcome.Breaks);
+            Assert.Equal(narrator.Verdict.Holds, narrator.Summarize().Outcome != DesignOutcome.Breaks);
             Assert.NotEmpty(RaceMarkup.Create(narrator.View).Script);
             for (var seed = 1UL; seed <= RunsPerSetting; seed++)
             {

@@ -76,7 +76,7 @@ public sealed class RaceViewTests
         var view = Open(Wallet, "AAABBB");
         var result = view.Summary.Summarize();
 
-        Assert.Equal(Narrators.Outcome.Lucky, result.Outcome);
+        Assert.Equal(Narrators.DesignOutcome.Lucky, result.Outcome);
         Assert.Equal("This order happened to work.", result.Sentence);
         Assert.Equal("12 of 14 possible orders still fail.", result.Formula);
     }

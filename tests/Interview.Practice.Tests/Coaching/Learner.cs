@@ -12,7 +12,7 @@ internal sealed class Learner(Goal goal)
 
     private readonly List<DayAnswer> _answers = [];
     private readonly List<StudyAction> _deeds = [];
-    private readonly List<Gap> _gaps = [];
+    private readonly List<StudyGap> _gaps = [];
     private int _topics;
     private int _reviews;
 
@@ -66,7 +66,7 @@ internal sealed class Learner(Goal goal)
             default:
                 Did(day, CompletionChecker.GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? "");
                 _gaps.AddRange(Enumerable.Range(0, item.Activity == Activity.TimedDesign ? 2 : 0).Select(stage =>
-                    new Gap(Monday.AddDays(day - 1), GapKind.Stage, $"{item.Subjects[0]}/{stage}")));
+                    new StudyGap(Monday.AddDays(day - 1), GapKind.Stage, $"{item.Subjects[0]}/{stage}")));
                 break;
         }
     }
@@ -91,7 +91,7 @@ internal sealed class Learner(Goal goal)
                 .Index())
             .OrderBy(topic => topic.Index)
             .Select(topic => topic.Item.First(id => !asked.Contains(id)));
-        _answers.AddRange(questions.Take(30).Select((question, place) =>
-            new DayAnswer(Monday.AddDays(day - 1), question, place >= 10) { IsInExam = true }));
+        _answers.AddRange(questions.Take(30).Select((question, index) =>
+            new DayAnswer(Monday.AddDays(day - 1), question, index >= 10) { IsInExam = true }));
     }
 }

@@ -30,7 +30,7 @@ internal static class SavedSyllabus
 
     private static Syllabus Create(Func<int, TopicPriority> getPriority) => new(
         [.. Lines["topic"].Select((words, index) => Topic(words) with { Priority = getPriority(index) })],
-        [.. Lines["design"].Select(words => new Design(words[1], [.. words[2..]]))],
+        [.. Lines["design"].Select(words => new SyllabusDesign(words[1], [.. words[2..]]))],
         question => question.Split('#')[0]);
 
     private static SyllabusTopic Topic(string[] words) => new(

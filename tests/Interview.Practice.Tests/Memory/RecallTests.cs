@@ -13,6 +13,6 @@ public sealed class RecallTests
     [InlineData(0, Certainty.Low, 1, Recall.Again)]
     [InlineData(.75, Certainty.High, 1, Recall.Again)]
     public void An_answer_says_how_well_it_was_remembered(
-        double score, Certainty? certainty, int tries, Recall recall) =>
-        Assert.Equal(recall, SpacedRepetition.RecallOf(score, certainty, tries));
+        double score, Certainty? confidence, int tries, Recall recall) =>
+        Assert.Equal(recall, SpacedRepetition.RecallOf(score, confidence, tries));
 }

@@ -12,12 +12,12 @@ public sealed class FitTests
     {
         var (ana, ben) = (Senior(1, Hours(day, 12, 14), NewYork), Senior(2, Hours(day, 17, 19), Berlin));
 
-        Assert.Equal(new Slot(At(day, 16), 2, minutes), PartnerFit.FindOffer(ana, ben, At(day - 1, 0))!.Slot);
+        Assert.Equal(new TimeSlot(At(day, 16), 2, minutes), PartnerFit.FindOffer(ana, ben, At(day - 1, 0))!.Slot);
     }
 
     [Fact]
     public void One_hour_is_a_long_round_one_way() => Assert.Equal(
-        new Slot(At(2, 18), 1, 45),
+        new TimeSlot(At(2, 18), 1, 45),
         PartnerFit.FindOffer(Senior(1, Hours(2, 18, 19)) with { WantsToAsk = false }, Senior(2), Monday)!.Slot);
 
     [Theory]

@@ -32,7 +32,8 @@ public sealed class FreeTimeTests
         var there = Senior(1, Hours(2, 18, 20), TimeZoneInfo.FindSystemTimeZoneById(zone));
 
         Assert.Equal(
-            new Slot(At(2, start), 2, minutes), PartnerFit.FindOffer(there, Senior(2, Hours(2, 8, 20)), Monday)!.Slot);
+            new TimeSlot(At(2, start), 2, minutes),
+            PartnerFit.FindOffer(there, Senior(2, Hours(2, 8, 20)), Monday)!.Slot);
     }
 
     [Fact]

@@ -36,7 +36,7 @@ public sealed class MatchRuleTests
     [InlineData(70, 10)]
     [InlineData(71, null)]
     public void For_someone_who_is_late_the_end_stays_and_both_rounds_get_shorter(int late, int? minutes) =>
-        Assert.Equal(minutes, new Slot(Monday, 2, 45).MinutesFrom(Monday.AddMinutes(late)));
+        Assert.Equal(minutes, new TimeSlot(Monday, 2, 45).MinutesFrom(Monday.AddMinutes(late)));
 
     [Theory]
     [InlineData(true, 5, 12)]
@@ -63,7 +63,7 @@ public sealed class MatchRuleTests
     public void Misses_in_the_last_ten_limit_booking_until_five_are_kept(
         string history, int kept, int misses, bool booksSecond, bool books)
     {
-        var record = Reliability.Compute(history.Select((sign, day) => (At(day + 1, 0), sign == '+')), At(12, 0));
+        var record = Attendance.Compute(history.Select((sign, day) => (At(day + 1, 0), sign == '+')), At(12, 0));
 
         Assert.Equal((kept, misses), (record.Kept, record.Misses));
         Assert.Equal((booksSecond, books), (record.CanBook(booked: 1), record.CanBook(booked: 0)));
@@ -74,7 +74,7 @@ public sealed class MatchRuleTests
     {
         (DateTimeOffset, bool)[] missed = [(At(1, 0), false), (At(2, 0), false), (At(3, 0), false)];
 
-        Assert.Equal(At(17, 0), Reliability.Compute(missed, At(16, 0)).OnlyNowUntil);
-        Assert.True(Reliability.Compute(missed, At(17, 0)).CanBook(booked: 0));
+        Assert.Equal(At(17, 0), Attendance.Compute(missed, At(16, 0)).OnlyNowUntil);
+        Assert.True(Attendance.Compute(missed, At(17, 0)).CanBook(booked: 0));
     }
 }

@@ -64,7 +64,7 @@ public sealed class PairingTests
         var questions = PartnerOutreach.CreateInvitations([Senior(2), Senior(1)], others, Monday);
 
         Assert.Equal([(Id(1), Id(4)), (Id(1), Id(5)), (Id(1), Id(6)), (Id(2), Id(3))], Ids(questions));
-        Assert.All(questions, question => Assert.Equal(new Slot(At(2, 18), 2, 45), question.Slot));
+        Assert.All(questions, question => Assert.Equal(new TimeSlot(At(2, 18), 2, 45), question.Slot));
     }
 
     [Theory]

@@ -53,7 +53,7 @@ internal sealed class SimulatedPerson
     public DateTimeOffset GetReplyTime(DateTimeOffset sent) => Awake(sent.AddHours(_dice.Below(4)), Seeker.Zone);
 
     /// <summary>Determines whether the person accepts a slot: 88% of the time if free, and 5% otherwise.</summary>
-    public bool Accepts(Slot slot) => _dice.Hits(
+    public bool Accepts(TimeSlot slot) => _dice.Hits(
         _actualFreeTime.Contains(slot.Period with { End = slot.Start.AddHours(1) }) ? 0.88 : 0.05);
 
     private static DateTimeOffset Awake(DateTimeOffset time, TimeZoneInfo zone) =>

@@ -37,9 +37,9 @@ public sealed class RgaTextTests
         {
             var random = new Xoshiro256(seed);
             var start = RgaText.Of(0, new string('.', random.Below(4)));
-            var place = random.Below(start.Text.Length + 1);
+            var index = random.Below(start.Text.Length + 1);
             var (first, second) = (1 + random.Below(4), 1 + random.Below(4));
-            var merged = Typed(start, 1, place, "abcd"[..first]).Merge(Typed(start, 2, place, "wxyz"[..second])).Text;
+            var merged = Typed(start, 1, index, "abcd"[..first]).Merge(Typed(start, 2, index, "wxyz"[..second])).Text;
             return merged.Contains("abcd"[..first], StringComparison.Ordinal)
                 && merged.Contains("wxyz"[..second], StringComparison.Ordinal);
         }).Check(Config.QuickThrowOnFailure.WithReplay(2026, 1));
@@ -110,7 +110,7 @@ public sealed class RgaTextTests
             return before.All(pair => !before.Contains((pair.Item2, pair.Item1)));
         }).Check(Config.QuickThrowOnFailure.WithReplay(2026, 1));
 
-    private static RgaText Typed(RgaText start, int replica, int place, string run) =>
-        run.Aggregate((Text: start, Place: place), (at, character) =>
-            (at.Text.Insert(replica, at.Place, character), at.Place + 1)).Text;
+    private static RgaText Typed(RgaText start, int replica, int index, string run) =>
+        run.Aggregate((Text: start, Index: index), (at, character) =>
+            (at.Text.Insert(replica, at.Index, character), at.Index + 1)).Text;
 }

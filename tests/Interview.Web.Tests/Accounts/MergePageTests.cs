@@ -65,9 +65,9 @@ public sealed class MergePageTests(ProviderTests.ConnectedApp app) : IClassFixtu
         Assert.Null((await _browser.Page(Confirm)).QuerySelector("main form"));
     }
 
-    private async Task<HttpResponseMessage> Keep(int place)
+    private async Task<HttpResponseMessage> Keep(int index)
     {
-        var choice = (await _browser.Page(Confirm)).QuerySelectorAll("[name=kept]")[place];
+        var choice = (await _browser.Page(Confirm)).QuerySelectorAll("[name=kept]")[index];
         return await _browser.Submit(Confirm, "main form", ("kept", choice.GetAttribute("value")!));
     }
 }

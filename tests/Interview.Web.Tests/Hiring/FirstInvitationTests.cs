@@ -115,8 +115,8 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     {
         var (owner, address, team) = await Team();
         var (reviewer, reviewerAddress) = await app.Register();
-        var key = await GetService<Organizations>().Invite(owner.Id, IdOf(team), TeamRole.Reviewer, Cancel);
-        await GetService<Organizations>().Join(reviewer.Id, key!, Cancel);
+        var key = await GetService<TeamStore>().Invite(owner.Id, IdOf(team), TeamRole.Reviewer, Cancel);
+        await GetService<TeamStore>().Join(reviewer.Id, key!, Cancel);
         using var sent = await owner.Sends($"{team}/start", "start", [.. Choices, ("people", Ines)]);
         var link = LinkIn(Assert.Single(await app.Emails()));
 
@@ -207,7 +207,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var browser = await GetService<VisitorAccounts>().Create(Cancel);
         var candidate = (await GetService<AssessmentSeats>().Start(link.Split('/')[^1], browser, Cancel))!.Value;
         var (learner, session) = (await GetService<AssessmentSeats>().Find(browser, candidate, Cancel))!;
-        var answer = new Submission(learner, session, 11, 1, "\nI'd cache misses.", Certainty: null);
+        var answer = new Submission(learner, session, 11, 1, "\nI'd cache misses.", Confidence: null);
         await GetService<QuizSessions>().Answer(answer, Cancel);
         await GetService<QuizSessions>().Finish(learner, session, Cancel);
         return candidate;

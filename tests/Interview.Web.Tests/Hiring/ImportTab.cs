@@ -33,7 +33,7 @@ internal sealed class ImportTab : IAsyncDisposable
         Panel = _context.Render<ImportPanel>(parameters => parameters
             .Add(panel => panel.Draft, _draft)
             .Add(panel => panel.User, user)
-            .Add(panel => panel.Team, new Organization(team, "Team", TeamRole.Curator, [])));
+            .Add(panel => panel.Team, new Team(team, "Team", TeamRole.Curator, [])));
     }
 
     public IRenderedComponent<ImportPanel> Panel { get; }

@@ -82,7 +82,7 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
     {
         var owner = await Member.Register(app);
         var fields = Enumerable.Range(0, 100)
-            .ToDictionary(place => $"Form.Notes[{place}]", _ => new[] { LongestNotes }, StringComparer.Ordinal);
+            .ToDictionary(index => $"Form.Notes[{index}]", _ => new[] { LongestNotes }, StringComparer.Ordinal);
 
         using var saved = await owner.Browser.PutAsJsonAsync(
             new Uri("/drafts/form?name=scorecard", UriKind.Relative),

@@ -100,7 +100,7 @@ public sealed partial class ModelAnswerMatchTests(App app, ITestOutputHelper out
         var browser = await Get<VisitorAccounts>().Create(Cancel);
         var candidate = (await Get<AssessmentSeats>().Start((await team.Invite()).Key, browser, Cancel))!.Value;
         var (learner, session) = (await Get<AssessmentSeats>().Find(browser, candidate, Cancel))!;
-        await Get<QuizSessions>().Answer(new Submission(learner, session, 0, 1, $"\n{text}", Certainty: null), Cancel);
+        await Get<QuizSessions>().Answer(new Submission(learner, session, 0, 1, $"\n{text}", Confidence: null), Cancel);
         await Get<QuizSessions>().Finish(learner, session, Cancel);
         return candidate;
     }

@@ -30,7 +30,7 @@ public sealed class NameTests(SmallApp app)
     public async Task The_owner_of_too_many_teams_learns_the_limit()
     {
         var owner = await Member.Register(app);
-        for (var team = 0; team < Organizations.MaxOwned; team++)
+        for (var team = 0; team < TeamStore.MaxOwned; team++)
         {
             await owner.CreatesTeam();
         }

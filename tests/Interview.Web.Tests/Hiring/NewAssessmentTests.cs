@@ -56,7 +56,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         var (owner, team, set) = await CreateDraft();
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Get<Organizations>().RequireSetApproval(owner.Id, team, isWanted: true, Cancel));
+            await Get<TeamStore>().RequireSetApproval(owner.Id, team, isWanted: true, Cancel));
         var terms = TermsForm.CreateDefault("Ours", 30, Get<TimeProvider>().GetUtcNow());
 
         using var refused = await owner.Sends($"/teams/{team}/start?set={set}", "start", Ann);

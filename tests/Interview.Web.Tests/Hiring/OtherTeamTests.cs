@@ -28,7 +28,7 @@ public sealed partial class OtherTeamTests(SmallApp app)
         var ids = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
         {
             ["id"] = Last(team),
-            ["organization"] = Last(team),
+            ["teamId"] = Last(team),
             ["set"] = Last(set),
             ["assessment"] = candidates.Split('/')[^2],
             ["candidate"] = candidate,

@@ -73,7 +73,7 @@ public sealed class QuestionGridTests(SmallApp app) : IAsyncLifetime
     [Fact]
     public async Task An_edit_needs_approval_again()
     {
-        await app.Services.GetRequiredService<Organizations>().RequireApproval(_member.Id, _team, true, Cancel);
+        await app.Services.GetRequiredService<TeamStore>().RequireApproval(_member.Id, _team, true, Cancel);
 
         await Change(OpenList(), "Points: Which", "4");
 

@@ -86,12 +86,12 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
         Assert.Throws<SettingException>(() => TeamServices.ReadReservedPolicy(settings));
     }
 
-    private async Task<(Member Owner, Organization Team)> CreateLaterTeam()
+    private async Task<(Member Owner, Team Team)> CreateLaterTeam()
     {
         await (await Member.Register(app)).CreatesTeam();
         var owner = await Member.Register(app);
-        var id = (await Get<Organizations>().Create(owner.Id, "Payments", Cancel)).Value;
-        return (owner, (await Get<Organizations>().Find(owner.Id, id, Cancel))!);
+        var id = (await Get<TeamStore>().Create(owner.Id, "Payments", Cancel)).Value;
+        return (owner, (await Get<TeamStore>().Find(owner.Id, id, Cancel))!);
     }
 
     private T Get<T>()

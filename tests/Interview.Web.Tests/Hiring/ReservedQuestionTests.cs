@@ -36,8 +36,8 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
     public async Task Templates_ask_only_reserved_questions_and_survive_a_download()
     {
         var owner = await Member.Register(app);
-        var id = (await Get<Organizations>().Create(owner.Id, "Payments", Cancel)).Value;
-        var team = await Get<Organizations>().Find(owner.Id, id, Cancel);
+        var id = (await Get<TeamStore>().Create(owner.Id, "Payments", Cancel)).Value;
+        var team = await Get<TeamStore>().Find(owner.Id, id, Cancel);
 
         var templates = Get<AssessmentTemplates>().ListForTeam(team!);
 
@@ -165,9 +165,9 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
             new RichText("", ""),
             TimeSpan.FromDays(1),
             [new QuizSection("1", "Core", [Reserved])]);
-        var session = await sessions.Start(user, quiz, QuizMode.Exam, asksCertainty: false, Cancel);
+        var session = await sessions.Start(user, quiz, QuizMode.Exam, asksConfidence: false, Cancel);
 
-        var result = await sessions.Answer(new Submission(user, session, 0, 1, "1", Certainty: null), Cancel);
+        var result = await sessions.Answer(new Submission(user, session, 0, 1, "1", Confidence: null), Cancel);
         await sessions.Finish(user, session, Cancel);
 
         Assert.Equal(AnswerOutcome.Saved, result.Outcome);

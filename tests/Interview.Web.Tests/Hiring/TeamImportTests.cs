@@ -259,7 +259,7 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
     [Fact]
     public async Task An_undo_restores_updated_questions_with_their_approval_and_removes_new_ones()
     {
-        await app.Services.GetRequiredService<Organizations>().RequireApproval(_member.Id, _team, true, Cancel);
+        await app.Services.GetRequiredService<TeamStore>().RequireApproval(_member.Id, _team, true, Cancel);
         var before = (await ListItems()).Select(item => (item.Question.Source, item.State)).ToList();
         await _tab.Upload($"{Header}{Lease}A\nWhy?,,,Because\nHeading,,,Text");
         await _tab.Panel.Find("[aria-label='Add: Heading']").ChangeAsync(new ChangeEventArgs { Value = false });

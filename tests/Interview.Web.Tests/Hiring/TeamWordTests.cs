@@ -55,6 +55,7 @@ public sealed class TeamWordTests
         using var content = new ContentFolder();
         var words = new SetPartLabels(content.Load(), []);
         return SetChangeText.DescribeAll(
-            SetChange.Between(new FrozenSet(new([Core], []), []), new FrozenSet(new([after], [.. apart]), [])), words);
+            SetChange.Between(new SetSnapshot(new([Core], []), []), new SetSnapshot(new([after], [.. apart]), [])),
+            words);
     }
 }

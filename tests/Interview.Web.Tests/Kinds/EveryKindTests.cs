@@ -88,7 +88,7 @@ public sealed partial class EveryKindTests(TeamApp app)
 
     private async Task AssertPracticeCard(HiringTeam team, Question question, KindSample sample)
     {
-        var result = await Get<PracticeCards>().Answer(team.Owner, question, sample.Response, certainty: null, Cancel);
+        var result = await Get<PracticeCards>().Answer(team.Owner, question, sample.Response, confidence: null, Cancel);
 
         Assert.Equal(sample.CardRefusal, result.Problem);
         Assert.Equal(sample.CardRefusal is null ? 1 : null, result.Answer?.Score);
@@ -233,7 +233,7 @@ public sealed partial class EveryKindTests(TeamApp app)
     private async Task<QuizRun> Start(Guid user, Quiz quiz, QuizMode mode)
     {
         var sessions = Get<QuizSessions>();
-        var id = await sessions.Start(user, quiz, mode, asksCertainty: false, Cancel);
+        var id = await sessions.Start(user, quiz, mode, asksConfidence: false, Cancel);
         var session = await sessions.Find(user, id, Cancel);
         return new QuizRun(sessions, Get<TypedAnswers>(), Get<PracticeSessions>(), TimeProvider.System, user, session!);
     }

@@ -15,7 +15,7 @@ public sealed class OrderGuessTests
             QuestionKinds.Get(question).ComputeGuessChance(question),
             precision: 9));
 
-    private static IEnumerable<IEnumerable<int>> ListOrders(int[] places) => places.Length == 0
+    private static IEnumerable<IEnumerable<int>> ListOrders(int[] indexes) => indexes.Length == 0
         ? [[]]
-        : places.SelectMany(first => ListOrders([.. places.Except([first])]), (first, rest) => rest.Prepend(first));
+        : indexes.SelectMany(first => ListOrders([.. indexes.Except([first])]), (first, rest) => rest.Prepend(first));
 }

@@ -79,8 +79,8 @@ public sealed class PromisedDownloadTests(ReleasedDataApp app) : IClassFixture<R
         ExportTable[] tables =
         [
             .. results!.Value,
-            RecordTables.BuildPointsTable(points! with { Questions = [] }),
-            RecordTables.BuildAuditTable([]),
+            RecordExportTables.BuildPointsTable(points! with { Questions = [] }),
+            RecordExportTables.BuildAuditTable([]),
             .. ScorecardTables.Build([]),
         ];
 

@@ -219,11 +219,11 @@ public sealed class ListTests(App app)
     private static int[] Figures(IHtmlDocument page, string column)
     {
         var head = Head(page, column);
-        var place = head.ParentElement!.Children.ToList().IndexOf(head);
+        var index = head.ParentElement!.Children.ToList().IndexOf(head);
         return
         [
             .. head.Closest("table")!.QuerySelectorAll("tbody tr")
-                .Select(row => Text(row.Children[place]))
+                .Select(row => Text(row.Children[index]))
                 .Select(text => char.IsLetter(text[0])
                     ? Enumerable.Range(1, 5).Single(level => LevelLabels.GetLabel(level) == text)
                     : int.Parse(text, CultureInfo.InvariantCulture)),

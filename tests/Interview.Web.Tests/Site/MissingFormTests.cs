@@ -7,7 +7,7 @@ using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Library.Questions;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
-using Organizations = Interview.Data.Teams.Members.Organizations;
+using TeamStore = Interview.Data.Teams.Members.TeamStore;
 
 namespace Interview.Web.Tests.Site;
 
@@ -53,7 +53,7 @@ public sealed class MissingFormTests(SmallApp app)
         var curator = await owner.Invites(team, TeamRole.Curator);
         var fields = ReadFields(await curator.Browser.Page(team), "new-set");
         var teamId = Guid.Parse(team.Split('/')[^1]);
-        await app.Services.GetRequiredService<Organizations>()
+        await app.Services.GetRequiredService<TeamStore>()
             .ChangeRole(owner.Id, teamId, curator.Id, TeamRole.Viewer, TestContext.Current.CancellationToken);
 
         using var response = await curator.Browser.Post(team, fields);

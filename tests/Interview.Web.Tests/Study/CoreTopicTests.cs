@@ -29,15 +29,15 @@ public sealed class CoreTopicTests(App app)
     });
 
     [Fact]
-    public void Every_curveball_that_a_guide_names_can_be_asked()
+    public void Every_drill_that_a_guide_names_can_be_asked()
     {
         var named = Bank.Guides.Select(guide => guide.Interview).Where(interview => interview?.Mock is not null);
         foreach (var interview in named)
         {
             var mock = Bank.Mocks.Single(mock => mock.Slug == interview!.Mock);
             var titles = mock.Stages[^1].Prompts.Select(prompt => prompt.Question.Trim('"')).ToList();
-            var scripts = Bank.Scripts.GetScript(mock).Curveballs;
-            Assert.All(interview!.Curveballs, title => Assert.True(
+            var scripts = Bank.Scripts.GetScript(mock).Drills;
+            Assert.All(interview!.Drills, title => Assert.True(
                 scripts[titles.IndexOf(title)] is { Predictions: [_, ..] } script
                     && script.Options.Any(fix => fix.Holds),
                 title));

@@ -47,7 +47,7 @@ public sealed partial class SettingsPageTests(App app) : IClassFixture<App>
     [Theory]
     [InlineData(false, 1)]
     [InlineData(true, 0)]
-    public async Task Certainty_is_asked_as_the_settings_say_where_the_start_does_not_ask(bool hasSwitch, long asks)
+    public async Task Confidence_is_asked_as_the_settings_say_where_the_start_does_not_ask(bool hasSwitch, long asks)
     {
         const string Quiz = "/quiz/distributed-systems-30";
         await Save(("certainty", "on"));

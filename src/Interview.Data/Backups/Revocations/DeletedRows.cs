@@ -112,7 +112,7 @@ internal static class DeletedRows
             await TeamOffboarding.TryLeave(db, team, member);
         }
 
-        await TeamOffboarding.DeleteOrganization(db, team);
+        await TeamOffboarding.DeleteTeam(db, team);
         return true;
     }
 

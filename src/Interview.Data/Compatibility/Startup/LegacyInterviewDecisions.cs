@@ -50,7 +50,7 @@ internal static class LegacyInterviewDecisions
     {
         var interviews = await LoadInterviewsByRecord(work);
         var indirectTimes = await work.Db.AuditEntries
-            .Where(entry => entry.OrganizationId == work.Organization && IndirectActions.Contains(entry.Act))
+            .Where(entry => entry.OrganizationId == work.TeamId && IndirectActions.Contains(entry.Act))
             .Select(entry => entry.At)
             .ToHashSetAsync();
         foreach (var stored in decisions.Where(stored => !indirectTimes.Contains(stored.Entry.At)))

@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>An assessment, as its organization sees it.</summary>
+/// <summary>An assessment, as its team sees it.</summary>
 /// <param name="Set">The question set.</param>
 /// <param name="Version">The number of the set's version.</param>
 /// <param name="MaxPublicCandidates">The public link's candidate limit, or null if there's no public link.</param>

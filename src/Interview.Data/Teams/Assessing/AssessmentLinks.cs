@@ -45,12 +45,12 @@ public sealed class AssessmentLinks
         var sessionId = candidate?.SessionId;
         await _heartbeat.ConfirmDeadline(sessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(row => row.Id == sessionId, cancel);
-        var organization = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
+        var team = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
         var deadline = candidate is null ? assessment.Terms.ComputeDeadline(now) : candidate.Deadline;
         return new AssessmentOffer(
             candidate?.Id,
-            organization.Name,
+            team.Name,
             assessment.Terms,
             assessment.Terms.Minutes + (candidate?.ExtraMinutes ?? 0),
             set.Definition.Questions,

@@ -4,11 +4,11 @@ namespace Interview.Data.Teams.Assessing;
 
 /// <summary>The details shown to a candidate who opens an assessment link.</summary>
 /// <param name="Candidate">The candidate's ID, or null for the public link.</param>
-/// <param name="Organization">The name of the organization.</param>
+/// <param name="TeamName">The name of the team.</param>
 /// <param name="Minutes">The time limit, including this candidate's extra time.</param>
 /// <param name="Questions">The number of questions.</param>
 public sealed record AssessmentOffer(
-    Guid? Candidate, string Organization, AssessmentTerms Terms, int Minutes, int Questions, AttemptState State)
+    Guid? Candidate, string TeamName, AssessmentTerms Terms, int Minutes, int Questions, AttemptState State)
 {
     /// <summary>The invitee, or null for the public link or if they deleted their data.</summary>
     public NewCandidate? Person { get; init; }
@@ -22,7 +22,7 @@ public sealed record AssessmentOffer(
     /// <summary>The kinds of question that the candidate may get.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = [];
 
-    /// <summary>When the candidate asked the organization to delete their data, or null.</summary>
+    /// <summary>When the candidate asked the team to delete their data, or null.</summary>
     public DateTimeOffset? DeletionAskedAt { get; init; }
 
     /// <summary>The decision message sent to the candidate, if any.</summary>

@@ -22,7 +22,7 @@ public sealed class AssessmentResults
 
     /// <summary>Returns the result of an attempt taken in this browser, or null if it hasn't ended.</summary>
     /// <remarks>
-    /// A question is shown only once none of the organization's candidates can get it or has it open. Reserved
+    /// A question is shown only once none of the team's candidates can get it or has it open. Reserved
     /// questions are never shown, because other teams also use them.
     /// </remarks>
     public async Task<AssessmentResult?> Find(Guid browser, Guid candidate, CancellationToken cancel = default)
@@ -70,12 +70,12 @@ public sealed class AssessmentResults
 
     /// <summary>Lists the IDs of all questions in assessments that can still be started or are being taken.</summary>
     internal static async Task<HashSet<string>> ListQuestionsInUse(
-        InterviewDb db, Guid organization, DateTimeOffset now, CancellationToken cancel)
+        InterviewDb db, Guid teamId, DateTimeOffset now, CancellationToken cancel)
     {
         var deadlineCutoff = now - TypedAnswers.Grace;
         var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > deadlineCutoff);
         var sets = await db.Assessments
-            .Where(row => row.OrganizationId == organization)
+            .Where(row => row.OrganizationId == teamId)
             .Where(row => row.Terms.ClosesAt > now || db.Candidates.Any(
                 candidateRow => candidateRow.AssessmentId == row.Id
                     && running.Any(session => session.Id == candidateRow.SessionId)))
@@ -85,7 +85,7 @@ public sealed class AssessmentResults
                 && pair.Version.Number <= (pair.Test.UpdatedVersion ?? pair.Test.Version))
             .Select(pair => pair.Version.Frozen)
             .ToListAsync(cancel);
-        return sets.SelectMany(set => FrozenSet.Deserialize(set).Items, (_, item) => item.Question)
+        return sets.SelectMany(set => SetSnapshot.Deserialize(set).Items, (_, item) => item.Question)
             .ToHashSet(StringComparer.Ordinal);
     }
 }

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>Creates, lists, and updates an organization's assessments.</summary>
+/// <summary>Creates, lists, and updates a team's assessments.</summary>
 public sealed class Assessments
 {
     /// <summary>The maximum number of candidates who can join through a public link.</summary>
@@ -21,27 +21,27 @@ public sealed class Assessments
 
     /// <summary>Publishes a set and creates its assessment.</summary>
     public async Task<TeamResult<Guid>> PublishAndCreate(
-        Guid user, Guid organization, FirstAssessment first, CancellationToken cancel = default)
+        Guid user, Guid teamId, FirstAssessment first, CancellationToken cancel = default)
     {
-        await _sets.PreloadQuestions(user, organization, cancel);
-        return await _authorizer.Write(user, organization, TeamRight.Curate, work => Add(work, _sets, first), cancel);
+        await _sets.PreloadQuestions(user, teamId, cancel);
+        return await _authorizer.Write(user, teamId, TeamRight.Curate, work => Add(work, _sets, first), cancel);
     }
 
-    /// <summary>Lists an organization's assessments, newest first.</summary>
+    /// <summary>Lists a team's assessments, newest first.</summary>
     public Task<IReadOnlyList<Assessment>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
             await SelectAssessments(work.Db, work.QueryAssessments().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>Returns a page of an organization's assessments, oldest first.</summary>
+    /// <summary>Returns a page of a team's assessments, oldest first.</summary>
     /// <param name="after">
     /// The ID of the last assessment on the previous page, or an empty ID for the first page.
     /// </param>
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<Assessment>?> ListPage(
-        Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Assessment>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = work.QueryAssessments().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
             return await SelectAssessments(work.Db, rows).ToListAsync(cancel);
@@ -49,28 +49,28 @@ public sealed class Assessments
 
     /// <summary>Returns an assessment, or null if it doesn't exist or the user can't access it.</summary>
     public Task<Assessment?> Find(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(
             user,
-            organization,
+            teamId,
             TeamRight.Read,
             work => SelectAssessments(work.Db, work.QueryAssessment(assessment)).SingleOrDefaultAsync(cancel),
             cancel);
 
     /// <summary>Returns the assessment that takes this one's invitations: itself, unless it was replaced.</summary>
     public Task<Assessment?> FindCurrent(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Read(
             user,
-            organization,
+            teamId,
             TeamRight.Read,
             work => SelectAssessments(work.Db, work.QueryCurrentAssessment(assessment)).SingleOrDefaultAsync(cancel),
             cancel);
 
     /// <summary>Lists a set's assessments, newest first.</summary>
     public Task<IReadOnlyList<Assessment>?> ListForSet(
-        Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Assessment>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<Assessment>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (!await QuestionSets.QuerySet(work, set).AnyAsync(cancel))
             {
@@ -86,8 +86,8 @@ public sealed class Assessments
     /// settings can't change.
     /// </summary>
     public Task<TeamOutcome> UpdateTerms(
-        Guid user, Guid organization, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)
@@ -126,8 +126,8 @@ public sealed class Assessments
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> CreatePublicLink(
-        Guid user, Guid organization, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<string>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (maxCandidates is < 1 or > MaxPublicCandidates)
             {
@@ -147,10 +147,10 @@ public sealed class Assessments
 
     /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
     public Task<TeamOutcome> RevokePublicLink(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
-            organization,
+            teamId,
             TeamRight.Curate,
             work => SetLink(work, assessment, hash: null, maxCandidates: 0),
             cancel);
@@ -211,7 +211,7 @@ public sealed class Assessments
         work.Db.Assessments.Add(new AssessmentRow
         {
             Id = id,
-            OrganizationId = work.Organization,
+            OrganizationId = work.TeamId,
             SetId = set,
             Version = version,
             Terms = terms,

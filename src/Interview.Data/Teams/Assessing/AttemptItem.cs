@@ -10,7 +10,7 @@ using Interview.Questions.Kinds.Open;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>A question that a candidate was asked, with the answer.</summary>
-/// <param name="Place">The zero-based position in the attempt.</param>
+/// <param name="Index">The zero-based position in the attempt.</param>
 /// <param name="Section">The title of its section.</param>
 /// <param name="Question">The version of the question used for grading.</param>
 /// <param name="ContentHash">
@@ -21,7 +21,7 @@ namespace Interview.Data.Teams.Assessing;
 /// <param name="Score">The score from 0 to 1, or null until the answer is graded.</param>
 /// <param name="Took">The time that the candidate spent on the question.</param>
 public sealed record AttemptItem(
-    int Place,
+    int Index,
     string Section,
     Question Question,
     string ContentHash,

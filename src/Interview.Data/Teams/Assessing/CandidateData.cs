@@ -48,8 +48,8 @@ public sealed class CandidateData
     }
 
     /// <summary>Deletes all of a person's records. A running attempt leaves no anonymous copy.</summary>
-    public Task<TeamOutcome> Delete(Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+    public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.QueryCandidate(candidate).AnyAsync())
             {

@@ -43,7 +43,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
     /// Returns the expected fraction of each question's points, based on its level and the answers so far.
     /// </summary>
     private async Task<Func<FrozenItem, double>> LoadExpectedScores(
-        InterviewDb db, AssessmentRow assessment, FrozenSet set, CancellationToken cancel)
+        InterviewDb db, AssessmentRow assessment, SetSnapshot set, CancellationToken cancel)
     {
         var quiz = GradedAttempts.GetQuizSlug(assessment.Id);
         var pool = set.Definition.Sections.SelectMany(section => section.Parts).OfType<DrawnPart>()

@@ -32,15 +32,15 @@ public sealed class Candidates
     /// Lists an assessment's candidates by number. Reviewers have no access, as they must not see names.
     /// </summary>
     public Task<IReadOnlyList<Candidate>?> ListForAssessment(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        ListPage(user, organization, assessment, after: 0, int.MaxValue, cancel);
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        ListPage(user, teamId, assessment, after: 0, int.MaxValue, cancel);
 
     /// <summary>Returns a page of an assessment's candidates, ordered by number.</summary>
     /// <param name="after">The last candidate number on the previous page, or 0.</param>
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<Candidate>?> ListPage(
-        Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Candidate>?>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, int after, int size, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<Candidate>?>(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {
@@ -57,8 +57,8 @@ public sealed class Candidates
 
     /// <summary>Returns an assessment's candidate, or null if not found or the user lacks access.</summary>
     public Task<Candidate?> Find(
-        Guid user, Guid organization, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             var series = work.Db.QuerySeries(assessment);
             var rows = work.QueryCandidate(candidate).Where(row => series.Contains(row.AssessmentId));
@@ -69,37 +69,37 @@ public sealed class Candidates
     /// <summary>Replaces a candidate's link, and restarts their deadline.</summary>
     /// <returns>The secret part of the new link, which isn't stored.</returns>
     public async Task<TeamResult<string>> Renew(
-        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
-        var outcome = await Apply(user, organization, candidate, invitation => invitation.Renew(key), cancel);
+        var outcome = await Apply(user, teamId, candidate, invitation => invitation.Renew(key), cancel);
         return outcome == TeamOutcome.Succeeded ? key : outcome;
     }
 
     /// <summary>Withdraws the invitation of a candidate who hasn't started.</summary>
     public Task<TeamOutcome> Withdraw(
-        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
-        Apply(user, organization, candidate, invitation => invitation.Withdraw(), cancel);
+        Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+        Apply(user, teamId, candidate, invitation => invitation.Withdraw(), cancel);
 
     /// <summary>Changes the extra time and deadline of a candidate who hasn't started. Null keeps a value.</summary>
     public Task<TeamOutcome> UpdateInvitation(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid candidate,
         int? extraMinutes,
         DateTimeOffset? deadline,
         CancellationToken cancel = default) =>
-        Apply(user, organization, candidate, invitation => invitation.Update(extraMinutes, deadline), cancel);
+        Apply(user, teamId, candidate, invitation => invitation.Update(extraMinutes, deadline), cancel);
 
     /// <summary>Adds time to a running attempt.</summary>
     public Task<TeamOutcome> Extend(
-        Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
-        Apply(user, organization, candidate, invitation => invitation.Extend(minutes), cancel);
+        Guid user, Guid teamId, Guid candidate, int minutes, CancellationToken cancel = default) =>
+        Apply(user, teamId, candidate, invitation => invitation.Extend(minutes), cancel);
 
     /// <summary>Lets a candidate continue a finished attempt for some minutes. Zero cancels an unused offer.</summary>
     public Task<TeamOutcome> Reopen(
-        Guid user, Guid organization, Guid candidate, int minutes, CancellationToken cancel = default) =>
-        Apply(user, organization, candidate, invitation => invitation.Reopen(minutes), cancel);
+        Guid user, Guid teamId, Guid candidate, int minutes, CancellationToken cancel = default) =>
+        Apply(user, teamId, candidate, invitation => invitation.Reopen(minutes), cancel);
 
     /// <summary>Creates invitations with the given link keys, in the caller's transaction.</summary>
     internal static async Task<IReadOnlyList<CandidateLink>> Add(
@@ -133,13 +133,13 @@ public sealed class Candidates
 
     private async Task<TeamOutcome> Apply(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid candidate,
         Func<Invitation, TeamResult<Invitation>> command,
         CancellationToken cancel)
     {
         var result = await _authorizer.Write(
-            user, organization, TeamRight.Curate, work => InvitationStore.Apply(work, candidate, command), cancel);
+            user, teamId, TeamRight.Curate, work => InvitationStore.Apply(work, candidate, command), cancel);
         return result.Outcome;
     }
 

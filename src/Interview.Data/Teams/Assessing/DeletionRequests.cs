@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>Tracks candidates' requests that an organization delete their data.</summary>
+/// <summary>Tracks candidates' requests that a team delete their data.</summary>
 /// <remarks>A request is open until <see cref="CandidateData"/> deletes the candidate.</remarks>
 public sealed class DeletionRequests
 {
@@ -43,14 +43,14 @@ public sealed class DeletionRequests
         },
         cancel);
 
-    /// <summary>Lists an organization's open deletion requests, oldest first.</summary>
+    /// <summary>Lists a team's open deletion requests, oldest first.</summary>
     public Task<IReadOnlyList<DeletionRequest>?> ListOpen(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DeletionRequest>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<DeletionRequest>>(user, teamId, TeamRight.Curate, async work =>
             await work.Db.Candidates
                 .Where(row => row.DeletionAskedAt != null)
                 .Join(
-                    work.Db.Assessments.Where(row => row.OrganizationId == organization),
+                    work.Db.Assessments.Where(row => row.OrganizationId == teamId),
                     row => row.AssessmentId,
                     row => row.Id,
                     (row, assessment) => new { Row = row, Assessment = assessment })

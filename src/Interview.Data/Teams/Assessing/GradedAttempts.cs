@@ -92,7 +92,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
             from assessment in assessments
             from version in db.SetVersions
             where version.SetId == assessment.SetId && version.Number == assessment.Version
-            select new { Assessment = assessment, Set = FrozenSet.Deserialize(version.Frozen) }).ToListAsync(cancel);
+            select new { Assessment = assessment, Set = SetSnapshot.Deserialize(version.Frozen) }).ToListAsync(cancel);
         rows.RemoveAll(row => !row.Set.Items.Any(only));
         if (rows.Count == 0)
         {
@@ -187,7 +187,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     private async Task<StoredAttempts> Assemble(
         InterviewDb db,
         AssessmentRow assessment,
-        FrozenSet set,
+        SetSnapshot set,
         IEnumerable<AttemptMetadata> metadata,
         ILookup<Guid, SavedAnswer> answers,
         IEnumerable<CorrectionRow> corrections,
@@ -196,7 +196,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         var attempts = new List<(AttemptMetadata Sitting, List<SavedAnswer> Answers)>();
         foreach (var entry in metadata.Where(entry => answers.Contains(entry.Session)))
         {
-            var orderedAnswers = answers[entry.Session].OrderBy(answer => (answer.Place, answer.Try)).ToList();
+            var orderedAnswers = answers[entry.Session].OrderBy(answer => (answer.Index, answer.Try)).ToList();
             attempts.Add((entry, orderedAnswers));
         }
 

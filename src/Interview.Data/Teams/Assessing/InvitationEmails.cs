@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
 
-/// <summary>The daily email quota shared by an owner's organizations, which protects the site's mail server.</summary>
+/// <summary>The daily email quota shared by an owner's teams, which protects the site's mail server.</summary>
 /// <remarks>Usage is counted from the audit log, so the quota holds across restarts and servers.</remarks>
 public static class InvitationEmails
 {
@@ -22,7 +22,7 @@ public static class InvitationEmails
         TeamContext work, int count, TeamAction act = TeamAction.EmailedInvitations)
     {
         var limit = act == TeamAction.EmailedSample ? SamplesPerDay : PerDay;
-        var owners = await QueryOwners(work.Db).Where(row => row.OrganizationId == work.Organization)
+        var owners = await QueryOwners(work.Db).Where(row => row.OrganizationId == work.TeamId)
             .Select(row => row.UserId).OrderBy(owner => owner).ToListAsync();
         foreach (var owner in owners)
         {
@@ -40,14 +40,14 @@ public static class InvitationEmails
             return false;
         }
 
-        await work.WriteAuditEntry(act, work.Organization, count.ToString(CultureInfo.InvariantCulture));
+        await work.WriteAuditEntry(act, work.TeamId, count.ToString(CultureInfo.InvariantCulture));
         return true;
     }
 
     private static IQueryable<MemberRow> QueryOwners(InterviewDb db) =>
         db.Members.Where(row => row.Role == TeamRole.Owner);
 
-    /// <summary>Returns the number of emails that an owner's organizations sent in the last 24 hours.</summary>
+    /// <summary>Returns the number of emails that an owner's teams sent in the last 24 hours.</summary>
     private static async Task<int> CountRecentlySent(TeamContext work, Guid owner, TeamAction act)
     {
         var owned = QueryOwners(work.Db).Where(row => row.UserId == owner).Select(row => row.OrganizationId);

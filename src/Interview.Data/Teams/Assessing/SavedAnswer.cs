@@ -3,7 +3,7 @@ namespace Interview.Data.Teams.Assessing;
 /// <summary>The columns needed to grade one try at a question. The try's columns are null if unanswered.</summary>
 internal sealed record SavedAnswer(
     Guid Session,
-    int Place,
+    int Index,
     string Section,
     string SectionTitle,
     int? SetRow,

@@ -19,7 +19,7 @@ namespace Interview.Data.Teams.Assessing;
 /// <param name="Corrections">Their corrections, the oldest first, by the same hash.</param>
 internal sealed record StoredAttempts(
     AssessmentRow Assessment,
-    FrozenSet Set,
+    SetSnapshot Set,
     List<(AttemptMetadata Sitting, List<SavedAnswer> Answers)> Attempts,
     Dictionary<string, Question> Texts,
     ImmutableDictionary<string, ImmutableArray<Correction>> Corrections)
@@ -58,7 +58,7 @@ internal sealed record StoredAttempts(
             foreach (var (index, answer) in attempt.Answers.Index())
             {
                 tookMs += answer.TookMs ?? 0;
-                var isLastTry = attempt.Answers.ElementAtOrDefault(index + 1)?.Place != answer.Place;
+                var isLastTry = attempt.Answers.ElementAtOrDefault(index + 1)?.Index != answer.Index;
                 if (isLastTry)
                 {
                     var sectionIndex = int.Parse(answer.Section, CultureInfo.InvariantCulture) - 1;
@@ -124,7 +124,7 @@ internal sealed record StoredAttempts(
         var (question, response, score) = isUpdated && result.Score.Equals(saved.Score) ? saved : result;
         var isUndecided = answer.Verdict is StoredVerdicts.Pending or StoredVerdicts.Unknown;
         return new AttemptItem(
-            answer.Place,
+            answer.Index,
             Assessment.UpdatedVersion is null ? section.Title : answer.SectionTitle,
             question,
             hash,

@@ -7,7 +7,7 @@ namespace Interview.Data.Teams.Interviews;
 /// <summary>The state of a candidate's screen.</summary>
 /// <param name="Elapsed">The interview's time so far, or null before it starts.</param>
 public sealed record CandidateScreen(
-    TimeSpan? Elapsed, int? Place = null, Question? Question = null, bool ShowsWidget = false)
+    TimeSpan? Elapsed, int? Index = null, Question? Question = null, bool ShowsWidget = false)
 {
     /// <summary>Whether the interview is over.</summary>
     public LiveInterviewStatus Status { get; init; }
@@ -23,7 +23,7 @@ public sealed record CandidateScreen(
 }
 
 /// <summary>An interviewer's change to the candidate's screen.</summary>
-public sealed record ScreenChange(int? Place, bool ShowsWidget = false, bool RestartsClock = false);
+public sealed record ScreenChange(int? Index, bool ShowsWidget = false, bool RestartsClock = false);
 
 /// <summary>What a candidate is told about their live interview.</summary>
 /// <param name="Interviewers">The email addresses of the panel.</param>

@@ -35,23 +35,23 @@ public sealed class CandidateScreens
 
     /// <summary>Shows a question, or none, and starts the clock if it isn't running or should restart.</summary>
     public Task<TeamOutcome> Show(
-        Guid user, Guid organization, Guid interview, ScreenChange change, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Read, work =>
+        Guid user, Guid teamId, Guid interview, ScreenChange change, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Read, work =>
             LiveInterviewControls.Change(work, interview, async found =>
             {
                 await EnsureRunning(work, found);
                 await LiveInterviewControls.Query(work, found).ExecuteUpdateAsync(rows => rows
                     .SetProperty(row => row.StartedAt, row => change.RestartsClock ? work.Now : row.StartedAt)
                     .SetProperty(row => row.ShownAt, work.Now)
-                    .SetProperty(row => row.ShownPlace, change.Place)
+                    .SetProperty(row => row.ShownPlace, change.Index)
                     .SetProperty(row => row.ShowsWidget, change.ShowsWidget));
                 return TeamOutcome.Succeeded;
             }), cancel);
 
     /// <summary>Shows or hides the whiteboard. Hiding it keeps the drawing.</summary>
     public Task<TeamOutcome> ShowBoard(
-        Guid user, Guid organization, Guid interview, bool isShown, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Read, work =>
+        Guid user, Guid teamId, Guid interview, bool isShown, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Read, work =>
             LiveInterviewControls.Change(work, interview, async found =>
             {
                 await EnsureRunning(work, found);
@@ -68,8 +68,8 @@ public sealed class CandidateScreens
 
     /// <summary>Returns an interview's screen, with the drawing even if the whiteboard is hidden.</summary>
     public Task<CandidateScreen?> FindForMember(
-        Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var found = await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
             if (found is null)
@@ -198,7 +198,7 @@ public sealed class CandidateScreens
 
         screen = screen with { ShowsBoard = interview.ShowsBoard };
         var items = LiveInterviewItem.Deserialize(interview.Items);
-        var item = interview.ShownPlace is { } place ? items.ElementAtOrDefault(place) : null;
+        var item = interview.ShownPlace is { } index ? items.ElementAtOrDefault(index) : null;
         if (item is null)
         {
             return screen;
@@ -207,7 +207,7 @@ public sealed class CandidateScreens
         var question = await _snapshots.Load(db, item.Id, item.ContentHash, cancel);
         return screen with
         {
-            Place = interview.ShownPlace,
+            Index = interview.ShownPlace,
             Question = question.Draw(item.Seed),
             ShowsWidget = interview.ShowsWidget,
         };

@@ -22,18 +22,18 @@ public sealed class InterviewDecisions
     /// <remarks>They don't have to be finished: a candidate may not show up, or a colleague may be away.</remarks>
     public Task<TeamOutcome> Decide(
         Guid user,
-        Guid organization,
+        Guid teamId,
         IReadOnlyCollection<Guid> interviewIds,
         Decision decision,
         string reason,
         CancellationToken cancel = default) =>
         _authorizer.Write(
-            user, organization, TeamRight.Curate, work => SaveAll(work, interviewIds, decision, reason), cancel);
+            user, teamId, TeamRight.Curate, work => SaveAll(work, interviewIds, decision, reason), cancel);
 
     /// <summary>Lists an interview's decisions, newest first, or none while they're hidden from the member.</summary>
     public Task<IReadOnlyList<DecisionEntry>?> ListForInterview(
-        Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = work.QueryInterviews().Where(row => row.Id == interview);
             if (await QueryCandidates(work, rows).SingleOrDefaultAsync(cancel) is not { } candidate)
@@ -52,8 +52,8 @@ public sealed class InterviewDecisions
 
     /// <summary>Counts each set's finished interviews that are waiting for the member's decision.</summary>
     public Task<IReadOnlyList<InterviewCount>?> CountUndecided(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<InterviewCount>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<InterviewCount>>(user, teamId, TeamRight.Curate, async work =>
         {
             var undecided = LiveInterviewPanels.QueryFinished(work)
                 .Where(row => row.Decision == Decision.Open)

@@ -82,9 +82,9 @@ public sealed record LiveInterview(
     /// <summary>Averages by question, so that a nearly empty scorecard doesn't weigh as much as a full one.</summary>
     private IEnumerable<(double Points, double Possible)> ListAverages()
     {
-        foreach (var (place, item) in Items.Index())
+        foreach (var (index, item) in Items.Index())
         {
-            if (!item.IsExtra && Scorecards.Average(card => card.Answers[place].GetPoints(item)) is { } points)
+            if (!item.IsExtra && Scorecards.Average(card => card.Answers[index].GetPoints(item)) is { } points)
             {
                 yield return (points, item.Points);
             }

@@ -14,13 +14,13 @@ public sealed class LiveInterviewControls
     }
 
     /// <summary>Clears the candidate's screen, and tells them that the interview is over.</summary>
-    public Task<TeamOutcome> End(Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> End(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
         _authorizer.Write(
-            user, organization, TeamRight.Read, work => Change(work, interview, row => End(work, row)), cancel);
+            user, teamId, TeamRight.Read, work => Change(work, interview, row => End(work, row)), cancel);
 
     /// <summary>Cancels an interview for good. Submitted scorecards stay, and the others are no longer due.</summary>
-    public Task<TeamOutcome> Cancel(Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, work => Change(work, interview, async row =>
+    public Task<TeamOutcome> Cancel(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
         {
             await Query(work, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.CanceledAt, work.Now));
             await work.WriteAuditEntry(TeamAction.CanceledInterview, row.CandidateId);
@@ -29,8 +29,8 @@ public sealed class LiveInterviewControls
 
     /// <summary>Gives the candidate a new link. The old one stops working.</summary>
     public Task<TeamOutcome> ReplaceLink(
-        Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, work => Change(work, interview, async row =>
+        Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
         {
             var key = LinkKey.Generate();
             await Query(work, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.Key, key));
@@ -40,10 +40,10 @@ public sealed class LiveInterviewControls
 
     /// <summary>Sets the interviewers. Members who have submitted a scorecard always stay on the panel.</summary>
     public Task<TeamOutcome> SetPanel(
-        Guid user, Guid organization, Guid interview, IReadOnlyList<Guid> panel, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, Guid interview, IReadOnlyList<Guid> panel, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
-            organization,
+            teamId,
             TeamRight.Review,
             work => Change(work, interview, row => SetPanel(work, row, [.. panel.Distinct()])),
             cancel);

@@ -26,8 +26,8 @@ public sealed class LiveInterviewKits
 
     /// <summary>Returns the questions that the member's next interview would ask.</summary>
     public Task<TeamResult<LiveInterviewKit>> GetForSet(
-        Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read<TeamResult<LiveInterviewKit>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read<TeamResult<LiveInterviewKit>>(user, teamId, TeamRight.Read, async work =>
         {
             var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -50,8 +50,8 @@ public sealed class LiveInterviewKits
 
     /// <summary>Returns the questions of an interview.</summary>
     public Task<LiveInterviewKit?> GetForInterview(
-        Guid user, Guid organization, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var found = await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
             if (found is null)
@@ -70,7 +70,7 @@ public sealed class LiveInterviewKits
                 .SingleAsync(cancel);
             return new LiveInterviewKit(
                 set.Title,
-                FrozenSet.Deserialize(frozen).Definition.Minutes,
+                SetSnapshot.Deserialize(frozen).Definition.Minutes,
                 [.. items.Select(item => (item, loaded[item.ContentHash].Draw(item.Seed)))]);
         }, cancel);
 
@@ -120,7 +120,7 @@ public sealed class LiveInterviewKits
 
     private static int CountCriteria(Question question) => (question as OpenQuestion)?.Rubric.Length ?? 1;
 
-    private static LiveInterviewKit Draw(QuestionSetRow set, FrozenSet frozen, IEnumerable<Question> questions)
+    private static LiveInterviewKit Draw(QuestionSetRow set, SetSnapshot frozen, IEnumerable<Question> questions)
     {
         var byHash = questions.ToLookup(question => question.ContentHash, StringComparer.Ordinal);
         var sections = frozen.Definition.Sections;

@@ -34,10 +34,10 @@ public sealed class LiveInterviews
     /// <summary>Sets up an interview. A person has one for each set, unless that was canceled.</summary>
     /// <returns>Its ID.</returns>
     public async Task<TeamResult<Guid>> Start(
-        Guid user, Guid organization, Guid set, NewLiveInterview request, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid set, NewLiveInterview request, CancellationToken cancel = default)
     {
-        await _sets.PreloadQuestions(user, organization, cancel);
-        return await _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Review, async work =>
+        await _sets.PreloadQuestions(user, teamId, cancel);
+        return await _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async work =>
         {
             await work.Lock();
             var setRow = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync();
@@ -76,16 +76,16 @@ public sealed class LiveInterviews
 
     /// <summary>Finds an interview-only assessment.</summary>
     public Task<Assessment?> FindRecords(
-        Guid user, Guid organization, Guid records, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, work => QueryInterviewOnly(work)
+        Guid user, Guid teamId, Guid records, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, work => QueryInterviewOnly(work)
             .Where(row => row.Id == records)
             .Select(row => new Assessment(row.Id, row.SetId, row.Version, row.Terms, null, 0, 0))
             .SingleOrDefaultAsync(cancel), cancel);
 
     /// <summary>Changes when an interview-only assessment's candidates are deleted.</summary>
     public Task<TeamOutcome> SetDeletionDate(
-        Guid user, Guid organization, Guid records, DateTimeOffset date, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid records, DateTimeOffset date, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var query = QueryInterviewOnly(work).Where(row => row.Id == records);
             var assessment = await query.SingleOrDefaultAsync();
@@ -185,7 +185,7 @@ public sealed class LiveInterviews
         new()
         {
             Id = Guid.CreateVersion7(work.Now),
-            OrganizationId = work.Organization,
+            OrganizationId = work.TeamId,
             SetId = set.Id,
             Version = version,
             IsInterviewOnly = true,

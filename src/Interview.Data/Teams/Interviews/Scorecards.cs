@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Interview.Data.Model;
 using Interview.Data.Teams.Marking;
-using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Interviews;
@@ -23,16 +22,16 @@ public sealed class Scorecards
 
     /// <summary>Lists a team's live interviews with their scorecards, newest first.</summary>
     public Task<IReadOnlyList<LiveInterview>?> List(
-        Guid user, Guid organization, LiveInterviewFilter filter, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, LiveInterviewFilter filter, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<LiveInterview>>(
-            user, organization, TeamRight.Read, async work => await Load(work, filter.Apply(work), cancel), cancel);
+            user, teamId, TeamRight.Read, async work => await Load(work, filter.Apply(work), cancel), cancel);
 
     /// <summary>Returns a page of a team's live interviews with their scorecards, oldest first.</summary>
     /// <param name="after">The last interview's ID on the previous page, or the empty ID.</param>
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<LiveInterview>?> ListPage(
-        Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<LiveInterview>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<LiveInterview>>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = work.QueryInterviews().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
             var interviews = await Load(work, rows, cancel);
@@ -42,8 +41,8 @@ public sealed class Scorecards
 
     /// <summary>Submits or amends an interviewer's scorecard. The panel's last scorecard ends the interview.</summary>
     public Task<TeamOutcome> Submit(
-        Guid user, Guid organization, Guid interview, Scorecard scorecard, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Read, work =>
+        Guid user, Guid teamId, Guid interview, Scorecard scorecard, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Read, work =>
             LiveInterviewControls.Change(work, interview, row => Submit(work, row, scorecard)), cancel);
 
     private static async Task<TeamOutcome> Submit(TeamContext work, LiveInterviewRow interview, Scorecard scorecard)

@@ -24,14 +24,14 @@ public sealed class ItemAutosave
     /// <summary>Saves a valid question, unless someone else has changed it. The call is idempotent.</summary>
     /// <param name="basis">The <see cref="TeamItem.LatestSource"/> that the member edited.</param>
     public async Task<TeamOutcome> Save(
-        Guid user, Guid organization, string basis, Question question, CancellationToken cancel = default)
+        Guid user, Guid teamId, string basis, Question question, CancellationToken cancel = default)
     {
         if (!await _proofs.AreValid(user, [question], cancel))
         {
-            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        return await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await FindUnchanged(work, question.Id, basis, question.Source);
             if (found.Value is not { } row)
@@ -54,8 +54,8 @@ public sealed class ItemAutosave
     /// <summary>Keeps text that isn't a valid question beside the last text that was. The call is idempotent.</summary>
     /// <param name="basis">The <see cref="TeamItem.LatestSource"/> that the member edited.</param>
     public Task<TeamOutcome> SaveIncomplete(
-        Guid user, Guid organization, string id, string basis, string source, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, string id, string basis, string source, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await FindUnchanged(work, id, basis, source);
             if (found.Value is { } row)

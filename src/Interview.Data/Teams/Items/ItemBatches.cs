@@ -22,28 +22,28 @@ public sealed class ItemBatches
     /// <summary>Updates questions, and adds those that the team doesn't have yet.</summary>
     /// <returns>The team's ID for each question, in order.</returns>
     public async Task<TeamResult<IReadOnlyList<string>>> Save(
-        Guid user, Guid organization, ImmutableArray<ItemEdit> edits, CancellationToken cancel = default)
+        Guid user, Guid teamId, ImmutableArray<ItemEdit> edits, CancellationToken cancel = default)
     {
         if (!await _proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
         {
-            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
         return await _authorizer.Write(
-            user, organization, TeamRight.Curate, work => Save(work, edits, comment: ""), cancel);
+            user, teamId, TeamRight.Curate, work => Save(work, edits, comment: ""), cancel);
     }
 
     /// <summary>Retires questions, including drafts, unless one has changed since the member saw it.</summary>
     public Task<TeamOutcome> Retire(
-        Guid user, Guid organization, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
         _authorizer.Write(
-            user, organization, TeamRight.Curate, work => SetState(work, questions, ItemState.Retired), cancel);
+            user, teamId, TeamRight.Curate, work => SetState(work, questions, ItemState.Retired), cancel);
 
     /// <summary>Publishes questions, including retired ones, unless the team requires approval.</summary>
     public Task<TeamOutcome> Publish(
-        Guid user, Guid organization, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
         _authorizer.Write(
-            user, organization, TeamRight.Curate, work => SetState(work, questions, ItemState.Published), cancel);
+            user, teamId, TeamRight.Curate, work => SetState(work, questions, ItemState.Published), cancel);
 
     /// <summary>Saves edits, with a comment for each question's history.</summary>
     internal static async Task<TeamResult<IReadOnlyList<string>>> Save(

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Items;
 
-/// <summary>Stores the history of an organization's questions and question sets.</summary>
+/// <summary>Stores the history of a team's questions and question sets.</summary>
 internal static class ItemEvents
 {
     /// <summary>Lists the events in order.</summary>
@@ -35,7 +35,7 @@ internal static class ItemEvents
         {
             ItemId = item,
             Id = Guid.CreateVersion7(work.Now),
-            OrganizationId = work.Organization,
+            OrganizationId = work.TeamId,
             At = work.Now,
             By = work.User,
             Step = step,

@@ -6,9 +6,9 @@ namespace Interview.Data.Teams.Items;
 /// <summary>What an import saved. Only <see cref="ItemImports"/> creates one, so an undo can trust it.</summary>
 public sealed class ItemImport
 {
-    internal ItemImport(Guid organization, IReadOnlyList<string> ids, ImmutableArray<ImportedItem> changes)
+    internal ItemImport(Guid teamId, IReadOnlyList<string> ids, ImmutableArray<ImportedItem> changes)
     {
-        Organization = organization;
+        TeamId = teamId;
         Ids = ids;
         Changes = changes;
     }
@@ -22,7 +22,7 @@ public sealed class ItemImport
     /// <summary>The number of existing questions that changed.</summary>
     public int UpdatedCount => Changes.Length - AddedCount;
 
-    internal Guid Organization { get; }
+    internal Guid TeamId { get; }
 
     internal ImmutableArray<ImportedItem> Changes { get; }
 }

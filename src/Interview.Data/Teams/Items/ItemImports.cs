@@ -26,34 +26,34 @@ public sealed class ItemImports
     /// <param name="fileName">The name of the file, or null for pasted text.</param>
     public async Task<TeamResult<ItemImport>> Save(
         Guid user,
-        Guid organization,
+        Guid teamId,
         string? fileName,
         ImmutableArray<ItemEdit> edits,
         CancellationToken cancel = default)
     {
         if (!await _proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
         {
-            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
         var comment = fileName is { Length: <= MaxFileNameLength } ? FileCommentPrefix + fileName : "";
         return await _authorizer.Write(
-            user, organization, TeamRight.Curate, work => Save(work, edits, comment), cancel);
+            user, teamId, TeamRight.Curate, work => Save(work, edits, comment), cancel);
     }
 
     /// <summary>Restores the updated questions and removes the added ones, unless any has changed since.</summary>
     /// <returns>The number of added questions that were retired instead, because they're already in use.</returns>
     public Task<TeamResult<int>> Undo(
-        Guid user, Guid organization, ItemImport import, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, work => Undo(work, import), cancel);
+        Guid user, Guid teamId, ItemImport import, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, work => Undo(work, import), cancel);
 
     /// <summary>Says where each of the team's questions came from, by its ID.</summary>
     public Task<IReadOnlyDictionary<string, ItemOrigin>?> ListOrigins(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<string, ItemOrigin>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyDictionary<string, ItemOrigin>>(user, teamId, TeamRight.Curate, async work =>
         {
             var events = await work.Db.ItemEvents
-                .Where(row => row.OrganizationId == organization && row.Step == ItemStep.Written)
+                .Where(row => row.OrganizationId == teamId && row.Step == ItemStep.Written)
                 .OrderBy(row => row.Id)
                 .Select(row => new { row.ItemId, row.At, row.Comment })
                 .ToListAsync(cancel);
@@ -90,12 +90,12 @@ public sealed class ItemImports
             }
         }
 
-        return new ItemImport(work.Organization, ids, changes.ToImmutable());
+        return new ItemImport(work.TeamId, ids, changes.ToImmutable());
     }
 
     private static async Task<TeamResult<int>> Undo(TeamContext work, ItemImport import)
     {
-        if (import.Organization != work.Organization)
+        if (import.TeamId != work.TeamId)
         {
             return TeamOutcome.NotFound;
         }
@@ -119,7 +119,7 @@ public sealed class ItemImports
 
         var added = import.Changes.Where(change => change.Previous is null).Select(change => rows[change.Key]).ToList();
         var retiredCount = await Remove(work, added);
-        await work.WriteAuditEntry(TeamAction.UndidImport, work.Organization, $"{import.Changes.Length}");
+        await work.WriteAuditEntry(TeamAction.UndidImport, work.TeamId, $"{import.Changes.Length}");
         return retiredCount;
     }
 
@@ -165,7 +165,7 @@ public sealed class ItemImports
         var snapshots = await work.Db.Contents
             .Where(row => ids.Contains(row.QuestionId)).Select(row => row.QuestionId).ToListAsync();
         var drafts = await work.Db.QuestionSets
-            .Where(row => row.OrganizationId == work.Organization).Select(row => row.Draft).ToListAsync();
+            .Where(row => row.OrganizationId == work.TeamId).Select(row => row.Draft).ToListAsync();
 
         // A draft is JSON, which has each of its questions' IDs in quotes.
         var used = drafts.SelectMany(draft => draft.Split('"')).ToHashSet(StringComparer.Ordinal);

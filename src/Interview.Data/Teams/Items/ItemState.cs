@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Items;
 
-/// <summary>The review status of an organization's question.</summary>
+/// <summary>The review status of a team's question.</summary>
 public enum ItemState
 {
     /// <summary>The question is being written.</summary>

@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Items;
 
-/// <summary>An action in the review workflow of an organization's question.</summary>
+/// <summary>An action in the review workflow of a team's question.</summary>
 public enum ItemStep
 {
     /// <summary>The text was edited. If the team requires approval, the question returns to draft.</summary>

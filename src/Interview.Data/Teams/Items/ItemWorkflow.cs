@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Items;
 
-/// <summary>The workflow that takes an organization's question from draft to use in a set.</summary>
+/// <summary>The workflow that takes a team's question from draft to use in a set.</summary>
 internal static class ItemWorkflow
 {
     /// <summary>

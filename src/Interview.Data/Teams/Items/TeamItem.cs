@@ -3,9 +3,9 @@ using Interview.Questions;
 
 namespace Interview.Data.Teams.Items;
 
-/// <summary>An organization's custom question and its review status.</summary>
+/// <summary>A team's custom question and its review status.</summary>
 /// <param name="Question">The question's current version.</param>
-/// <param name="State">The review status of an organization's question.</param>
+/// <param name="State">The review status of a team's question.</param>
 /// <param name="ChangedAt">When its text last changed.</param>
 public sealed record TeamItem(Question Question, ItemState State, DateTimeOffset ChangedAt)
 {
@@ -22,7 +22,7 @@ public sealed record TeamItem(Question Question, ItemState State, DateTimeOffset
     public bool IsUsable => State == ItemState.Published && IncompleteSource is null;
 }
 
-/// <summary>An event in the history of an organization's question.</summary>
+/// <summary>An event in the history of a team's question.</summary>
 /// <param name="By">The member's email address, or null if the account was deleted.</param>
 /// <param name="ContentHash">The hash of the question text that the event refers to.</param>
 /// <param name="Comment">The member's comment; may be empty.</param>

@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Items;
 
 /// <summary>
-/// Manages organizations' custom questions. <see cref="OwnQuestions"/> generates their IDs and parses their source.
+/// Manages teams' custom questions. <see cref="OwnQuestions"/> generates their IDs and parses their source.
 /// </summary>
 public sealed class TeamItems
 {
@@ -26,18 +26,18 @@ public sealed class TeamItems
         _proofs = proofs;
     }
 
-    /// <summary>Lists an organization's custom questions, oldest first.</summary>
+    /// <summary>Lists a team's custom questions, oldest first.</summary>
     public Task<IReadOnlyList<TeamItem>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<TeamItem>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<TeamItem>>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = await QueryRows(work).OrderBy(row => row.Id).ToListAsync(cancel);
             return [.. rows.Select(ToItem).OfType<TeamItem>()];
         }, cancel);
 
-    /// <summary>Returns an organization's question with its history, or null if not found.</summary>
-    public Task<TeamItem?> Find(Guid user, Guid organization, string id, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+    /// <summary>Returns a team's question with its history, or null if not found.</summary>
+    public Task<TeamItem?> Find(Guid user, Guid teamId, string id, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var key = OwnQuestions.ParseKey(id);
             var found = await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key, cancel);
@@ -51,8 +51,8 @@ public sealed class TeamItems
 
     /// <summary>Returns the source of a question version that was sent for review, or null if not found.</summary>
     public Task<string?> FindSource(
-        Guid user, Guid organization, string id, string contentHash, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, string id, string contentHash, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var key = OwnQuestions.ParseKey(id);
             if (!await QueryRows(work).AnyAsync(row => row.Id == key, cancel))
@@ -70,15 +70,15 @@ public sealed class TeamItems
     /// <param name="question">The question parsed by <see cref="OwnQuestions"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<TeamOutcome> Save(
-        Guid user, Guid organization, Question question, CancellationToken cancel = default)
+        Guid user, Guid teamId, Question question, CancellationToken cancel = default)
     {
         if (!await _proofs.AreValid(user, [question], cancel))
         {
-            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
         return await _authorizer.Write(
-            user, organization, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
+            user, teamId, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
     }
 
     /// <summary>Updates a question, unless it has changed since the member started editing.</summary>
@@ -86,14 +86,14 @@ public sealed class TeamItems
     /// <param name="question">The new text.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<TeamOutcome> Replace(
-        Guid user, Guid organization, string basis, Question question, CancellationToken cancel = default)
+        Guid user, Guid teamId, string basis, Question question, CancellationToken cancel = default)
     {
         if (!await _proofs.AreValid(user, [question], cancel))
         {
-            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        return await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var key = OwnQuestions.ParseKey(question.Id);
@@ -119,13 +119,13 @@ public sealed class TeamItems
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> ApplyStep(
         Guid user,
-        Guid organization,
+        Guid teamId,
         string id,
         string contentHash,
         ItemStep step,
         string comment,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             if (ItemWorkflow.FindCommentRefusal(step, comment) is { } refusal)
             {
@@ -155,8 +155,8 @@ public sealed class TeamItems
 
     /// <summary>Publishes all drafts and questions in review, unless the team requires approval.</summary>
     /// <returns>The number of questions published.</returns>
-    public Task<TeamResult<int>> PublishWaiting(Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<int>>(user, organization, TeamRight.Curate, async work =>
+    public Task<TeamResult<int>> PublishWaiting(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var waiting = QueryRows(work).Where(row => row.State == ItemState.Draft || row.State == ItemState.InReview);
@@ -177,7 +177,7 @@ public sealed class TeamItems
 
             var count = await waiting.ExecuteUpdateAsync(
                 rows => rows.SetProperty(row => row.State, ItemState.Published));
-            await work.WriteAuditEntry(TeamAction.PublishedWaitingItems, organization, $"{count}");
+            await work.WriteAuditEntry(TeamAction.PublishedWaitingItems, teamId, $"{count}");
             return count;
         }, cancel);
 
@@ -222,7 +222,7 @@ public sealed class TeamItems
         return TeamOutcome.Succeeded;
     }
 
-    /// <summary>Returns the organization's questions that new versions of its sets can use.</summary>
+    /// <summary>Returns the team's questions that new versions of its sets can use.</summary>
     internal async Task<List<Question>> ListPublished(TeamContext work, CancellationToken cancel)
     {
         var rows = await QueryRows(work)
@@ -232,7 +232,7 @@ public sealed class TeamItems
         return [.. rows.Select(_own.ToQuestion).OfType<Question>()];
     }
 
-    /// <summary>Returns the current text of one of the organization's questions, unless it's retired.</summary>
+    /// <summary>Returns the current text of one of the team's questions, unless it's retired.</summary>
     internal async Task<Question?> FindQuestion(TeamContext work, string id, CancellationToken cancel)
     {
         var key = OwnQuestions.ParseKey(id);
@@ -243,11 +243,11 @@ public sealed class TeamItems
 
     /// <summary>Queries the team's questions. A viewer who is restricted to some assessments gets none.</summary>
     internal static IQueryable<OwnQuestionRow> QueryRows(TeamContext work) => work.Db.OwnQuestions.Where(
-        row => work.VisibleAssessments == null && row.OwnerId == work.Organization
+        row => work.VisibleAssessments == null && row.OwnerId == work.TeamId
             && row.OwnerKind == OwnerKind.Organization);
 
     internal static Task<bool> RequiresApproval(TeamContext work) =>
-        work.Db.Organizations.AnyAsync(row => row.Id == work.Organization && !row.SkipsQuestionApproval);
+        work.Db.Organizations.AnyAsync(row => row.Id == work.TeamId && !row.SkipsQuestionApproval);
 
     internal static async Task<TeamOutcome> SaveAndAudit(TeamContext work, Question question)
     {
@@ -312,7 +312,7 @@ public sealed class TeamItems
         {
             Id = key,
             OwnerKind = OwnerKind.Organization,
-            OwnerId = work.Organization,
+            OwnerId = work.TeamId,
             Source = question.Source,
             ContentHash = question.ContentHash,
             ChangedAt = work.Now,

@@ -2,7 +2,7 @@ using Interview.Data.Teams.Members;
 
 namespace Interview.Data.Teams.Keys;
 
-/// <summary>An active API key, as shown to the organization's owners.</summary>
+/// <summary>An active API key, as shown to the team's owners.</summary>
 /// <param name="Name">A label that describes the key's purpose.</param>
 /// <param name="Scopes">The key's permissions.</param>
 /// <param name="Maker">The key's creator.</param>
@@ -10,6 +10,6 @@ public sealed record ApiKey(Guid Id, string Name, ApiScopes Scopes, DateTimeOffs
 
 /// <summary>A client authenticated with an API key.</summary>
 /// <param name="Key">The key's ID, which services accept instead of a member's ID.</param>
-/// <param name="Organization">The organization that owns the key.</param>
+/// <param name="TeamId">The team that owns the key.</param>
 /// <param name="Scopes">The key's permissions.</param>
-public sealed record ApiCaller(Guid Key, Guid Organization, ApiScopes Scopes);
+public sealed record ApiCaller(Guid Key, Guid TeamId, ApiScopes Scopes);

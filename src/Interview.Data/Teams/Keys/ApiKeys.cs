@@ -5,13 +5,13 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Keys;
 
-/// <summary>Creates, validates, and revokes organizations' API keys.</summary>
+/// <summary>Creates, validates, and revokes teams' API keys.</summary>
 public sealed class ApiKeys
 {
     /// <summary>The maximum length of a key's name, in characters.</summary>
     public const int MaxNameLength = 100;
 
-    /// <summary>The maximum number of active keys per organization.</summary>
+    /// <summary>The maximum number of active keys per team.</summary>
     public const int MaxKeys = 20;
 
     /// <summary>The prefix that lets secret scanners recognize a leaked key.</summary>
@@ -31,8 +31,8 @@ public sealed class ApiKeys
     /// <summary>Creates an API key.</summary>
     /// <returns>The secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> Create(
-        Guid user, Guid organization, string name, ApiScopes scopes, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<string>>(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, string name, ApiScopes scopes, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
         {
             if (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength)
             {
@@ -50,9 +50,9 @@ public sealed class ApiKeys
             return added.Map(_ => key);
         }, cancel);
 
-    /// <summary>Lists an organization's active API keys, oldest first.</summary>
-    public Task<IReadOnlyList<ApiKey>?> ListForTeam(Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<ApiKey>>(user, organization, TeamRight.Manage, async work =>
+    /// <summary>Lists a team's active API keys, oldest first.</summary>
+    public Task<IReadOnlyList<ApiKey>?> ListForTeam(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<ApiKey>>(user, teamId, TeamRight.Manage, async work =>
         {
             var rows = await QueryActive(work).OrderBy(row => row.Id).ToListAsync(cancel);
             var creators = await CreatorLookup.Load(work, cancel);
@@ -61,8 +61,8 @@ public sealed class ApiKeys
         }, cancel);
 
     /// <summary>Revokes an API key.</summary>
-    public Task<TeamOutcome> Withdraw(Guid user, Guid organization, Guid key, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, work => Withdraw(work, key), cancel);
+    public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid key, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Manage, work => Withdraw(work, key), cancel);
 
     /// <summary>Returns the caller for an API key, or null if the key is unknown, revoked, or suspended.</summary>
     public async Task<ApiCaller?> Find(string key, CancellationToken cancel = default)
@@ -92,7 +92,7 @@ public sealed class ApiKeys
         var row = new ApiKeyRow
         {
             Id = Guid.CreateVersion7(work.Now),
-            OrganizationId = work.Organization,
+            OrganizationId = work.TeamId,
             Name = name,
             Scopes = scopes,
             KeyHash = LinkKey.Hash(key),
@@ -121,5 +121,5 @@ public sealed class ApiKeys
     }
 
     internal static IQueryable<ApiKeyRow> QueryActive(TeamContext work) =>
-        work.Db.ApiKeys.Where(row => row.OrganizationId == work.Organization && row.KeyHash != null);
+        work.Db.ApiKeys.Where(row => row.OrganizationId == work.TeamId && row.KeyHash != null);
 }

@@ -31,10 +31,10 @@ public sealed class IdempotentInvitations
     /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamResult<InvitationAnswer>> Invite(
-        Guid user, Guid organization, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
     {
         var batch = Prepare(inviting, $"{assessment}");
-        return _authorizer.Write<TeamResult<InvitationAnswer>>(user, organization, TeamRight.Curate, async work =>
+        return _authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (batch is null)
             {
@@ -62,20 +62,20 @@ public sealed class IdempotentInvitations
     }
 
     /// <summary>Atomically publishes a set, creates its assessment, and invites people.</summary>
-    /// <param name="organization">The organization. If it requires approval, the set must already be approved.</param>
+    /// <param name="teamId">The team. If it requires approval, the set must already be approved.</param>
     /// <param name="first">The set and the terms.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<TeamResult<InvitationAnswer>> InviteFirst(
         Guid user,
-        Guid organization,
+        Guid teamId,
         FirstAssessment first,
         InvitationRequest inviting,
         CancellationToken cancel = default)
     {
         var invitesAgain = inviting.InvitesAgain || first.OpenTest is null;
         var batch = Prepare(inviting with { InvitesAgain = invitesAgain }, first.Set.Title);
-        await _sets.PreloadQuestions(user, organization, cancel);
-        return await _authorizer.Write<TeamResult<InvitationAnswer>>(user, organization, TeamRight.Curate, async work =>
+        await _sets.PreloadQuestions(user, teamId, cancel);
+        return await _authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (batch is null)
             {
@@ -194,7 +194,7 @@ public sealed class IdempotentInvitations
             {
                 By = work.User,
                 RequestHash = LinkKey.Hash(idempotencyKey),
-                OrganizationId = work.Organization,
+                OrganizationId = work.TeamId,
                 Answer = TextEncryption.Encrypt(JsonSerializer.Serialize(response), idempotencyKey),
                 At = work.Now,
             });

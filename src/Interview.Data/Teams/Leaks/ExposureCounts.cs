@@ -18,7 +18,7 @@ internal sealed class ExposureCounts : IDisposable
     public async Task<IReadOnlyDictionary<string, int>> Load(
         TeamContext work, IQueryable<SessionRow> sessions, IQueryable<SessionRow> attempts, CancellationToken cancel)
     {
-        var cached = _teams.Get<Entry>(work.Organization);
+        var cached = _teams.Get<Entry>(work.TeamId);
         var times = sessions.Select(session => (DateTimeOffset?)session.StartedAt);
         var starts = await Watermark.Load(times, cached?.Starts, cancel);
         var anonymousCopies = await sessions.CountAsync(session => session.Deadline == session.StartedAt, cancel);
@@ -45,7 +45,7 @@ internal sealed class ExposureCounts : IDisposable
         }
 
         var options = new MemoryCacheEntryOptions { Size = counts.Count + 1 };
-        _teams.Set(work.Organization, new Entry(starts, anonymousCopies, counts), options);
+        _teams.Set(work.TeamId, new Entry(starts, anonymousCopies, counts), options);
         return counts;
     }
 

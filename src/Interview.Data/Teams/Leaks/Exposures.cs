@@ -28,8 +28,8 @@ public sealed class Exposures
     /// given assessment's questions.
     /// </summary>
     public Task<IReadOnlyDictionary<string, Exposure>?> GetForAssessment(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, teamId, TeamRight.Read, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -39,7 +39,7 @@ public sealed class Exposures
 
             var db = work.Db;
             var assessmentIds = await db.Assessments
-                .Where(assessmentRow => assessmentRow.OrganizationId == organization)
+                .Where(assessmentRow => assessmentRow.OrganizationId == teamId)
                 .Select(assessmentRow => assessmentRow.Id)
                 .ToListAsync(cancel);
             var quizzes = assessmentIds.ConvertAll(GradedAttempts.GetQuizSlug);

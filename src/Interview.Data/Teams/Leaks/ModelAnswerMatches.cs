@@ -37,10 +37,10 @@ public sealed class ModelAnswerMatches
     /// Returns the given candidates who have an answer that matches a model answer. Reads only their answers.
     /// </summary>
     public async Task<IReadOnlySet<Guid>?> ListFlagged(
-        Guid user, Guid organization, Guid assessment, IEnumerable<Guid> candidates, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid assessment, IEnumerable<Guid> candidates, CancellationToken cancel = default)
     {
         var ids = candidates.ToList();
-        var stored = await _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        var stored = await _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)

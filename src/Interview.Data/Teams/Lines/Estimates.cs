@@ -33,8 +33,8 @@ public sealed class Estimates
     /// Returns a member's estimates, plus the others' once at least three members, and all who started, have finished.
     /// </summary>
     public Task<EstimateOverview?> GetSheet(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Review, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Review, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -48,8 +48,8 @@ public sealed class Estimates
 
     /// <summary>Saves one estimate. Completing a sheet, or changing a completed sheet, is audited.</summary>
     public Task<TeamOutcome> Save(
-        Guid user, Guid organization, Guid assessment, int slot, int estimate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        Guid user, Guid teamId, Guid assessment, int slot, int estimate, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             await work.Lock();
             if (estimate is < 0 or > CutScore.OutOf)
@@ -75,8 +75,8 @@ public sealed class Estimates
 
     /// <summary>Deletes a member's incomplete estimates, so that others no longer wait for them.</summary>
     public Task<TeamOutcome> Withdraw(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             await work.Lock();
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
@@ -101,9 +101,9 @@ public sealed class Estimates
 
     /// <summary>Lists recent active assessments where estimating has started and still needs this member.</summary>
     public Task<IReadOnlyList<(Guid Assessment, string Title)>?> ListPending(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<(Guid Assessment, string Title)>>(
-            user, organization, TeamRight.Review, async work => await LoadPending(work, cancel), cancel);
+            user, teamId, TeamRight.Review, async work => await LoadPending(work, cancel), cancel);
 
     /// <summary>Determines whether any candidate has finished, not counting colleagues.</summary>
     internal static Task<bool> HasScores(TeamContext work, Guid assessment) =>
@@ -161,7 +161,7 @@ public sealed class Estimates
     }
 
     /// <summary>Lists the questions that can fill a part of the set, by level.</summary>
-    private static List<FrozenItem> ListPool(FrozenSet set, SetPart part)
+    private static List<FrozenItem> ListPool(SetSnapshot set, SetPart part)
     {
         if (part is DrawnPart draw)
         {
@@ -205,7 +205,7 @@ public sealed class Estimates
     private async Task<EstimateOverview> BuildSheet(TeamContext work, StoredAttempts stored, CancellationToken cancel)
     {
         var estimates = await StoredEstimates.Load(work.Db, stored.Assessment.Id, cancel);
-        var memberEmails = await work.Db.Members.Where(member => member.OrganizationId == work.Organization)
+        var memberEmails = await work.Db.Members.Where(member => member.OrganizationId == work.TeamId)
             .Join(
                 work.Db.Accounts,
                 member => member.UserId,

@@ -22,8 +22,8 @@ public sealed class TypedPassingScores
 
     /// <summary>Sets or clears the passing score, which must be above 0 and at most the maximum.</summary>
     public Task<TeamOutcome> Save(
-        Guid user, Guid organization, Guid assessment, double? points, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, double? points, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var query = work.QueryAssessment(assessment);

@@ -27,8 +27,8 @@ public sealed class BlindGrading
 
     /// <summary>Lists the assessments with answers that a member needs to grade, newest first.</summary>
     public Task<IReadOnlyList<PendingGrades>?> ListPending(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<PendingGrades>>(user, organization, TeamRight.Review, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<PendingGrades>>(user, teamId, TeamRight.Review, async work =>
         {
             var assessments = Graders.QueryAssignedAssessments(work).Where(row => row.Terms.KeepUntil > work.Now);
             var large = await assessments.Where(row => work.Db.Candidates.Any(
@@ -56,8 +56,8 @@ public sealed class BlindGrading
 
     /// <summary>Lists the answers that a member has graded or can grade, grouped by question in set order.</summary>
     public Task<IReadOnlyList<GradingBatch>?> ListByQuestion(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<GradingBatch>?>(user, organization, TeamRight.Review, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<GradingBatch>?>(user, teamId, TeamRight.Review, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -74,12 +74,12 @@ public sealed class BlindGrading
     /// <param name="attempt">The attempt ID from <see cref="BlindAnswer"/>.</param>
     public Task<TeamOutcome> SaveGrade(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         Guid attempt,
         RubricGrade mark,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)
@@ -94,7 +94,7 @@ public sealed class BlindGrading
                 return TeamOutcome.GradeNotNeeded;
             }
 
-            var answer = ListGradable(graded, user).FirstOrDefault(item => item.Place == mark.Place);
+            var answer = ListGradable(graded, user).FirstOrDefault(item => item.Index == mark.Place);
             if (answer is null)
             {
                 return TeamOutcome.GradeNotNeeded;
@@ -133,5 +133,5 @@ public sealed class BlindGrading
     /// Gives each member and question a different order, so no candidate always follows the same one.
     /// </summary>
     private static long ComputeShuffleKey(Guid member, BlindAnswer answer) => BitConverter.ToInt64(SHA256.HashData(
-        [.. member.ToByteArray(), .. answer.Attempt.ToByteArray(), .. BitConverter.GetBytes(answer.Item.Place)]));
+        [.. member.ToByteArray(), .. answer.Attempt.ToByteArray(), .. BitConverter.GetBytes(answer.Item.Index)]));
 }

@@ -21,7 +21,7 @@ internal static class GradeStore
     {
         var candidate = attempt.Candidate!;
         var member = work.User;
-        var items = attempt.Items.ToDictionary(item => item.Place);
+        var items = attempt.Items.ToDictionary(item => item.Index);
         var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
         var mergedGrades = marks.Select(mark => mark with { IsThird = IsThirdGrade(items[mark.Place], member) })
             .UnionBy(before, mark => mark.Place)
@@ -55,7 +55,7 @@ internal static class GradeStore
     }
 
     /// <summary>Removes the grades of an answer that has changed, as it can in a reopened attempt.</summary>
-    public static async Task Discard(InterviewDb db, Guid session, int place)
+    public static async Task Discard(InterviewDb db, Guid session, int index)
     {
         var candidate = db.Candidates.Where(row => row.SessionId == session).Select(row => row.Id);
         var reviews = db.Reviews.Where(row => candidate.Contains(row.CandidateId));
@@ -63,14 +63,14 @@ internal static class GradeStore
         {
             var reviewQuery = reviews.Where(row => row.ReviewerId == review.ReviewerId);
             var marks = RubricGrade.Deserialize(review.Marks);
-            if (marks is [var only] && only.Place == place && review.Comment.Length == 0)
+            if (marks is [var only] && only.Place == index && review.Comment.Length == 0)
             {
                 // A review without grades would mean that the member chose not to grade.
                 await reviewQuery.ExecuteDeleteAsync();
                 continue;
             }
 
-            var remainingJson = RubricGrade.Serialize(marks.Where(mark => mark.Place != place));
+            var remainingJson = RubricGrade.Serialize(marks.Where(mark => mark.Place != index));
             await reviewQuery.ExecuteUpdateAsync(set => set.SetProperty(row => row.Marks, remainingJson));
         }
     }
@@ -81,7 +81,7 @@ internal static class GradeStore
     {
         var disagreeingReviewers = (
             from item in attempt.Items
-            join mark in marks on item.Place equals mark.Place
+            join mark in marks on item.Index equals mark.Place
             let others = item.Marks.RemoveAll(grade => grade.Reviewer == work.User)
             where others is [var other] && DoubleGrading.NeedThird(other.Mark.Found, mark.Found, item.Rubric.Length)
             select others[0].Reviewer).ToList();

@@ -20,8 +20,8 @@ public sealed class GradingTeams
 
     /// <summary>Returns the graders' progress and rate of agreement for an assessment.</summary>
     public Task<GradingReport?> GetReport(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -37,12 +37,12 @@ public sealed class GradingTeams
     /// </summary>
     public Task<TeamOutcome> SetGrader(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         Guid marker,
         bool isWanted,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             var removesAnother = !isWanted && marker != user;
             if (removesAnother
@@ -65,8 +65,8 @@ public sealed class GradingTeams
 
     /// <summary>Sets whether one grade per answer is enough. Existing grades still count.</summary>
     public Task<TeamOutcome> SetOneReviewer(
-        Guid user, Guid organization, Guid assessment, bool isWanted, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, bool isWanted, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var updated = await work.QueryAssessment(assessment).Where(row => row.HasOneReviewer != isWanted)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasOneReviewer, isWanted));

@@ -24,7 +24,7 @@ internal static class ReviewScoring
         [
             .. sitting.Reviews
                 .SelectMany(review => review.Marks, (review, mark) => new ReviewerGrade(review.Reviewer, mark))
-                .Where(grade => grade.Mark.Place == item.Place),
+                .Where(grade => grade.Mark.Place == item.Index),
         ];
         var awardedPoints = marks.Select(grade => (IReadOnlyCollection<int>)grade.Mark.Found).ToList();
         var needed = CountNeededGrades(item, sitting, awardedPoints, hasOneReviewer);

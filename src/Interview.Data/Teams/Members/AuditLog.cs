@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>An organization's log of who did what and when. Members can't edit it.</summary>
+/// <summary>A team's log of who did what and when. Members can't edit it.</summary>
 public sealed class AuditLog
 {
     private const int MaxPageSize = 100;
@@ -16,18 +16,18 @@ public sealed class AuditLog
         _authorizer = authorizer;
     }
 
-    /// <summary>Returns a page of an organization's audit log, newest first.</summary>
+    /// <summary>Returns a page of a team's audit log, newest first.</summary>
     /// <param name="page">The one-based page number.</param>
     /// <param name="size">The page size, from 1 to 100.</param>
     public Task<IReadOnlyList<AuditEntry>?> ListPage(
-        Guid user, Guid organization, int page, int size, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Manage, work =>
+        Guid user, Guid teamId, int page, int size, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Manage, work =>
             LoadEntries(work, Paginate(QueryRows(work, assessment: null), page, size), cancel), cancel);
 
     /// <summary>Returns a page of audit entries about an assessment and its candidates, newest first.</summary>
     public Task<IReadOnlyList<AuditEntry>?> ListPageForAssessment(
-        Guid user, Guid organization, Guid assessment, int page, int size, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, Guid assessment, int page, int size, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Manage, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {
@@ -39,16 +39,16 @@ public sealed class AuditLog
 
     /// <summary>Exports the whole audit log or one assessment's entries, newest first, and logs the download.</summary>
     public async Task<IReadOnlyList<AuditEntry>?> Export(
-        Guid user, Guid organization, Guid? assessment, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid? assessment, CancellationToken cancel = default)
     {
-        var outcome = await _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        var outcome = await _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             if (assessment is { } id && !await work.QueryAssessment(id).AnyAsync())
             {
                 return TeamOutcome.NotFound;
             }
 
-            await work.WriteAuditEntry(TeamAction.Downloaded, assessment ?? organization, $"{Download.Log}");
+            await work.WriteAuditEntry(TeamAction.Downloaded, assessment ?? teamId, $"{Download.Log}");
             return TeamOutcome.Succeeded;
         }, cancel);
         if (outcome != TeamOutcome.Succeeded)
@@ -56,16 +56,16 @@ public sealed class AuditLog
             return null;
         }
 
-        return await _authorizer.Read(user, organization, TeamRight.Manage, work =>
+        return await _authorizer.Read(user, teamId, TeamRight.Manage, work =>
             LoadEntries(work, QueryRows(work, assessment), cancel), cancel);
     }
 
     /// <summary>Logs that a member downloaded the team's scorecards, an assessment's data, or a question set.</summary>
     public Task<TeamOutcome> RecordDownload(
-        Guid user, Guid organization, Guid subject, Download download, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid subject, Download download, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Read, async work =>
         {
-            var canSeeSubject = subject == organization
+            var canSeeSubject = subject == teamId
                 || await work.QueryAssessment(subject).AnyAsync()
                 || await work.QuerySets().AnyAsync(row => row.Id == subject);
             if (!canSeeSubject)
@@ -97,7 +97,7 @@ public sealed class AuditLog
 
     /// <summary>Queries entries, newest first. Also matches by subject, which is all that older entries have.</summary>
     private static IQueryable<AuditEntryRow> QueryRows(TeamContext work, Guid? assessment) => work.Db.AuditEntries
-        .Where(row => row.OrganizationId == work.Organization)
+        .Where(row => row.OrganizationId == work.TeamId)
         .Where(row => assessment == null || row.AssessmentId == assessment || row.Subject == assessment
             || work.Db.Candidates.Any(
                 candidateRow => candidateRow.Id == row.Subject && candidateRow.AssessmentId == assessment))

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Uses the audit log to find who created each means of access to an organization.</summary>
+/// <summary>Uses the audit log to find who created each means of access to a team.</summary>
 internal sealed class CreatorLookup
 {
     private static readonly List<TeamAction> CreationActions =
@@ -24,7 +24,7 @@ internal sealed class CreatorLookup
     {
         var db = work.Db;
         var entries = await db.AuditEntries
-            .Where(row => row.OrganizationId == work.Organization && CreationActions.Contains(row.Act))
+            .Where(row => row.OrganizationId == work.TeamId && CreationActions.Contains(row.Act))
             .Select(row => new CreationEntry(
                 row,
                 db.Accounts.Where(account => account.Id == row.By).Select(account => account.Email).FirstOrDefault()))

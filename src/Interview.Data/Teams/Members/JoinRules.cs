@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Members;
 
-/// <summary>Lets people join an organization by signing in with their company's provider.</summary>
+/// <summary>Lets people join a team by signing in with their company's provider.</summary>
 /// <remarks>
 /// A user can set a rule only for a provider and domain that they've signed in with, so no one can claim another
 /// company's domain.
@@ -24,10 +24,10 @@ public sealed class JoinRules
         _authorizer = authorizer;
     }
 
-    /// <summary>Lists an organization's join rules, oldest first.</summary>
+    /// <summary>Lists a team's join rules, oldest first.</summary>
     public Task<IReadOnlyList<JoinRule>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<JoinRule>>(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<JoinRule>>(user, teamId, TeamRight.Manage, async work =>
             await QueryForTeam(work)
                 .OrderBy(row => row.Id)
                 .Select(row => new JoinRule(row.Id, new CompanySignIn(row.Provider, row.Domain), row.Role))
@@ -35,8 +35,8 @@ public sealed class JoinRules
 
     /// <summary>Lists the provider and domain pairs for which this owner can set a join rule.</summary>
     public Task<IReadOnlyList<CompanySignIn>?> ListEligibleCompanies(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CompanySignIn>>(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<CompanySignIn>>(user, teamId, TeamRight.Manage, async work =>
         {
             var known = await work.Db.SignIns
                 .Where(row => row.AccountId == user && row.Provider != null && row.Domain != null)
@@ -56,8 +56,8 @@ public sealed class JoinRules
     /// <param name="role">The role for new members, which can't be owner.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> Set(
-        Guid user, Guid organization, CompanySignIn company, TeamRole role, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, CompanySignIn company, TeamRole role, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var (provider, domain) = company;
             if (!Enum.IsDefined(role) || role == TeamRole.Owner)
@@ -80,7 +80,7 @@ public sealed class JoinRules
             var rule = new JoinRuleRow
             {
                 Id = Guid.CreateVersion7(work.Now),
-                OrganizationId = organization,
+                OrganizationId = teamId,
                 Provider = provider,
                 Domain = domain,
                 Role = role,
@@ -91,8 +91,8 @@ public sealed class JoinRules
         }, cancel);
 
     /// <summary>Removes a join rule. Members who joined through it stay.</summary>
-    public Task<TeamOutcome> Remove(Guid user, Guid organization, Guid rule, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, work => Remove(work, rule), cancel);
+    public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid rule, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Manage, work => Remove(work, rule), cancel);
 
     /// <summary>Records a sign-in's verified company domain, and adds the user to teams with a matching rule.</summary>
     /// <param name="signIn">The sign-in ID returned by <see cref="Accounts.SignIns.Begin"/>.</param>
@@ -100,7 +100,7 @@ public sealed class JoinRules
     /// <param name="key">The user's ID at the provider.</param>
     /// <param name="email">The address that the provider has verified, or null.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The number of organizations joined.</returns>
+    /// <returns>The number of teams joined.</returns>
     public Task<int> Apply(
         Guid signIn, string provider, string key, string? email, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
@@ -139,22 +139,22 @@ public sealed class JoinRules
     /// <summary>Adds a user under a rule. A user who left or was removed can rejoin only by invitation.</summary>
     private static async Task<bool> TryJoin(InterviewDb db, Guid user, JoinRuleRow rule, DateTimeOffset now)
     {
-        var organization = rule.OrganizationId;
-        await TeamContext.Lock(db, organization);
-        if (await db.Members.AnyAsync(row => row.OrganizationId == organization && row.UserId == user))
+        var teamId = rule.OrganizationId;
+        await TeamContext.Lock(db, teamId);
+        if (await db.Members.AnyAsync(row => row.OrganizationId == teamId && row.UserId == user))
         {
             return false;
         }
 
         var wasRemoved = await db.AuditEntries.AnyAsync(
-            row => row.OrganizationId == organization && row.Act == TeamAction.RemovedMember && row.Subject == user);
+            row => row.OrganizationId == teamId && row.Act == TeamAction.RemovedMember && row.Subject == user);
         if (wasRemoved)
         {
             return false;
         }
 
-        db.Members.Add(Organizations.CreateMemberRow(organization, user, rule.Role, now));
-        await new TeamContext(db, user, organization, rule.Role, now)
+        db.Members.Add(TeamStore.CreateMemberRow(teamId, user, rule.Role, now));
+        await new TeamContext(db, user, teamId, rule.Role, now)
             .WriteAuditEntry(TeamAction.Joined, user, rule.Domain);
         return true;
     }
@@ -180,5 +180,5 @@ public sealed class JoinRules
     }
 
     internal static IQueryable<JoinRuleRow> QueryForTeam(TeamContext work) =>
-        work.Db.JoinRules.Where(row => row.OrganizationId == work.Organization);
+        work.Db.JoinRules.Where(row => row.OrganizationId == work.TeamId);
 }

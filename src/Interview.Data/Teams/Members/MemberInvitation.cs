@@ -5,6 +5,6 @@ namespace Interview.Data.Teams.Members;
 public sealed record MemberInvitation(Guid Id, TeamRole Role, DateTimeOffset ExpiresAt, GrantCreator Maker);
 
 /// <summary>The details shown to someone who opens a team invitation link.</summary>
-/// <param name="Organization">The organization's name.</param>
+/// <param name="TeamName">The team's name.</param>
 /// <param name="Role">The role that the new member gets.</param>
-public sealed record MemberOffer(string Organization, TeamRole Role);
+public sealed record MemberOffer(string TeamName, TeamRole Role);

@@ -70,9 +70,9 @@ internal static class MemberMerge
     /// <summary>
     /// Moves a membership. If both accounts are members, keeps the higher role and their combined access.
     /// </summary>
-    private static async Task MoveMembership(InterviewDb db, Guid organization, Guid from, Guid to)
+    private static async Task MoveMembership(InterviewDb db, Guid teamId, Guid from, Guid to)
     {
-        var members = db.Members.Where(row => row.OrganizationId == organization);
+        var members = db.Members.Where(row => row.OrganizationId == teamId);
         var both = await members.Where(row => row.UserId == from || row.UserId == to).ToListAsync();
         var source = both.Find(row => row.UserId == from);
         if (source is null)
@@ -82,7 +82,7 @@ internal static class MemberMerge
 
         if (both.Count == 1)
         {
-            db.Members.Add(Organizations.CreateMemberRow(organization, to, source.Role, source.JoinedAt));
+            db.Members.Add(TeamStore.CreateMemberRow(teamId, to, source.Role, source.JoinedAt));
             await db.SaveChangesAsync();
         }
 
@@ -94,7 +94,7 @@ internal static class MemberMerge
             .SetProperty(row => row.Role, role)
             .SetProperty(row => row.Assessments, assessmentsJson)
             .SetProperty(row => row.Wanted, row => row.Wanted ?? source.Wanted));
-        await db.Notices.Where(row => row.OrganizationId == organization && row.UserId == from)
+        await db.Notices.Where(row => row.OrganizationId == teamId && row.UserId == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.UserId, to));
         await members.Where(row => row.UserId == from).ExecuteDeleteAsync();
     }

@@ -19,15 +19,15 @@ public sealed class OrphanedGrants
     /// Lists the keys, links, webhooks, and rules that outlived their creator's role and need an owner's decision.
     /// </summary>
     public Task<IReadOnlyList<OrphanedGrant>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<OrphanedGrant>>(
-            user, organization, TeamRight.Manage, async work => await ListUnresolved(work, cancel), cancel);
+            user, teamId, TeamRight.Manage, async work => await ListUnresolved(work, cancel), cancel);
 
     /// <summary>Revokes the access that a former, demoted, or blocked member created.</summary>
-    public Task<TeamOutcome> Withdraw(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
-            organization,
+            teamId,
             TeamRight.Manage,
             work => ResolveAll(work, member, grant => grant.Kind switch
             {
@@ -39,10 +39,10 @@ public sealed class OrphanedGrants
             cancel);
 
     /// <summary>Approves keeping the access that a former, demoted, or blocked member created.</summary>
-    public Task<TeamOutcome> Keep(Guid user, Guid organization, Guid member, CancellationToken cancel = default) =>
+    public Task<TeamOutcome> Keep(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
-            organization,
+            teamId,
             TeamRight.Manage,
             work => ResolveAll(
                 work, member, grant => work.WriteAuditEntry(TeamAction.KeptLeftover, grant.Id, $"{grant.Kind}")),
@@ -67,11 +67,11 @@ public sealed class OrphanedGrants
     private static async Task<List<OrphanedGrant>> ListUnresolved(TeamContext work, CancellationToken cancel)
     {
         var roles = await work.Db.Members
-            .Where(row => row.OrganizationId == work.Organization)
+            .Where(row => row.OrganizationId == work.TeamId)
             .Where(row => work.Db.Accounts.Any(account => account.Id == row.UserId && account.BlockedAt == null))
             .ToDictionaryAsync(row => row.UserId, row => row.Role, cancel);
         var kept = await work.Db.AuditEntries
-            .Where(row => row.OrganizationId == work.Organization && row.Act == TeamAction.KeptLeftover)
+            .Where(row => row.OrganizationId == work.TeamId && row.Act == TeamAction.KeptLeftover)
             .ToListAsync(cancel);
         var active = await ListActive(work, cancel);
         return active.FindAll(grant => IsOrphaned(grant) && !IsKeptByOwner(grant));

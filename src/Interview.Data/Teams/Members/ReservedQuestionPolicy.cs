@@ -16,7 +16,7 @@ public sealed record ReservedQuestionPolicy(bool AllowsAll, IReadOnlyList<Guid> 
     internal async Task<IEnumerable<Question>> ListAllowed(
         TeamContext work, IQuestionSource bank, CancellationToken cancel)
     {
-        var team = await work.Db.Organizations.SingleOrDefaultAsync(row => row.Id == work.Organization, cancel);
+        var team = await work.Db.Organizations.SingleOrDefaultAsync(row => row.Id == work.TeamId, cancel);
         return team is not null && Allows(team) ? bank.ReservedQuestions : [];
     }
 }

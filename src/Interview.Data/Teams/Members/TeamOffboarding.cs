@@ -12,7 +12,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Members;
 
 /// <summary>
-/// The only place that decides what is revoked when someone loses a role, leaves an organization, or deletes their
+/// The only place that decides what is revoked when someone loses a role, leaves a team, or deletes their
 /// account.
 /// </summary>
 /// <remarks>
@@ -21,7 +21,7 @@ namespace Interview.Data.Teams.Members;
 /// <item>Losing the right to manage revokes their invitations to new members.</item>
 /// <item>Losing the right to review revokes their access to candidates' interview rooms.</item>
 /// <item>A role change clears a viewer's assigned assessments, so a new viewer sees none.</item>
-/// <item>Leaving deletes their trial runs and their drafts on the organization's pages.</item>
+/// <item>Leaving deletes their trial runs and their drafts on the team's pages.</item>
 /// <item>Keys and similar access stay, as others rely on them. <see cref="OrphanedGrants"/> lets owners decide.</item>
 /// <item>Their grades, notes, and decisions are kept, as are candidates' links.</item>
 /// </list>
@@ -55,9 +55,9 @@ internal static class TeamOffboarding
         select interview.SessionId;
 
     /// <summary>Changes a member's role. Returns false if the user isn't a member.</summary>
-    public static async Task<bool> TryChangeRole(InterviewDb db, Guid organization, Guid member, TeamRole role)
+    public static async Task<bool> TryChangeRole(InterviewDb db, Guid teamId, Guid member, TeamRole role)
     {
-        var updated = await QueryMember(db, organization, member).ExecuteUpdateAsync(rows => rows
+        var updated = await QueryMember(db, teamId, member).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Assessments, row => row.Role == role ? row.Assessments : ViewerAccess.EmptyJson)
             .SetProperty(row => row.Role, role));
         if (updated == 0)
@@ -65,57 +65,57 @@ internal static class TeamOffboarding
             return false;
         }
 
-        await RevokeLostAccess(db, organization, member);
+        await RevokeLostAccess(db, teamId, member);
         return true;
     }
 
-    /// <summary>Removes a member from an organization. Returns false if the user isn't a member.</summary>
-    public static async Task<bool> TryLeave(InterviewDb db, Guid organization, Guid member)
+    /// <summary>Removes a member from a team. Returns false if the user isn't a member.</summary>
+    public static async Task<bool> TryLeave(InterviewDb db, Guid teamId, Guid member)
     {
-        var deleted = await QueryMember(db, organization, member).ExecuteDeleteAsync();
+        var deleted = await QueryMember(db, teamId, member).ExecuteDeleteAsync();
         if (deleted == 0)
         {
             return false;
         }
 
-        await RevokeLostAccess(db, organization, member);
-        await TrialRuns.Delete(db, organization, member);
+        await RevokeLostAccess(db, teamId, member);
+        await TrialRuns.Delete(db, teamId, member);
         await FormDrafts.DeleteForSubject(
-            db, db.Users.Where(row => row.Id == member).Select(row => row.Id), organization);
+            db, db.Users.Where(row => row.Id == member).Select(row => row.Id), teamId);
         return true;
     }
 
     /// <summary>
-    /// Removes a user from all organizations. If one loses its last owner, its highest-ranking member is promoted. If
+    /// Removes a user from all teams. If one loses its last owner, its highest-ranking member is promoted. If
     /// it loses its last member, it's deleted, because no one could reach its candidate data.
     /// </summary>
     public static async Task LeaveAll(InterviewDb db, Guid member, DateTimeOffset now)
     {
-        var organizations = await db.Members
+        var teams = await db.Members
             .Where(row => row.UserId == member).Select(row => row.OrganizationId).ToListAsync();
-        foreach (var organization in organizations)
+        foreach (var teamId in teams)
         {
-            await TeamContext.Lock(db, organization);
-            await TryLeave(db, organization, member);
-            var others = await db.Members.Where(row => row.OrganizationId == organization).ToListAsync();
+            await TeamContext.Lock(db, teamId);
+            await TryLeave(db, teamId, member);
+            var others = await db.Members.Where(row => row.OrganizationId == teamId).ToListAsync();
             if (others.Count == 0)
             {
-                await DeleteOrganization(db, organization);
-                await DeletionLog.Add(db, DeletionKind.Team, organization, now);
+                await DeleteTeam(db, teamId);
+                await DeletionLog.Add(db, DeletionKind.Team, teamId, now);
             }
             else if (!others.Exists(row => row.Role == TeamRole.Owner))
             {
                 var newOwner = others.OrderByDescending(row => row.Role).ThenBy(row => row.JoinedAt).First().UserId;
-                await TryChangeRole(db, organization, newOwner, TeamRole.Owner);
+                await TryChangeRole(db, teamId, newOwner, TeamRole.Owner);
             }
         }
     }
 
-    /// <summary>Deletes an organization with its candidates, questions, and all other data.</summary>
-    public static async Task DeleteOrganization(InterviewDb db, Guid organization)
+    /// <summary>Deletes a team with its candidates, questions, and all other data.</summary>
+    public static async Task DeleteTeam(InterviewDb db, Guid teamId)
     {
         await FirstTeamCreator.Preserve(db);
-        var assessments = db.Assessments.Where(row => row.OrganizationId == organization);
+        var assessments = db.Assessments.Where(row => row.OrganizationId == teamId);
         var assessmentIds = await assessments.Select(row => row.Id).ToListAsync();
         foreach (var quiz in assessmentIds.Select(GradedAttempts.GetQuizSlug))
         {
@@ -127,7 +127,7 @@ internal static class TeamOffboarding
         }
 
         var items = db.OwnQuestions.Where(
-            row => row.OwnerId == organization && row.OwnerKind == OwnerKind.Organization);
+            row => row.OwnerId == teamId && row.OwnerKind == OwnerKind.Organization);
         var ids = (await items.Select(row => row.Id).ToListAsync()).ConvertAll(OwnQuestions.FormatId);
         await db.Contents.Where(content => ids.Contains(content.QuestionId))
             .ExecuteUpdateAsync(rows => rows.SetProperty(content => content.Source, ""));
@@ -138,23 +138,23 @@ internal static class TeamOffboarding
 
         // Assessments reference set versions, so delete them first.
         await assessments.ExecuteDeleteAsync();
-        await db.Organizations.Where(row => row.Id == organization).ExecuteDeleteAsync();
+        await db.Organizations.Where(row => row.Id == teamId).ExecuteDeleteAsync();
     }
 
     /// <summary>Deletes invitations so that a later role can't revive them, and notifies open rooms.</summary>
-    private static async Task RevokeLostAccess(InterviewDb db, Guid organization, Guid member)
+    private static async Task RevokeLostAccess(InterviewDb db, Guid teamId, Guid member)
     {
         var authorized = QueryAuthorizedInvitations(db);
         await db.MemberInvitations
-            .Where(row => row.OrganizationId == organization && !authorized.Any(invitation => invitation.Id == row.Id))
+            .Where(row => row.OrganizationId == teamId && !authorized.Any(invitation => invitation.Id == row.Id))
             .ExecuteDeleteAsync();
         await MockSeats.NotifyRooms(db, db.MockSessions.Where(
             row => row.InterviewerId == member
                 && db.CandidateInterviews.Any(interviewRow => interviewRow.SessionId == row.Id)));
     }
 
-    private static IQueryable<MemberRow> QueryMember(InterviewDb db, Guid organization, Guid member) =>
-        db.Members.Where(row => row.OrganizationId == organization && row.UserId == member);
+    private static IQueryable<MemberRow> QueryMember(InterviewDb db, Guid teamId, Guid member) =>
+        db.Members.Where(row => row.OrganizationId == teamId && row.UserId == member);
 
     private static List<TeamRole> ListRolesWith(TeamRight right) =>
         [.. Enum.GetValues<TeamRole>().Where(role => role.Allows(right))];

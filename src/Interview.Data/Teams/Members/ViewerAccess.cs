@@ -25,14 +25,14 @@ public sealed class ViewerAccess
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> SetAssessments(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid member,
         IReadOnlyList<Guid>? assessments,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var viewerQuery = work.Db.Members.Where(
-                row => row.OrganizationId == organization && row.UserId == member && row.Role == TeamRole.Viewer);
+                row => row.OrganizationId == teamId && row.UserId == member && row.Role == TeamRole.Viewer);
             var viewer = await viewerQuery.SingleOrDefaultAsync();
             if (viewer is null)
             {

@@ -31,8 +31,8 @@ public sealed class DecisionMessages
     /// Lists decided candidates and their notification status, except those the member must grade or score first.
     /// </summary>
     public Task<DecisionList?> ListForAssessment(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             var assessmentRow = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (assessmentRow is null)
@@ -64,8 +64,8 @@ public sealed class DecisionMessages
 
     /// <summary>Counts the candidates who haven't been sent their decision, keyed by assessment ID.</summary>
     public Task<IReadOnlyDictionary<Guid, int>?> CountUnsent(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<Guid, int>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyDictionary<Guid, int>>(user, teamId, TeamRight.Curate, async work =>
         {
             var unscored = (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
             return await work.QueryTeamCandidates()
@@ -81,21 +81,21 @@ public sealed class DecisionMessages
     /// </summary>
     /// <returns>The number of candidates notified.</returns>
     public async Task<TeamResult<int>> Send(
-        Guid user, Guid organization, Guid assessment, DecisionMailing letter, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid assessment, DecisionMailing letter, CancellationToken cancel = default)
     {
         if (!letter.IsValid)
         {
-            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
+            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
         }
 
         var emails = await _authorizer.Read(
-            user, organization, TeamRight.Curate, work => BuildEmails(work, assessment, letter, cancel), cancel);
+            user, teamId, TeamRight.Curate, work => BuildEmails(work, assessment, letter, cancel), cancel);
         if (emails is null)
         {
             return TeamOutcome.NotFound;
         }
 
-        return await _authorizer.Write<TeamResult<int>>(user, organization, TeamRight.Curate, async work =>
+        return await _authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var unnotified = await QueryUnnotified(work.Db, assessment, letter).ToListAsync();

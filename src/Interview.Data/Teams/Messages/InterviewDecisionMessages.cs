@@ -23,8 +23,8 @@ public sealed class InterviewDecisionMessages
     }
 
     /// <summary>Lists decided interviews, except for candidates whom the member must grade or score first.</summary>
-    public Task<DecisionList?> ListForSet(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Curate, async work =>
+    public Task<DecisionList?> ListForSet(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel) is not { } setRow)
             {
@@ -48,8 +48,8 @@ public sealed class InterviewDecisionMessages
     /// <summary>Counts each set's unsent decisions that can reach their candidate.</summary>
     /// <param name="canEmail">Whether this site sends emails.</param>
     public Task<IReadOnlyList<InterviewCount>?> CountUnsent(
-        Guid user, Guid organization, bool canEmail, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<InterviewCount>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, bool canEmail, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<InterviewCount>>(user, teamId, TeamRight.Curate, async work =>
         {
             var unsent = await _decisions.ExcludeBlind(
                 work, QueryUnsent(work).Where(row => !row.HasLegacyDecision), cancel);
@@ -62,22 +62,22 @@ public sealed class InterviewDecisionMessages
     /// <summary>Sends a decision, unless a candidate can't be reached. Repeating the call doesn't resend it.</summary>
     /// <returns>The number of candidates notified.</returns>
     public async Task<TeamResult<int>> Send(
-        Guid user, Guid organization, Guid set, DecisionMailing letter, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid set, DecisionMailing letter, CancellationToken cancel = default)
     {
         if (!letter.IsValid)
         {
-            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
+            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
         }
 
         var emails = await _authorizer.Read(
-            user, organization, TeamRight.Curate, work => BuildEmails(work, set, letter, cancel), cancel);
+            user, teamId, TeamRight.Curate, work => BuildEmails(work, set, letter, cancel), cancel);
         if (emails is null)
         {
             return TeamOutcome.NotFound;
         }
 
         return await _authorizer.Write(
-            user, organization, TeamRight.Curate, work => NotifyAll(work, set, letter, emails), cancel);
+            user, teamId, TeamRight.Curate, work => NotifyAll(work, set, letter, emails), cancel);
     }
 
     /// <summary>Deletes the messages to candidates who are being anonymized, since they may name them.</summary>

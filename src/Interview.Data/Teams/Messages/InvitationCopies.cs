@@ -18,11 +18,11 @@ public sealed class InvitationCopies
     }
 
     /// <summary>Emails a sample invitation to a member's own confirmed address.</summary>
-    public Task<TeamOutcome> SendSample(Guid user, Guid organization, Email sample, CancellationToken cancel = default)
+    public Task<TeamOutcome> SendSample(Guid user, Guid teamId, Email sample, CancellationToken cancel = default)
     {
         var encrypted = _emails.Protect(sample);
         var address = sample.Address;
-        return _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        return _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.Db.Accounts.AnyAsync(row => row.Id == user && row.EmailConfirmed && row.Email == address))
             {
@@ -47,13 +47,13 @@ public sealed class InvitationCopies
     /// <param name="write">Writes the email, given the secret part of the link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<RenewedLink?> InviteMember(
-        Guid user, Guid organization, TeamRole role, Func<string, Email> write, CancellationToken cancel = default)
+        Guid user, Guid teamId, TeamRole role, Func<string, Email> write, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
         var encrypted = _emails.Protect(write(key));
-        return _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        return _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
-            var issuedKey = await Organizations.Invite(work, role, key);
+            var issuedKey = await TeamStore.Invite(work, role, key);
             if (issuedKey is null)
             {
                 return null;
@@ -74,11 +74,11 @@ public sealed class InvitationCopies
     /// <param name="write">Writes the email, given the secret part of the link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamResult<RenewedLink>> Renew(
-        Guid user, Guid organization, Guid candidate, Func<string, Email> write, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid candidate, Func<string, Email> write, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
         var email = EncryptedInvitation.Of(_emails, write(key), key);
-        return _authorizer.Write<TeamResult<RenewedLink>>(user, organization, TeamRight.Curate, async work =>
+        return _authorizer.Write<TeamResult<RenewedLink>>(user, teamId, TeamRight.Curate, async work =>
         {
             var renewed = await InvitationStore.Apply(work, candidate, invitation => invitation.Renew(key));
             if (!renewed.Succeeded)

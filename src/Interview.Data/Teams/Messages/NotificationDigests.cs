@@ -40,15 +40,15 @@ public sealed class NotificationDigests
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var due = await db.Notices.Where(row => row.DueAt <= now)
             .Select(row => new { row.OrganizationId, row.UserId }).ToListAsync(cancel);
-        foreach (var (organization, user) in due.Select(item => (item.OrganizationId, item.UserId)).Distinct())
+        foreach (var (teamId, user) in due.Select(item => (item.OrganizationId, item.UserId)).Distinct())
         {
-            await WorkItem.Run(_log, user, () => SendDigest(organization, user), cancel);
+            await WorkItem.Run(_log, user, () => SendDigest(teamId, user), cancel);
         }
 
-        async Task SendDigest(Guid organization, Guid user)
+        async Task SendDigest(Guid teamId, Guid user)
         {
-            var notices = await QueryNotices(db, organization, user).OrderBy(row => row.Id).ToListAsync(cancel);
-            var lastSentAt = await db.Members.Where(row => row.OrganizationId == organization && row.UserId == user)
+            var notices = await QueryNotices(db, teamId, user).OrderBy(row => row.Id).ToListAsync(cancel);
+            var lastSentAt = await db.Members.Where(row => row.OrganizationId == teamId && row.UserId == user)
                 .Select(row => row.ToldAt).SingleOrDefaultAsync(cancel);
 
             // Recheck the due time, because a notice may have been added concurrently with the last email.
@@ -62,8 +62,8 @@ public sealed class NotificationDigests
         }
     }
 
-    private static IQueryable<NoticeRow> QueryNotices(InterviewDb db, Guid organization, Guid user) =>
-        db.Notices.Where(row => row.OrganizationId == organization && row.UserId == user);
+    private static IQueryable<NoticeRow> QueryNotices(InterviewDb db, Guid teamId, Guid user) =>
+        db.Notices.Where(row => row.OrganizationId == teamId && row.UserId == user);
 
     private static IQueryable<MemberRow> QueryRecipient(InterviewDb db, NoticeRow notice) =>
         db.Members.Where(row => row.OrganizationId == notice.OrganizationId && row.UserId == notice.UserId);
@@ -121,10 +121,10 @@ public sealed class NotificationDigests
 
 /// <summary>A team's events since a member's last notification email.</summary>
 /// <param name="User">The member.</param>
-/// <param name="Organization">The team.</param>
+/// <param name="TeamId">The team.</param>
 /// <param name="Address">The member's confirmed address.</param>
 /// <param name="Notices">The events, oldest first.</param>
-public sealed record Digest(Guid User, Guid Organization, string Address, ImmutableArray<Notice> Notices);
+public sealed record Digest(Guid User, Guid TeamId, string Address, ImmutableArray<Notice> Notices);
 
 /// <summary>One kind of team event in an email digest, with its subject and count.</summary>
 /// <param name="Subject">The assessment, the question set, or the question.</param>

@@ -35,8 +35,8 @@ public sealed class NotificationPreferences
     }
 
     /// <summary>Returns the notifications that a member is subscribed to, or null if they aren't a member.</summary>
-    public Task<NoticeKinds?> GetForMember(Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+    public Task<NoticeKinds?> GetForMember(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var member = await QueryCurrentMember(work).SingleOrDefaultAsync(cancel);
             return member is null ? (NoticeKinds?)null : GetSubscriptions(member);
@@ -46,8 +46,8 @@ public sealed class NotificationPreferences
     /// Saves a member's subscriptions. Notifications for higher roles stay on, in case they're promoted.
     /// </summary>
     public Task<TeamOutcome> Save(
-        Guid user, Guid organization, NoticeKinds wanted, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, NoticeKinds wanted, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Read, async work =>
         {
             var offered = GetAvailable(work.Role);
             var forHigherRoles = GetAvailable(TeamRole.Owner) & ~offered;
@@ -69,5 +69,5 @@ public sealed class NotificationPreferences
     }
 
     private static IQueryable<MemberRow> QueryCurrentMember(TeamContext work) =>
-        work.Db.Members.Where(row => row.OrganizationId == work.Organization && row.UserId == work.User);
+        work.Db.Members.Where(row => row.OrganizationId == work.TeamId && row.UserId == work.User);
 }

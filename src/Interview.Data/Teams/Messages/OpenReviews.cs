@@ -19,17 +19,17 @@ public sealed class OpenReviews
 
     /// <summary>Lists the question sets, then the questions, that a member needs to approve or revise.</summary>
     public Task<IReadOnlyList<OpenReview>?> ListForMember(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<OpenReview>>(user, organization, TeamRight.Review, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<OpenReview>>(user, teamId, TeamRight.Review, async work =>
         {
             var db = work.Db;
             var found = new List<OpenReview?>();
-            var sets = await db.QuestionSets.Where(row => row.OrganizationId == organization)
+            var sets = await db.QuestionSets.Where(row => row.OrganizationId == teamId)
                 .Where(row => row.IsInReview || db.ItemEvents.Any(
                     eventRow => eventRow.ItemId == row.Id && eventRow.Step == ItemStep.SentBack))
                 .OrderBy(row => row.Id).ToListAsync(cancel);
             var items = await db.OwnQuestions
-                .Where(row => row.OwnerId == organization && row.OwnerKind == OwnerKind.Organization)
+                .Where(row => row.OwnerId == teamId && row.OwnerKind == OwnerKind.Organization)
                 .Where(row => row.State == ItemState.InReview || (row.State == ItemState.Draft && db.ItemEvents.Any(
                     eventRow => eventRow.ItemId == row.Id && eventRow.Step == ItemStep.SentBack)))
                 .OrderBy(row => row.Id).ToListAsync(cancel);

@@ -56,7 +56,7 @@ internal static class TeamNotifications
     /// <summary>Notifies members of answers to grade, because they were assigned or two reviewers disagree.</summary>
     public static async Task NotifyGradesDue(TeamContext work, Guid assessment, List<Guid> markers)
     {
-        var members = await QueryMembers(work.Db, work.Organization)
+        var members = await QueryMembers(work.Db, work.TeamId)
             .Where(row => markers.Contains(row.UserId) && row.UserId != work.User).ToListAsync();
         Add(work.Db, members, NoticeKinds.MarksDue, assessment, work.Now);
         await work.Db.SaveChangesAsync();
@@ -77,7 +77,7 @@ internal static class TeamNotifications
     /// </summary>
     public static async Task NotifyOthers(TeamContext work, NoticeKinds kind, Guid subject)
     {
-        var others = await QueryMembers(work.Db, work.Organization).Where(row => row.UserId != work.User).ToListAsync();
+        var others = await QueryMembers(work.Db, work.TeamId).Where(row => row.UserId != work.User).ToListAsync();
         Add(work.Db, others, kind, subject, work.Now);
         await work.Db.SaveChangesAsync();
     }
@@ -102,8 +102,8 @@ internal static class TeamNotifications
         _ => NoticeKinds.None,
     };
 
-    private static IQueryable<MemberRow> QueryMembers(InterviewDb db, Guid organization) =>
-        db.Members.Where(row => row.OrganizationId == organization);
+    private static IQueryable<MemberRow> QueryMembers(InterviewDb db, Guid teamId) =>
+        db.Members.Where(row => row.OrganizationId == teamId);
 
     private static void Add(InterviewDb db, List<MemberRow> members, NoticeKinds kind, Guid subject, DateTimeOffset now)
     {

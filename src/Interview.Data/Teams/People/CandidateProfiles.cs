@@ -21,8 +21,8 @@ public sealed class CandidateProfiles
 
     /// <summary>Lists the people whom the member can see, newest first.</summary>
     public Task<IReadOnlyList<CandidateProfile>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = work.QueryTeamCandidates();
             var reader = await ProfileReader.Load(work, rows, _written, cancel);
@@ -32,8 +32,8 @@ public sealed class CandidateProfiles
 
     /// <summary>Returns the person who has a record, or null if the member can't see that record.</summary>
     public Task<CandidateProfile?> Find(
-        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var ids = await CandidateIdentity.ListRecords(work, candidate);
             var rows = work.QueryTeamCandidates().Where(row => ids.Contains(row.Id));
@@ -44,8 +44,8 @@ public sealed class CandidateProfiles
     /// <summary>Lists the latest few people who have an email address, or a name like the given one.</summary>
     /// <param name="search">A name or an email address.</param>
     public Task<IReadOnlyList<CandidateProfile>?> ListSimilar(
-        Guid user, Guid organization, string search, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, string search, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
         {
             var matches = search.Contains('@', StringComparison.Ordinal)
                 ? await CandidateIdentity.ListRecords(work, search)
@@ -62,8 +62,8 @@ public sealed class CandidateProfiles
 
     /// <summary>Lists those whose address has only other names, in the team or earlier in the list.</summary>
     public Task<IReadOnlyList<NameConflict>?> ListNameConflicts(
-        Guid user, Guid organization, IReadOnlyList<NewCandidate> people, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<NameConflict>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, IReadOnlyList<NewCandidate> people, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<NameConflict>>(user, teamId, TeamRight.Curate, async work =>
         {
             var emails = people.Select(person => person.Email);
             var known = await CandidateAddresses.Query(work.QueryTeamCandidates(), emails)
@@ -75,8 +75,8 @@ public sealed class CandidateProfiles
 
     /// <summary>Corrects a record's address, also in the records with the same name and address.</summary>
     public Task<TeamOutcome> CorrectEmail(
-        Guid user, Guid organization, Guid candidate, string email, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid candidate, string email, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (!await HasName(work, candidate))
@@ -101,8 +101,8 @@ public sealed class CandidateProfiles
 
     /// <summary>Corrects a person's name in all of their records.</summary>
     public Task<TeamOutcome> Rename(
-        Guid user, Guid organization, Guid candidate, string name, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid candidate, string name, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await HasName(work, candidate))
             {
@@ -122,8 +122,8 @@ public sealed class CandidateProfiles
 
     /// <summary>Merges two people under the first one's name. Each record keeps its ID and its address.</summary>
     public Task<TeamOutcome> Merge(
-        Guid user, Guid organization, Guid candidate, Guid duplicate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid candidate, Guid duplicate, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (!await HasName(work, candidate) || !await HasName(work, duplicate))

@@ -5,7 +5,7 @@ using Interview.Data.Teams.Reports;
 namespace Interview.Data.Teams.Records;
 
 /// <summary>An export of a team's data about a candidate, limited to what the reader may see.</summary>
-/// <param name="Team">The name of the organization.</param>
+/// <param name="Team">The name of the team.</param>
 /// <param name="Number">The candidate's number.</param>
 /// <param name="Name">The name, or null if the candidate deleted their data.</param>
 /// <param name="Email">The email address, or null if the candidate deleted their data.</param>

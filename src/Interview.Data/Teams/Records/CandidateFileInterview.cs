@@ -59,7 +59,7 @@ public sealed record CandidateFileInterview(
     {
         Interview = Interview with
         {
-            Items = [.. Interview.Items.Select((item, place) => item with { Title = $"Question {place + 1}" })],
+            Items = [.. Interview.Items.Select((item, index) => item with { Title = $"Question {index + 1}" })],
             Scorecards = [.. Interview.Scorecards.Select(scorecard => scorecard with { By = null })],
             Panel = [],
         },

@@ -40,8 +40,8 @@ public sealed class CandidateFiles
     /// first.
     /// </summary>
     public Task<CandidateFile?> Export(
-        Guid user, Guid organization, Guid candidate, FileCopy copy, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid candidate, FileCopy copy, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             var records = await CandidateIdentity.ListRecords(work, candidate);
             var personRows = work.QueryTeamCandidates().Where(row => records.Contains(row.Id) && !row.IsColleague);
@@ -55,7 +55,7 @@ public sealed class CandidateFiles
                 return null;
             }
 
-            var outcome = await LogDownload(user, organization, records, copy, cancel);
+            var outcome = await LogDownload(user, teamId, records, copy, cancel);
             if (outcome != TeamOutcome.Succeeded)
             {
                 return null;
@@ -117,7 +117,7 @@ public sealed class CandidateFiles
     private static async Task<CandidateFileView> LoadCandidateView(TeamContext work, CancellationToken cancel) =>
         new(
             NamesMembers: false,
-            await AssessmentResults.ListQuestionsInUse(work.Db, work.Organization, work.Now, cancel));
+            await AssessmentResults.ListQuestionsInUse(work.Db, work.TeamId, work.Now, cancel));
 
     private static async Task<CandidateFile> WithEvaluations(
         CandidateFile file, InterviewDb db, CandidateRow row, CandidateFileView view, CancellationToken cancel)
@@ -153,8 +153,8 @@ public sealed class CandidateFiles
     }
 
     private Task<TeamOutcome> LogDownload(
-        Guid user, Guid organization, List<Guid> records, FileCopy copy, CancellationToken cancel) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, List<Guid> records, FileCopy copy, CancellationToken cancel) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             foreach (var record in records)
             {
@@ -186,7 +186,7 @@ public sealed class CandidateFiles
         var db = work.Db;
         var assessment = await db.Assessments.SingleAsync(other => other.Id == row.AssessmentId, cancel);
         var team =
-            await db.Organizations.SingleAsync(organizationRow => organizationRow.Id == work.Organization, cancel);
+            await db.Organizations.SingleAsync(teamRow => teamRow.Id == work.TeamId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var attempt = session is null
             ? null
@@ -207,7 +207,7 @@ public sealed class CandidateFiles
             Time = endedAt is null ? null : AttemptTime.From(session!),
             Score = attempt is not null && view.HasScore ? (attempt.Points, attempt.MaxPoints) : null,
             IsFinal = attempt?.IsFinal == true,
-            Answers = [.. (attempt?.Items ?? []).Select(item => view.ToFiledAnswer(item, saveTimes[item.Place].Max()))],
+            Answers = [.. (attempt?.Items ?? []).Select(item => view.ToFiledAnswer(item, saveTimes[item.Index].Max()))],
             Evidence = [.. evidence],
             IsInterviewOnly = assessment.IsInterviewOnly,
             LiveInterviews = await CandidateFileInterview.Load(work, row, view, cancel),

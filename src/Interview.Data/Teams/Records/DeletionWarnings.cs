@@ -37,8 +37,8 @@ public sealed class DeletionWarnings
 
     /// <summary>Lists the assessments whose candidate data will be deleted soon, earliest first.</summary>
     public Task<IReadOnlyList<DeletionWarning>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DeletionWarning>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<DeletionWarning>>(user, teamId, TeamRight.Curate, async work =>
             await QueryDueSoon(work.Db, work.QueryAllAssessments(), work.Now).ToListAsync(cancel), cancel);
 
     /// <summary>Emails a warning to each affected team's owners, once per deletion date.</summary>
@@ -97,7 +97,7 @@ public sealed class DeletionWarnings
 }
 
 /// <summary>An assessment whose names and answers are deleted soon.</summary>
-/// <param name="Team">The organization's id.</param>
+/// <param name="Team">The team's id.</param>
 /// <param name="Assessment">The assessment's id.</param>
 /// <param name="At">The scheduled deletion time.</param>
 /// <param name="Candidates">The number of candidates affected.</param>

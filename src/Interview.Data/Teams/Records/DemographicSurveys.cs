@@ -76,8 +76,8 @@ public sealed class DemographicSurveys
     /// Returns advancement rates by demographic group. The list is empty until the assessment closes.
     /// </summary>
     public Task<IReadOnlyList<GroupTable>?> GetRates(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<GroupTable>?>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<GroupTable>?>(user, teamId, TeamRight.Curate, async work =>
         {
             if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } found)
             {

@@ -19,8 +19,8 @@ public sealed class PointTables
 
     /// <summary>Returns per-question points for all finished candidates, ordered by number and without names.</summary>
     public Task<PointTable?> GetForAssessment(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
             {

@@ -21,7 +21,7 @@ internal sealed class AnswerFigures(GradedAttempt attempt, AttemptItem item)
 
     /// <summary>The fraction of points that the candidate earned on all other graded questions.</summary>
     public double RestScore { get; } =
-        GradedAttempt.SumScores(attempt.Items.Where(other => other.Place != item.Place)).Share;
+        GradedAttempt.SumScores(attempt.Items.Where(other => other.Index != item.Index)).Share;
 
     /// <summary>The options by text, because an answer that a correction couldn't migrate has other indexes.</summary>
     public ImmutableArray<RichText> ChosenOptions { get; } = [.. GetChosenOptions(item)];
@@ -34,6 +34,6 @@ internal sealed class AnswerFigures(GradedAttempt attempt, AttemptItem item)
         }
 
         return response.Split(',').Select(place => int.Parse(place, CultureInfo.InvariantCulture))
-            .Where(place => place < choice.Options.Length).Select(place => choice.Options[place].Text);
+            .Where(index => index < choice.Options.Length).Select(index => choice.Options[index].Text);
     }
 }

@@ -23,7 +23,7 @@ internal sealed record AnswerScoring(ScoredAnswer Saved, string? Reread, Immutab
             var latest = Corrections.LastOrDefault(correction => !correction.IsLeftOut);
             if (latest is { Entry.Key: { } key, Text: ChoiceQuestion choice })
             {
-                return ScoreByKey(AfterTextCorrections, [.. key.Select(place => choice.Options[place].Text.Plain)]);
+                return ScoreByKey(AfterTextCorrections, [.. key.Select(index => choice.Options[index].Text.Plain)]);
             }
 
             return AfterTextCorrections;

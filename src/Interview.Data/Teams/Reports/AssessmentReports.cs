@@ -21,14 +21,14 @@ public sealed class AssessmentReports
 
     /// <summary>Lists the candidates who have finished, highest score first.</summary>
     public Task<IReadOnlyList<RankedCandidate>?> GetRanking(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<RankedCandidate>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<RankedCandidate>?>(user, teamId, TeamRight.Read, async work =>
             await LoadScoreboard(work, assessment, cancel) is { } board ? [.. board.Ranking] : null, cancel);
 
     /// <summary>Returns an assessment's ranking, with its statistics, passing score, and trial results.</summary>
     public Task<AssessmentOverview?> GetOverview(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var board = await LoadScoreboard(work, assessment, cancel);
             if (board is null)
@@ -44,16 +44,16 @@ public sealed class AssessmentReports
     /// A member who still has answers to grade must not be able to infer others' grades from the averages.
     /// </remarks>
     public Task<AssessmentStatistics?> GetStatistics(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
             (await LoadScoreboard(work, assessment, cancel))?.Statistics, cancel);
 
     /// <summary>
     /// Returns the full report on a candidate's attempt, or null if it's unfinished or a colleague's trial.
     /// </summary>
     public Task<CandidateReport?> GetReport(
-        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var row = await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel);
             if (row is not { SessionId: { } session, IsColleague: false })

@@ -15,8 +15,8 @@ public sealed class AttemptTimes
 
     /// <summary>Returns the timing of an assessment's finished attempts, keyed by candidate ID.</summary>
     public Task<IReadOnlyDictionary<Guid, AttemptTime>?> ListForAssessment(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {

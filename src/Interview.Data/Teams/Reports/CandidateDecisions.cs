@@ -30,12 +30,12 @@ public sealed class CandidateDecisions
     /// <summary>Records or reopens the decision on a candidate's test.</summary>
     public Task<TeamOutcome> Decide(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid candidate,
         Decision decision,
         string reason,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             // An earlier release's form names the record, even if it's about an interview.
             if (await FindStandaloneInterview(work, candidate) is { } interview)
@@ -60,7 +60,7 @@ public sealed class CandidateDecisions
     /// <remarks>Saves nothing if any of them is unfinished, or if its candidate withdrew.</remarks>
     public Task<TeamOutcome> DecideRounds(
         Guid user,
-        Guid organization,
+        Guid teamId,
         IReadOnlyCollection<Guid> testRecordIds,
         IReadOnlyCollection<Guid> interviewIds,
         Decision decision,
@@ -68,7 +68,7 @@ public sealed class CandidateDecisions
         CancellationToken cancel = default) =>
         _authorizer.Write(
             user,
-            organization,
+            teamId,
             TeamRight.Curate,
             work => SaveRounds(work, [.. testRecordIds.Distinct()], [.. interviewIds.Distinct()], decision, reason),
             cancel);
@@ -77,8 +77,8 @@ public sealed class CandidateDecisions
     /// Lists a candidate's decisions, newest first. Others' are hidden while the member has to grade or score them.
     /// </summary>
     public Task<IReadOnlyList<DecisionEntry>?> ListForCandidate(
-        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (!await work.QueryCandidate(candidate).AnyAsync(cancel))
             {

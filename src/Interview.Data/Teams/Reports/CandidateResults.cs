@@ -22,14 +22,14 @@ public sealed class CandidateResults
     /// <param name="after">The last candidate number on the previous page, or 0.</param>
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<CandidateResult>?> ListPage(
-        Guid user, Guid organization, Guid assessment, int after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, work =>
+        Guid user, Guid teamId, Guid assessment, int after, int size, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, work =>
             LoadResults(work, assessment, work.Db.Candidates.Where(row => row.Number > after), size, cancel), cancel);
 
     /// <summary>Returns a candidate's result, or null if their attempt hasn't ended.</summary>
     public Task<CandidateResult?> Find(
-        Guid user, Guid organization, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var results = await LoadResults(work, assessment, work.QueryCandidate(candidate), size: 1, cancel);
             return results is [var result] ? result : null;

@@ -30,12 +30,12 @@ public sealed class CandidateReviews
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> Submit(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid candidate,
         IReadOnlyList<RubricGrade> marks,
         string comment,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             if (comment.Length > MaxCommentLength)
             {
@@ -89,7 +89,7 @@ public sealed class CandidateReviews
     /// <summary>Determines whether every manually graded answer has a valid grade.</summary>
     private static bool AreComplete(GradedAttempt attempt, IReadOnlyList<RubricGrade> marks)
     {
-        var gradableItems = attempt.Items.Where(item => item.TakesMarks).ToDictionary(item => item.Place);
+        var gradableItems = attempt.Items.Where(item => item.TakesMarks).ToDictionary(item => item.Index);
         return marks.Select(mark => mark.Place).Order().SequenceEqual(gradableItems.Keys.Order())
             && marks.All(mark => mark.IsValidFor(gradableItems[mark.Place]));
     }

@@ -48,8 +48,8 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     private static ImmutableArray<RewordedPart> ListReworded(List<Comparison> comparisons, Correction textChange) =>
     [
         .. comparisons.SelectMany(comparison => comparison.Old?.CreateMapper(textChange)?.Reworded ?? [])
-            .DistinctBy(reworded => reworded.Part.Place)
-            .OrderBy(reworded => reworded.Part.Place),
+            .DistinctBy(reworded => reworded.Part.Index)
+            .OrderBy(reworded => reworded.Part.Index),
     ];
 
     /// <summary>Lists the candidates whose answer doesn't fit the corrected text, and so keeps its score.</summary>
@@ -87,7 +87,7 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
             return null;
         }
 
-        var isValid = key.Count > 0 && key.All(place => place >= 0 && place < GradingVersion.OptionCount);
+        var isValid = key.Count > 0 && key.All(index => index >= 0 && index < GradingVersion.OptionCount);
         if (!isValid || key.SetEquals(currentKey))
         {
             return null;

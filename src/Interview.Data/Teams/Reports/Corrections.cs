@@ -51,11 +51,11 @@ public sealed class Corrections
     /// <summary>Previews a correction's effects, or returns null if <see cref="Apply"/> would reject it.</summary>
     public Task<CorrectionPreview?> Preview(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         CorrectionRequest correction,
         CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Curate, async work =>
+        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             if (await Plan(work, assessment, correction, cancel) is not var (planner, next))
             {
@@ -71,12 +71,12 @@ public sealed class Corrections
     /// </summary>
     public Task<TeamOutcome> Apply(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         CorrectionRequest correction,
         string reason,
         CancellationToken cancel = default) =>
-        PlanAndCommit(user, organization, assessment, async reader =>
+        PlanAndCommit(user, teamId, assessment, async reader =>
         {
             if (string.IsNullOrWhiteSpace(reason) || reason.Length > MaxReasonLength)
             {
@@ -95,12 +95,12 @@ public sealed class Corrections
     /// <summary>Previews undoing a correction, or returns null if it isn't the question's latest.</summary>
     public Task<CorrectionPreview?> PreviewUndo(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         string contentHash,
         int number,
         CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Curate, async work =>
+        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             var planner = await FindUndoable(work, assessment, contentHash, number, cancel);
             if (planner is null)
@@ -117,12 +117,12 @@ public sealed class Corrections
     /// </summary>
     public Task<TeamOutcome> Undo(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         string contentHash,
         int number,
         CancellationToken cancel = default) =>
-        PlanAndCommit(user, organization, assessment, async reader =>
+        PlanAndCommit(user, teamId, assessment, async reader =>
         {
             if (await FindUndoable(reader, assessment, contentHash, number, cancel) is not { } planner)
             {
@@ -209,7 +209,7 @@ public sealed class Corrections
     /// <summary>Re-scores outside the transaction, and starts over if the assessment changes meanwhile.</summary>
     private async Task<TeamOutcome> PlanAndCommit(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         Func<TeamContext, Task<TeamResult<Commit>>> plan,
         CancellationToken cancel)
@@ -217,14 +217,14 @@ public sealed class Corrections
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var version = await _authorizer.Read(
-                user, organization, TeamRight.Curate, work => ScoreVersion.Load(work, assessment, cancel), cancel);
-            var planned = await _authorizer.Read(user, organization, TeamRight.Curate, plan, cancel);
+                user, teamId, TeamRight.Curate, work => ScoreVersion.Load(work, assessment, cancel), cancel);
+            var planned = await _authorizer.Read(user, teamId, TeamRight.Curate, plan, cancel);
             if (planned.Value is not { } commit)
             {
                 return planned.Outcome;
             }
 
-            var outcome = await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+            var outcome = await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
             {
                 await work.Lock();
                 if (await ScoreVersion.Load(work, assessment, CancellationToken.None) != version)

@@ -100,14 +100,14 @@ public sealed record ItemReport(
     private static ImmutableArray<OptionShare> ComputeOptionShares(
         ChoiceQuestion choice, IReadOnlyList<int>? key, AnswerColumns answers, int[] byStrength) =>
     [
-        .. choice.Options.Select((option, place) =>
+        .. choice.Options.Select((option, index) =>
         {
             var picked = answers.ListPicks(option.Text, byStrength);
             var topGroupSize = (int)Math.Ceiling(picked.Length * TopGroupFraction);
             var bandSize = (picked.Length + MaxBands - 1) / MaxBands;
             return new OptionShare(option, picked.Average())
             {
-                IsRight = key?.Contains(place) ?? option.IsRight,
+                IsRight = key?.Contains(index) ?? option.IsRight,
                 StrongShare = picked[..topGroupSize].Average(),
                 ByStrength = [.. picked.Chunk(bandSize).Select(band => band.Average())],
             };

@@ -26,8 +26,8 @@ public sealed class OutdatedKeys
     /// Lists the questions with an outdated answer key. A question's latest correction applies until its prompt or
     /// options change.
     /// </summary>
-    public Task<IReadOnlyList<OutdatedKey>?> List(Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<OutdatedKey>>(user, organization, TeamRight.Read, async work =>
+    public Task<IReadOnlyList<OutdatedKey>?> List(Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<OutdatedKey>>(user, teamId, TeamRight.Read, async work =>
         {
             var assessments = work.QueryAssessments().Select(row => row.Id);
             var rows = await work.Db.Corrections

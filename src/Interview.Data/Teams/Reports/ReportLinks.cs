@@ -36,8 +36,8 @@ public sealed class ReportLinks
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> Share(
-        Guid user, Guid organization, Guid assessment, int days, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<string>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, int days, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (days is < 1 or > MaxDays)
             {
@@ -63,8 +63,8 @@ public sealed class ReportLinks
 
     /// <summary>Lists an assessment's unexpired share links, oldest first.</summary>
     public Task<IReadOnlyList<ReportLink>?> ListForAssessment(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<ReportLink>?>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<ReportLink>?>(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {
@@ -87,8 +87,8 @@ public sealed class ReportLinks
         }, cancel);
 
     /// <summary>Revokes a share link.</summary>
-    public Task<TeamOutcome> Withdraw(Guid user, Guid organization, Guid link, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, work => Withdraw(work, link), cancel);
+    public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid link, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, work => Withdraw(work, link), cancel);
 
     /// <summary>Returns the shared report for a link, or null if the link is invalid or expired.</summary>
     /// <param name="key">The secret part of the link.</param>
@@ -107,16 +107,16 @@ public sealed class ReportLinks
         }
 
         var assessment = await db.Assessments.SingleAsync(row => row.Id == link.AssessmentId, cancel);
-        var organization = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
+        var team = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
         var role = await db.Members
-            .Where(row => row.OrganizationId == organization.Id && row.UserId == reader)
+            .Where(row => row.OrganizationId == team.Id && row.UserId == reader)
             .Select(row => (TeamRole?)row.Role)
             .SingleOrDefaultAsync(cancel);
-        var work = new TeamContext(db, reader ?? Guid.Empty, organization.Id, role ?? TeamRole.Viewer, now);
+        var work = new TeamContext(db, reader ?? Guid.Empty, team.Id, role ?? TeamRole.Viewer, now);
         var candidates = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
         var board = await _reports.LoadScoreboard(work, assessment, cancel);
         return new SharedReport(
-            organization.Name,
+            team.Name,
             assessment.Terms.Title,
             link.ExpiresAt,
             [.. board.Ranking.Select(candidate => candidate with { Email = null })],
@@ -148,7 +148,7 @@ public sealed class ReportLinks
     internal static IQueryable<ReportLinkRow> QueryForTeam(TeamContext work)
     {
         var teamAssessmentIds = work.Db.Assessments
-            .Where(row => row.OrganizationId == work.Organization)
+            .Where(row => row.OrganizationId == work.TeamId)
             .Select(row => row.Id);
         return work.Db.ReportLinks.Where(row => teamAssessmentIds.Contains(row.AssessmentId));
     }

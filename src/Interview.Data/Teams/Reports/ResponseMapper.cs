@@ -15,7 +15,7 @@ internal sealed class ResponseMapper
     private readonly ImmutableArray<QuestionPart> _after;
 
     /// <summary>Maps each surviving part's old position to its new position.</summary>
-    private readonly Dictionary<int, int> _places = [];
+    private readonly Dictionary<int, int> _indexes = [];
 
     /// <summary>Pairs the parts of two texts.</summary>
     /// <param name="asked">The variant that was asked.</param>
@@ -30,11 +30,11 @@ internal sealed class ResponseMapper
         MatchParts((oldPart, newPart) => newPart.Text == oldPart.Text);
         Reworded =
         [
-            .. _before.Where(oldPart => !_places.ContainsKey(oldPart.Place))
+            .. _before.Where(oldPart => !_indexes.ContainsKey(oldPart.Index))
                 .Select(oldPart => new RewordedPart(oldPart, [.. ListUnmatched(oldPart)]))
                 .Where(part => !part.Choices.IsEmpty),
         ];
-        MatchParts((oldPart, newPart) => same.TryGetValue(oldPart.Place, out var place) && place == newPart.Place);
+        MatchParts((oldPart, newPart) => same.TryGetValue(oldPart.Index, out var index) && index == newPart.Index);
     }
 
     /// <summary>The parts whose text no longer appears but may have been reworded.</summary>
@@ -46,22 +46,22 @@ internal sealed class ResponseMapper
     /// </summary>
     public string? Map(string response)
     {
-        var parts = new PartMap(_asked, _places, _after.Length);
+        var parts = new PartMap(_asked, _indexes, _after.Length);
         var mapped = QuestionKinds.Get(_corrected).MapResponse(_corrected, response, parts);
         return mapped is null ? null : _corrected.Read(mapped).Response;
     }
 
     private void MatchParts(Func<QuestionPart, QuestionPart, bool> isSame)
     {
-        foreach (var oldPart in _before.Where(part => !_places.ContainsKey(part.Place)))
+        foreach (var oldPart in _before.Where(part => !_indexes.ContainsKey(part.Index)))
         {
             if (ListUnmatched(oldPart).FirstOrDefault(newPart => isSame(oldPart, newPart)) is { } found)
             {
-                _places[oldPart.Place] = found.Place;
+                _indexes[oldPart.Index] = found.Index;
             }
         }
     }
 
     private IEnumerable<QuestionPart> ListUnmatched(QuestionPart oldPart) =>
-        _after.Where(newPart => newPart.IsRow == oldPart.IsRow && !_places.ContainsValue(newPart.Place));
+        _after.Where(newPart => newPart.IsRow == oldPart.IsRow && !_indexes.ContainsValue(newPart.Index));
 }

@@ -4,12 +4,12 @@ using Interview.Data.Teams.Lines;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>The report behind a share link: candidates' results, without questions or answers.</summary>
-/// <param name="Organization">The name of the organization.</param>
+/// <param name="TeamName">The name of the team.</param>
 /// <param name="Title">The assessment's title.</param>
 /// <param name="Ranking">The candidates who have finished, highest score first.</param>
 /// <param name="Interviews">Their interviews in the mock room, the oldest first.</param>
 public sealed record SharedReport(
-    string Organization,
+    string TeamName,
     string Title,
     DateTimeOffset ExpiresAt,
     ImmutableArray<RankedCandidate> Ranking,

@@ -23,8 +23,8 @@ public sealed class CandidateLists
 
     /// <summary>Returns a page of candidates, or null if the member can't see the query's test or set.</summary>
     public Task<CandidateList?> ListPage(
-        Guid user, Guid organization, CandidateQuery query, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, CandidateQuery query, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var reader = await CreateReader(work, cancel);
             var rounds = await ListRounds(work, reader, query, cancel);
@@ -33,8 +33,8 @@ public sealed class CandidateLists
 
     /// <summary>Lists those of the given rounds that the member can see, or returns null if there's none.</summary>
     public Task<IReadOnlyList<CandidateRound>?> FindRounds(
-        Guid user, Guid organization, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateRound>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<CandidateRound>?>(user, teamId, TeamRight.Read, async work =>
         {
             var interviewed = await work.QueryInterviews().Where(row => roundIds.Contains(row.Id))
                 .Select(row => row.CandidateId)

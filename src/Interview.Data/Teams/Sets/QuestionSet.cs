@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>A question set, as its organization sees it.</summary>
+/// <summary>A question set, as its team sees it.</summary>
 /// <param name="Draft">The draft of the next version.</param>
 /// <param name="ChangedAt">When the draft last changed.</param>
 /// <param name="Versions">The published versions, oldest first.</param>

@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>Manages organizations' question sets: editable drafts and immutable published versions.</summary>
+/// <summary>Manages teams' question sets: editable drafts and immutable published versions.</summary>
 public sealed class QuestionSets
 {
     /// <summary>The maximum length of a title, in characters.</summary>
@@ -28,26 +28,26 @@ public sealed class QuestionSets
         _reserved = reserved;
     }
 
-    /// <summary>Lists an organization's question sets, newest first.</summary>
+    /// <summary>Lists a team's question sets, newest first.</summary>
     public Task<IReadOnlyList<SetSummary>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async work =>
             await SelectSummaries(work.Db, work.QuerySets().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
-    /// <summary>Returns a page of an organization's question sets, oldest first.</summary>
+    /// <summary>Returns a page of a team's question sets, oldest first.</summary>
     /// <param name="after">The ID of the last set on the previous page, or an empty ID for the first page.</param>
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<SetSummary>?> ListPage(
-        Guid user, Guid organization, Guid after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<SetSummary>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async work =>
             await SelectSummaries(
                 work.Db, work.QuerySets().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size))
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Returns a question set with its draft and versions, or null if not found.</summary>
-    public Task<QuestionSet?> Find(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+    public Task<QuestionSet?> Find(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             if (await QuerySet(work, set).SingleOrDefaultAsync(cancel) is not { } row)
             {
@@ -67,8 +67,8 @@ public sealed class QuestionSets
 
     /// <summary>Creates an empty question set.</summary>
     public Task<TeamResult<Guid>> Create(
-        Guid user, Guid organization, string title, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, string title, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (!IsValidTitle(title))
             {
@@ -82,8 +82,8 @@ public sealed class QuestionSets
     /// Merges an editor's changes with any made since their base draft, and saves unless they conflict.
     /// </summary>
     public Task<TeamResult<SetSaveResult>> Merge(
-        Guid user, Guid organization, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<SetSaveResult>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<SetSaveResult>>(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (!IsValidTitle(changed.Title))
@@ -110,27 +110,27 @@ public sealed class QuestionSets
         }, cancel);
 
     /// <summary>Validates a set's draft, and returns its question counts and errors.</summary>
-    public Task<SetCheck?> Check(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+    public Task<SetCheck?> Check(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
             (await Freeze(work, set, cancel))?.Check(version: null), cancel);
 
     /// <summary>Draws a sample of one candidate's questions from the draft, or returns null if it has errors.</summary>
     public Task<IReadOnlyList<QuizSection>?> Draw(
-        Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<QuizSection>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<QuizSection>?>(user, teamId, TeamRight.Read, async work =>
         {
             var frozen = await Freeze(work, set, cancel);
             return frozen is { Faults.IsEmpty: true } ? frozen.Draw(SetSampler.GenerateSeed()) : null;
         }, cancel);
 
     /// <summary>
-    /// Publishes the draft as the next version, unless it has errors. If the organization requires approval, requests
+    /// Publishes the draft as the next version, unless it has errors. If the team requires approval, requests
     /// it instead, and the result has neither errors nor a version.
     /// </summary>
-    public async Task<SetCheck?> Publish(Guid user, Guid organization, Guid set, CancellationToken cancel = default)
+    public async Task<SetCheck?> Publish(Guid user, Guid teamId, Guid set, CancellationToken cancel = default)
     {
-        await PreloadQuestions(user, organization, cancel);
-        return await _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        await PreloadQuestions(user, teamId, cancel);
+        return await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await SetReviews.AreRequired(work))
             {
@@ -148,16 +148,16 @@ public sealed class QuestionSets
     }
 
     /// <summary>Returns the contents of a set's published version, or null if not found.</summary>
-    public Task<FrozenSet?> GetVersion(
-        Guid user, Guid organization, Guid set, int number, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, work => FindVersion(work, set, number, cancel), cancel);
+    public Task<SetSnapshot?> GetVersion(
+        Guid user, Guid teamId, Guid set, int number, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, work => FindVersion(work, set, number, cancel), cancel);
 
     /// <summary>Lists the differences between a published version and a later version or the draft.</summary>
     /// <param name="from">The number of the earlier version.</param>
     /// <param name="to">The number of the later version; null for the draft.</param>
     public Task<IReadOnlyList<SetChange>?> Compare(
-        Guid user, Guid organization, Guid set, int from, int? to, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<SetChange>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid set, int from, int? to, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<SetChange>?>(user, teamId, TeamRight.Read, async work =>
         {
             var before = await FindVersion(work, set, from, cancel);
             var after = to is { } number
@@ -166,15 +166,16 @@ public sealed class QuestionSets
             return before is null || after is null ? null : SetChange.Between(before, after);
         }, cancel);
 
-    /// <summary>Returns a published version of an organization's set, or null.</summary>
-    internal static async Task<FrozenSet?> FindVersion(TeamContext work, Guid set, int number, CancellationToken cancel)
+    /// <summary>Returns a published version of a team's set, or null.</summary>
+    internal static async Task<SetSnapshot?> FindVersion(
+        TeamContext work, Guid set, int number, CancellationToken cancel)
     {
         var visibleSet = QuerySet(work, set);
         var json = await work.Db.SetVersions
             .Where(version => version.SetId == set && version.Number == number && visibleSet.Any())
             .Select(version => version.Frozen)
             .SingleOrDefaultAsync(cancel);
-        return json is null ? null : FrozenSet.Deserialize(json);
+        return json is null ? null : SetSnapshot.Deserialize(json);
     }
 
     /// <summary>Determines whether the title is valid for a set.</summary>
@@ -188,7 +189,7 @@ public sealed class QuestionSets
         work.Db.QuestionSets.Add(new QuestionSetRow
         {
             Id = id,
-            OrganizationId = work.Organization,
+            OrganizationId = work.TeamId,
             Title = title.Trim(),
             Draft = JsonSerializer.Serialize(draft),
             ChangedAt = work.Now,
@@ -213,8 +214,8 @@ public sealed class QuestionSets
     }
 
     /// <summary>Parses and caches the team's questions, which is too slow for the transaction that publishes.</summary>
-    internal Task PreloadQuestions(Guid user, Guid organization, CancellationToken cancel) =>
-        _authorizer.Read(user, organization, TeamRight.Review, work => _items.ListPublished(work, cancel), cancel);
+    internal Task PreloadQuestions(Guid user, Guid teamId, CancellationToken cancel) =>
+        _authorizer.Read(user, teamId, TeamRight.Review, work => _items.ListPublished(work, cancel), cancel);
 
     /// <summary>Publishes the draft as the next version, unless it has errors.</summary>
     internal async Task<SetCheck?> Publish(TeamContext work, Guid set)
@@ -232,7 +233,7 @@ public sealed class QuestionSets
     }
 
     /// <summary>Saves the next version, whose questions already have snapshots, and returns its number.</summary>
-    internal static async Task<int> AddVersion(TeamContext work, Guid set, FrozenSet frozen)
+    internal static async Task<int> AddVersion(TeamContext work, Guid set, SetSnapshot frozen)
     {
 
         var last = await work.Db.SetVersions
@@ -306,7 +307,7 @@ public sealed class QuestionSets
         return check?.Version is { } number ? number : TeamOutcome.SetHasErrors;
     }
 
-    /// <summary>Queries one of the organization's sets.</summary>
+    /// <summary>Queries one of the team's sets.</summary>
     internal static IQueryable<QuestionSetRow> QuerySet(TeamContext work, Guid set) =>
         work.QuerySets().Where(row => row.Id == set);
 

@@ -6,7 +6,7 @@ namespace Interview.Data.Teams.Sets;
 public abstract record SetChange
 {
     /// <summary>Lists the changes between two versions: sections, questions, order, and exclusion groups.</summary>
-    public static ImmutableArray<SetChange> Between(FrozenSet before, FrozenSet after)
+    public static ImmutableArray<SetChange> Between(SetSnapshot before, SetSnapshot after)
     {
         var oldDefinition = before.Definition;
         var newDefinition = after.Definition;
@@ -104,7 +104,7 @@ public abstract record SetChange
         definition.Apart.Where(
             ids => !without.Apart.Any(other => other.ToHashSet(StringComparer.Ordinal).SetEquals(ids)));
 
-    private static List<SetEntry> ListEntries(FrozenSet set)
+    private static List<SetEntry> ListEntries(SetSnapshot set)
     {
         var hashes = set.Items.ToDictionary(item => item.Question, item => item.ContentHash, StringComparer.Ordinal);
         return

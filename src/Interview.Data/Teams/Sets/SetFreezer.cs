@@ -23,13 +23,13 @@ internal sealed class SetFreezer
     {
         _definition = definition;
         Questions = [.. questions.Where(definition.MayAsk)];
-        Set = new FrozenSet(definition, [.. Questions.Select(CreateItem)]);
+        Set = new SetSnapshot(definition, [.. Questions.Select(CreateItem)]);
     }
 
     /// <summary>The questions that it may ask.</summary>
     public ImmutableArray<Question> Questions { get; }
 
-    public FrozenSet Set { get; }
+    public SetSnapshot Set { get; }
 
     public ImmutableArray<SetFault> Faults => [.. _faults];
 
@@ -39,9 +39,9 @@ internal sealed class SetFreezer
     {
         var freezer = new SetFreezer(definition, questions);
         freezer.CheckSet();
-        foreach (var (place, section) in definition.Sections.Index())
+        foreach (var (index, section) in definition.Sections.Index())
         {
-            freezer.CheckSection(place, section);
+            freezer.CheckSection(index, section);
         }
 
         freezer.CheckParts<FixedPart>(freezer.FindError);
@@ -75,9 +75,9 @@ internal sealed class SetFreezer
         return
         [
             .. SetSampler.Pick(Set, seed)
-                .Select((items, place) => new QuizSection(
-                    $"{place + 1}",
-                    _definition.Sections[place].Title,
+                .Select((items, index) => new QuizSection(
+                    $"{index + 1}",
+                    _definition.Sections[index].Title,
                     [.. items.Select(item => VariantSelector.Draw(questions[item.Question], seed, taken: []))]))
                 .Where(section => !section.Questions.IsEmpty),
         ];
@@ -153,17 +153,17 @@ internal sealed class SetFreezer
         }
     }
 
-    private void CheckSection(int place, SetSection section)
+    private void CheckSection(int index, SetSection section)
     {
         if (section.Parts.Any(part => (part.Points ?? section.Points) is not (> 0 and <= MaxPoints)))
         {
-            _faults.Add(new SetFault(place, null, "Points per question must be above 0 and at most 1,000."));
+            _faults.Add(new SetFault(index, null, "Points per question must be above 0 and at most 1,000."));
         }
 
-        var hasNoTime = place == 0 && _definition.Sections.All(other => other.Minutes == 0);
+        var hasNoTime = index == 0 && _definition.Sections.All(other => other.Minutes == 0);
         if (hasNoTime || section.Minutes is < 0 or > MaxMinutes)
         {
-            _faults.Add(new SetFault(place, null, "Set a time limit of 1 to 1,440 minutes."));
+            _faults.Add(new SetFault(index, null, "Set a time limit of 1 to 1,440 minutes."));
         }
     }
 
@@ -171,13 +171,13 @@ internal sealed class SetFreezer
     private void CheckParts<T>(Func<T, string?> findError)
         where T : SetPart
     {
-        foreach (var (place, section) in _definition.Sections.Index())
+        foreach (var (index, section) in _definition.Sections.Index())
         {
             foreach (var (number, part) in section.Parts.Index())
             {
                 if (part is T typedPart && findError(typedPart) is { } problem)
                 {
-                    _faults.Add(new SetFault(place, number, problem));
+                    _faults.Add(new SetFault(index, number, problem));
                 }
             }
         }

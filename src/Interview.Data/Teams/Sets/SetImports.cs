@@ -5,7 +5,7 @@ using Interview.Questions;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>Imports an organization's question sets from files.</summary>
+/// <summary>Imports a team's question sets from files.</summary>
 public sealed class SetImports
 {
     private readonly TeamAuthorizer _authorizer;
@@ -21,14 +21,14 @@ public sealed class SetImports
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The id of the set.</returns>
     public async Task<TeamResult<Guid>> Save(
-        Guid user, Guid organization, ImportedSet imported, CancellationToken cancel = default)
+        Guid user, Guid teamId, ImportedSet imported, CancellationToken cancel = default)
     {
         if (!await _proofs.AreValid(user, imported.Questions, cancel))
         {
-            return await _authorizer.Refuse(user, organization, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Curate, async work =>
+        return await _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (!QuestionSets.IsValidTitle(imported.Title))
             {
@@ -63,6 +63,6 @@ public sealed class SetImports
 }
 
 /// <summary>A question set that comes from files.</summary>
-/// <param name="Set">The set whose draft it replaces; an organization without such a set gets a new one.</param>
-/// <param name="Questions">The organization's own questions that come with it, each once.</param>
+/// <param name="Set">The set whose draft it replaces; a team without such a set gets a new one.</param>
+/// <param name="Questions">The team's own questions that come with it, each once.</param>
 public sealed record ImportedSet(Guid? Set, string Title, SetDefinition Draft, ImmutableArray<Question> Questions);

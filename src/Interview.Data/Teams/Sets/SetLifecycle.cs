@@ -16,8 +16,8 @@ public sealed class SetLifecycle
 
     /// <summary>Copies a set's rows, but not its candidates or approval. Both sets ask the same questions.</summary>
     public Task<TeamResult<Guid>> Duplicate(
-        Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
             {
@@ -31,8 +31,8 @@ public sealed class SetLifecycle
 
     /// <summary>Archives or restores a set. Those who are already invited can take their test either way.</summary>
     public Task<TeamOutcome> SetArchived(
-        Guid user, Guid organization, Guid set, bool isArchived, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid set, bool isArchived, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var query = QuestionSets.QuerySet(work, set);
@@ -52,8 +52,8 @@ public sealed class SetLifecycle
         }, cancel);
 
     /// <summary>Deletes a set that has no test or interview. Its questions stay.</summary>
-    public Task<TeamOutcome> Delete(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+    public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row)

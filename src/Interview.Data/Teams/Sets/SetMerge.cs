@@ -32,12 +32,12 @@ public sealed class SetMerge
 
     /// <summary>Sections have no IDs, so they're matched by unchanged content, or else by position.</summary>
     /// <returns>The index of a base section in the edited list, or -1 if it was removed.</returns>
-    private static int FindSectionIndex(ImmutableArray<SetSection> basis, int place, ImmutableArray<SetSection> edited)
+    private static int FindSectionIndex(ImmutableArray<SetSection> basis, int index, ImmutableArray<SetSection> edited)
     {
-        var section = basis[place];
-        if (place < edited.Length && edited[place].Title == section.Title)
+        var section = basis[index];
+        if (index < edited.Length && edited[index].Title == section.Title)
         {
-            return place;
+            return index;
         }
 
         var sections = edited.ToList();
@@ -53,7 +53,7 @@ public sealed class SetMerge
             return withSameParts;
         }
 
-        return place < edited.Length && edited.Length >= basis.Length ? place : -1;
+        return index < edited.Length && edited.Length >= basis.Length ? index : -1;
     }
 
     private T MergeValue<T>(T basis, T mine, T theirs)
@@ -101,17 +101,17 @@ public sealed class SetMerge
         }
 
         var merged = theirs;
-        foreach (var (place, section) in basis.Index().Where(entry => !AreEqual(entry.Item, mine[entry.Index])))
+        foreach (var (index, section) in basis.Index().Where(entry => !AreEqual(entry.Item, mine[entry.Index])))
         {
-            var theirPlace = FindSectionIndex(basis, place, theirs);
-            if (theirPlace < 0)
+            var theirIndex = FindSectionIndex(basis, index, theirs);
+            if (theirIndex < 0)
             {
                 HasConflict = true;
-                merged = merged.Add(mine[place]);
+                merged = merged.Add(mine[index]);
             }
             else
             {
-                merged = merged.SetItem(theirPlace, MergeSection(section, mine[place], theirs[theirPlace]));
+                merged = merged.SetItem(theirIndex, MergeSection(section, mine[index], theirs[theirIndex]));
             }
         }
 

@@ -14,8 +14,8 @@ public sealed class SetOverviews
 
     /// <summary>Lists the sets, most recently edited first.</summary>
     public Task<IReadOnlyList<SetOverview>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<SetOverview>>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<SetOverview>>(user, teamId, TeamRight.Read, async work =>
         {
             var tests = work.QueryAllAssessments();
             var interviews = work.QueryInterviews();

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Sets;
 
-/// <summary>Handles second-person approval of question sets, for organizations that require it.</summary>
+/// <summary>Handles second-person approval of question sets, for teams that require it.</summary>
 /// <remarks><see cref="QuestionSets.Publish(Guid, Guid, Guid, CancellationToken)"/> requests the approval.</remarks>
 public sealed class SetReviews
 {
@@ -21,8 +21,8 @@ public sealed class SetReviews
     }
 
     /// <summary>Returns the approval status of a set's draft, or null if the set isn't found.</summary>
-    public Task<SetReview?> Find(Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+    public Task<SetReview?> Find(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -48,7 +48,7 @@ public sealed class SetReviews
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public async Task<TeamOutcome> ApplyStep(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid set,
         string contentHash,
         ItemStep step,
@@ -58,12 +58,12 @@ public sealed class SetReviews
         SetUpdatePlan? plan = null;
         if (step == ItemStep.Published)
         {
-            await _sets.PreloadQuestions(user, organization, cancel);
+            await _sets.PreloadQuestions(user, teamId, cancel);
             plan = await _authorizer.Read(
-                user, organization, TeamRight.Review, work => _planner.PlanRequested(work, set, cancel), cancel);
+                user, teamId, TeamRight.Review, work => _planner.PlanRequested(work, set, cancel), cancel);
         }
 
-        return await _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        return await _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             await Lock(work, set);
             if (ItemWorkflow.FindCommentRefusal(step, comment) is { } refusal)
@@ -81,9 +81,9 @@ public sealed class SetReviews
         }, cancel);
     }
 
-    /// <summary>Determines whether the organization requires a second person to approve its sets.</summary>
+    /// <summary>Determines whether the team requires a second person to approve its sets.</summary>
     internal static Task<bool> AreRequired(TeamContext work) =>
-        work.Db.Organizations.AnyAsync(row => row.Id == work.Organization && row.ReviewsSets);
+        work.Db.Organizations.AnyAsync(row => row.Id == work.TeamId && row.ReviewsSets);
 
     /// <summary>Requests approval of a draft, at most once.</summary>
     internal static async Task RequestApproval(TeamContext work, Guid set, SetUpdateRequest? update = null)

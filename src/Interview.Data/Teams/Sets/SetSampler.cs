@@ -24,7 +24,7 @@ internal static class SetSampler
     /// </summary>
     /// <param name="share">Returns a question's expected score, as a fraction of its points.</param>
     public static ImmutableArray<ImmutableArray<FrozenItem>> PickBalanced(
-        FrozenSet set, ulong seed, Func<FrozenItem, double> share)
+        SetSnapshot set, ulong seed, Func<FrozenItem, double> share)
     {
         var average = set.Definition.Sections.Sum(section => section.Parts.Sum(part => ComputeAverage(section, part)));
         var selections = Enumerable.Range(0, DrawBalancing.Draws)
@@ -47,7 +47,7 @@ internal static class SetSampler
     }
 
     /// <summary>Returns all questions that a draw can give a candidate.</summary>
-    public static IReadOnlyList<FrozenItem> GetPool(FrozenSet set, DrawnPart draw)
+    public static IReadOnlyList<FrozenItem> GetPool(SetSnapshot set, DrawnPart draw)
     {
         var taken = GetFixedGroups(set.Definition);
         return draw.GetPool(
@@ -57,7 +57,7 @@ internal static class SetSampler
     }
 
     /// <summary>Picks each section's questions, in the order they'll be asked.</summary>
-    public static ImmutableArray<ImmutableArray<FrozenItem>> Pick(FrozenSet set, ulong seed)
+    public static ImmutableArray<ImmutableArray<FrozenItem>> Pick(SetSnapshot set, ulong seed)
     {
         var definition = set.Definition;
         var items = set.Items.ToDictionary(item => item.Question, StringComparer.Ordinal);
@@ -85,7 +85,7 @@ internal static class SetSampler
 
             if (section.IsShuffled)
             {
-                picked = [.. OptionOrder.Shuffled(seed, picked.Count).Select(place => picked[place])];
+                picked = [.. OptionOrder.Shuffled(seed, picked.Count).Select(index => picked[index])];
             }
 
             sections.Add([.. picked]);
@@ -99,7 +99,7 @@ internal static class SetSampler
         .SelectMany(section => section.Parts).OfType<FixedPart>()
         .Select(part => definition.GetExclusionGroup(part.Question)).ToHashSet(StringComparer.Ordinal);
 
-    private static List<FrozenItem> Draw(FrozenSet set, DrawnPart draw, HashSet<string> taken, ulong seed)
+    private static List<FrozenItem> Draw(SetSnapshot set, DrawnPart draw, HashSet<string> taken, ulong seed)
     {
         var pool = set.Items.Where(draw.Matches).ToList();
         var drawn = new List<FrozenItem>();

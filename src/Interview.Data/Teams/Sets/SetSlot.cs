@@ -12,7 +12,7 @@ public sealed record SetSlot(int Number, int Section, double Points, SetPart Par
     /// <summary>The index of its part among those of all sections.</summary>
     internal int Row { get; init; }
 
-    internal static ImmutableArray<SetSlot> ListForSet(FrozenSet set)
+    internal static ImmutableArray<SetSlot> ListForSet(SetSnapshot set)
     {
         var slots = new List<SetSlot>();
         var row = 0;

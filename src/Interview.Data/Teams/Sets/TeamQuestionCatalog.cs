@@ -8,7 +8,7 @@ namespace Interview.Data.Teams.Sets;
 public static class TeamQuestionCatalog
 {
     /// <summary>Lists the reserved questions, or none unless the team gets them.</summary>
-    public static IEnumerable<Question> ListReserved(this IQuestionSource bank, Organization? team) =>
+    public static IEnumerable<Question> ListReserved(this IQuestionSource bank, Team? team) =>
         team is { HasReservedQuestions: true } ? bank.ReservedQuestions : [];
 
     /// <summary>Finds a public question or a stage of a mock interview.</summary>
@@ -16,7 +16,7 @@ public static class TeamQuestionCatalog
         bank.Find(id) ?? bank.MockQuestions.FirstOrDefault(stage => stage.Id == id);
 
     /// <summary>Finds a public question, or a reserved one if the team gets those.</summary>
-    public static Question? FindForTeam(this IQuestionSource bank, Organization? team, string id) =>
+    public static Question? FindForTeam(this IQuestionSource bank, Team? team, string id) =>
         QuestionIds.IsReserved(id)
             ? bank.ListReserved(team).FirstOrDefault(question => question.Id == id)
             : bank.FindPublic(id);

@@ -11,19 +11,19 @@ public static class TrialRuns
     public const string Slug = "set";
 
     /// <summary>Returns the quiz slug for trial runs of a question set.</summary>
-    public static string GetQuizSlug(Guid organization, Guid set) => $"{GetSlugPrefix(organization)}{set:n}";
+    public static string GetQuizSlug(Guid teamId, Guid set) => $"{GetSlugPrefix(teamId)}{set:n}";
 
     /// <summary>Determines whether a quiz slug identifies a trial run of a question set.</summary>
     public static bool IsTrial(string quiz) => quiz.StartsWith($"{Slug}-", StringComparison.Ordinal);
 
-    /// <summary>Returns the organization ID in a trial run's quiz slug, or null for any other slug.</summary>
-    public static Guid? FindOrganization(string quiz) =>
-        quiz.Split('-') is [Slug, var organization, _] && Guid.TryParse(organization, out var id) ? id : null;
+    /// <summary>Returns the team ID in a trial run's quiz slug, or null for any other slug.</summary>
+    public static Guid? FindTeam(string quiz) =>
+        quiz.Split('-') is [Slug, var teamName, _] && Guid.TryParse(teamName, out var id) ? id : null;
 
-    /// <summary>Deletes a person's runs of an organization's sets, which can show its own questions.</summary>
-    internal static async Task Delete(InterviewDb db, Guid organization, Guid user)
+    /// <summary>Deletes a person's runs of a team's sets, which can show its own questions.</summary>
+    internal static async Task Delete(InterviewDb db, Guid teamId, Guid user)
     {
-        var slugPrefix = GetSlugPrefix(organization);
+        var slugPrefix = GetSlugPrefix(teamId);
         var runs = db.Sessions.Where(row => row.UserId == user && row.Quiz.StartsWith(slugPrefix));
         var ids = await runs.Select(row => row.Id).ToListAsync();
         foreach (var run in ids)
@@ -41,5 +41,5 @@ public static class TrialRuns
         }
     }
 
-    private static string GetSlugPrefix(Guid organization) => $"{Slug}-{organization:n}-";
+    private static string GetSlugPrefix(Guid teamId) => $"{Slug}-{teamId:n}-";
 }

@@ -35,7 +35,7 @@ public sealed class TrackerConnections
     /// <returns>The API key for the system's incoming calls, which is returned only once.</returns>
     public Task<TeamResult<string>> Connect(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Tracker tracker,
         string address,
         string? secret,
@@ -43,7 +43,7 @@ public sealed class TrackerConnections
     {
         var key = ApiKeys.Generate();
         var encrypted = _protector.Protect(secret ?? key);
-        return _authorizer.Write<TeamResult<string>>(user, organization, TeamRight.Manage, async work =>
+        return _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
         {
             if (!Enum.IsDefined(tracker))
             {
@@ -54,10 +54,10 @@ public sealed class TrackerConnections
         }, cancel);
     }
 
-    /// <summary>Lists an organization's connected applicant tracking systems.</summary>
+    /// <summary>Lists a team's connected applicant tracking systems.</summary>
     public Task<IReadOnlyList<TrackerConnection>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<TrackerConnection>>(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<TrackerConnection>>(user, teamId, TeamRight.Manage, async work =>
             await WebhookEndpoints.QueryWithTrackers(work)
                 .Where(row => row.Tracker != null)
                 .Select(row => new TrackerConnection(row.Tracker!.Value, row.Id, row.CreatedAt))
@@ -124,7 +124,7 @@ public sealed class TrackerConnections
         work.Db.Webhooks.Add(new WebhookRow
         {
             Id = id,
-            OrganizationId = work.Organization,
+            OrganizationId = work.TeamId,
             Address = address,
             Secret = encryptedSecret,
             Tracker = tracker,

@@ -8,13 +8,13 @@ namespace Interview.Data.Teams.Updates;
 /// <summary>What an update replaced. Only this assembly creates one, so an undo can trust it.</summary>
 public sealed class AppliedUpdate
 {
-    private readonly Guid _organization;
+    private readonly Guid _teamId;
     private readonly Guid _decisionId;
     private readonly List<UpdatedTest> _tests;
 
-    internal AppliedUpdate(Guid organization, Guid decisionId, List<UpdatedTest> tests)
+    internal AppliedUpdate(Guid teamId, Guid decisionId, List<UpdatedTest> tests)
     {
-        _organization = organization;
+        _teamId = teamId;
         _decisionId = decisionId;
         _tests = tests;
     }
@@ -24,7 +24,7 @@ public sealed class AppliedUpdate
 
     internal async Task<TeamOutcome> Undo(TeamContext work)
     {
-        if (work.Organization != _organization)
+        if (work.TeamId != _teamId)
         {
             return TeamOutcome.NotFound;
         }

@@ -29,11 +29,11 @@ internal static class ComparableUpdate
     }
 
     /// <summary>Returns a typed passing score that's the same percentage of the new total.</summary>
-    public static double? ScalePassingScore(StoredAttempts stored, FrozenSet updated)
+    public static double? ScalePassingScore(StoredAttempts stored, SetSnapshot updated)
     {
         return stored.Assessment.PassingScore * (SumPoints(updated) / SumPoints(stored.Set));
 
-        static double SumPoints(FrozenSet set) => SetSlot.ListForSet(set).Sum(slot => slot.Points);
+        static double SumPoints(SetSnapshot set) => SetSlot.ListForSet(set).Sum(slot => slot.Points);
     }
 
     /// <summary>Lists the candidates whose total or group changes.</summary>
@@ -78,13 +78,13 @@ internal static class ComparableUpdate
         var previous = stored.Map.Find(edit.Before.ContentHash);
         var original = previous?.OriginalHash ?? edit.Before.ContentHash;
         var moves = edit.MatchParts();
-        var places = previous is null ? moves : [.. previous.Places.Select(place => moves[place])];
+        var indexes = previous is null ? moves : [.. previous.Places.Select(position => moves[position])];
         var hash = edit.After.ContentHash;
-        var text = new UpdatedText(edit.After.Id, hash, original, previous?.GradingHash ?? original, places);
+        var text = new UpdatedText(edit.After.Id, hash, original, previous?.GradingHash ?? original, indexes);
         var all = stored.Corrections;
         if (edit.Summary.Effect == EditEffect.Rescored)
         {
-            var same = places.Index().ToDictionary(place => place.Index, place => place.Item);
+            var same = indexes.Index().ToDictionary(place => place.Index, place => place.Item);
             var entry = new CorrectionEntry(hash, same, "The question was edited.", decisionId);
 
             // An exclusion has to stay last to stay in effect.

@@ -39,7 +39,7 @@ internal sealed record PendingEdits(
     }
 
     /// <summary>Freezes only the team's edits. The bank's texts and the draws' pools stay as they were.</summary>
-    public FrozenSet FreezeComparable()
+    public SetSnapshot FreezeComparable()
     {
         var kept = Rows.Live.Items.Where(item => !Rows.Removed.Exists(row => row.Part.IsQuestion(item.Question)));
         return Rows.Draft with { Items = [.. kept.Select(UpdateItem)] };

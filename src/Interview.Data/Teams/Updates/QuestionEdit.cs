@@ -34,17 +34,17 @@ internal sealed class QuestionEdit
     {
         var oldParts = QuestionPart.Extract(before);
         var unmatched = QuestionPart.Extract(after).ToList();
-        var places = new int?[oldParts.Length];
+        var indexes = new int?[oldParts.Length];
         Pair((oldPart, newPart) => oldPart.IsRow == newPart.IsRow && oldPart.Text == newPart.Text);
         Pair((_, _) => true);
-        return [.. places.OfType<int>()];
+        return [.. indexes.OfType<int>()];
 
         void Pair(Func<QuestionPart, QuestionPart, bool> isSame)
         {
-            foreach (var part in oldParts.Where(part => places[part.Place] is null))
+            foreach (var part in oldParts.Where(part => indexes[part.Index] is null))
             {
-                places[part.Place] = unmatched.Find(other => isSame(part, other))?.Place;
-                unmatched.RemoveAll(other => other.Place == places[part.Place]);
+                indexes[part.Index] = unmatched.Find(other => isSame(part, other))?.Index;
+                unmatched.RemoveAll(other => other.Index == indexes[part.Index]);
             }
         }
     }

@@ -6,7 +6,7 @@ namespace Interview.Data.Teams.Updates;
 /// <summary>Pairs the rows of a test with those of its set's draft, and lists the edits besides texts.</summary>
 internal sealed class RowComparison
 {
-    public RowComparison(FrozenSet live, FrozenSet draft)
+    public RowComparison(SetSnapshot live, SetSnapshot draft)
     {
         Live = live;
         Draft = draft;
@@ -27,9 +27,9 @@ internal sealed class RowComparison
     }
 
     /// <summary>What a candidate gets who starts now.</summary>
-    public FrozenSet Live { get; }
+    public SetSnapshot Live { get; }
 
-    public FrozenSet Draft { get; }
+    public SetSnapshot Draft { get; }
 
     /// <summary>The rows that both have, in the draft's order.</summary>
     public List<(FrozenRow Before, FrozenRow After)> Kept { get; } = [];
@@ -89,7 +89,7 @@ internal sealed class RowComparison
         return before with { Points = after.Points, Minutes = after.Minutes } == after;
     }
 
-    private static List<(string Title, bool IsShuffled)> ListSectionsByRow(FrozenSet set) =>
+    private static List<(string Title, bool IsShuffled)> ListSectionsByRow(SetSnapshot set) =>
     [
         .. set.Definition.Sections
             .SelectMany(section => section.Parts, (section, _) => (section.Title, section.IsShuffled)),
@@ -109,7 +109,7 @@ internal sealed class RowComparison
     {
         return Kept.Exists(pair => pair.After.Part is DrawnPart) && !ListGroups(Live).SetEquals(ListGroups(Draft));
 
-        HashSet<string> ListGroups(FrozenSet set) => set.Definition.Apart
+        HashSet<string> ListGroups(SetSnapshot set) => set.Definition.Apart
             .Select(group => group.Select(id => FindKept(id)?.Question ?? id).Distinct(StringComparer.Ordinal))
             .Where(group => group.Skip(1).Any())
             .Select(group => string.Join(' ', group.Order(StringComparer.Ordinal)))

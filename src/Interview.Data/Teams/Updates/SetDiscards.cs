@@ -25,8 +25,8 @@ public sealed class SetDiscards
     /// <summary>Discards the pending edits, unless there are newer ones. A retired question stays retired.</summary>
     /// <param name="basis">The <see cref="PendingUpdate.Basis"/> that the member saw.</param>
     public Task<TeamResult<DiscardedEdits>> Discard(
-        Guid user, Guid organization, Guid set, string basis, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<DiscardedEdits>>(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<DiscardedEdits>>(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await LockAndLoad(work, set, basis);
             if (found.Value is not { } pending)
@@ -41,18 +41,18 @@ public sealed class SetDiscards
 
     /// <summary>Moves the pending edits to a new set, which gets its own copies of the edited questions.</summary>
     public async Task<TeamResult<Guid>> SaveAsNewSet(
-        Guid user, Guid organization, Guid set, string basis, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default)
     {
         // Parsing the copies is too slow for the transaction.
         var seen = await _authorizer.Read(
-            user, organization, TeamRight.Curate, work => _loader.Load(work, set, cancel), cancel);
+            user, teamId, TeamRight.Curate, work => _loader.Load(work, set, cancel), cancel);
         if (seen is null || seen.Basis != basis)
         {
             return seen is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
         }
 
         var copies = CopyEditedQuestions(seen);
-        return await _authorizer.Write<TeamResult<Guid>>(user, organization, TeamRight.Curate, async work =>
+        return await _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await LockAndLoad(work, set, basis);
             var outcome = found.Succeeded ? await TeamItems.Save(work, copies.Values) : found.Outcome;
@@ -72,8 +72,8 @@ public sealed class SetDiscards
 
     /// <summary>Brings discarded edits back, unless the set or one of those questions was edited since.</summary>
     public Task<TeamOutcome> Undo(
-        Guid user, Guid organization, DiscardedEdits discarded, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, DiscardedEdits discarded, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (await QuestionSets.QuerySet(work, discarded.Set.Id).SingleOrDefaultAsync() is not { } set)

@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Updates;
 
 /// <summary>Saves a verified update in the caller's transaction.</summary>
-internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, FrozenSet frozen, int version)
+internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, SetSnapshot frozen, int version)
 {
     public static async Task<AppliedUpdate> Write(TeamContext work, SetUpdatePlan update)
     {
@@ -25,7 +25,7 @@ internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, Fr
             tests.Add(await writer.Write(test));
         }
 
-        return new AppliedUpdate(work.Organization, update.DecisionId, tests);
+        return new AppliedUpdate(work.TeamId, update.DecisionId, tests);
     }
 
     /// <summary>Saves the columns that an update changes.</summary>

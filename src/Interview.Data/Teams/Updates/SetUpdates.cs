@@ -24,8 +24,8 @@ public sealed class SetUpdates
 
     /// <summary>Lists the edits that the set's open test doesn't have, or returns null if there's no test.</summary>
     public Task<PendingUpdate?> FindPending(
-        Guid user, Guid organization, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var pending = await _loader.Load(work, set, cancel);
             return pending is null ? null : await Summarize(work, pending, cancel);
@@ -33,8 +33,8 @@ public sealed class SetUpdates
 
     /// <summary>Says whom an update would affect, and how. Returns null if the set has no open test.</summary>
     public Task<SetUpdatePreview?> Preview(
-        Guid user, Guid organization, Guid set, bool changesMeaning, CancellationToken cancel = default) =>
-        _authorizer.Read(user, organization, TeamRight.Review, async work =>
+        Guid user, Guid teamId, Guid set, bool changesMeaning, CancellationToken cancel = default) =>
+        _authorizer.Read(user, teamId, TeamRight.Review, async work =>
         {
             if (await _planner.Plan(work, set, changesMeaning, cancel) is not { } plan)
             {
@@ -56,18 +56,18 @@ public sealed class SetUpdates
 
     /// <summary>Updates the set's open tests, unless it was edited again or the team requires approval.</summary>
     public async Task<TeamResult<AppliedUpdate>> Apply(
-        Guid user, Guid organization, Guid set, SetUpdateRequest update, CancellationToken cancel = default)
+        Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default)
     {
         TeamResult<AppliedUpdate> result = TeamOutcome.EditConflict;
         for (var attempt = 0; attempt < MaxAttempts && result.Outcome == TeamOutcome.EditConflict; attempt++)
         {
-            var plan = await _authorizer.Read(user, organization, TeamRight.Curate, Plan, cancel);
+            var plan = await _authorizer.Read(user, teamId, TeamRight.Curate, Plan, cancel);
             if (plan is null || plan.Request != update)
             {
                 return plan is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
             }
 
-            result = await _authorizer.Write(user, organization, TeamRight.Curate, work => Commit(work, plan), cancel);
+            result = await _authorizer.Write(user, teamId, TeamRight.Curate, work => Commit(work, plan), cancel);
         }
 
         return result;
@@ -77,8 +77,8 @@ public sealed class SetUpdates
 
     /// <summary>Asks for a second member's approval, which applies the update.</summary>
     public Task<TeamOutcome> RequestApproval(
-        Guid user, Guid organization, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, async work =>
+        Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var pending = await _loader.Load(work, set, CancellationToken.None);
@@ -105,8 +105,8 @@ public sealed class SetUpdates
 
     /// <summary>Undoes an update, unless someone has started or changed the test since. The edits stay.</summary>
     public Task<TeamOutcome> Undo(
-        Guid user, Guid organization, AppliedUpdate applied, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Curate, applied.Undo, cancel);
+        Guid user, Guid teamId, AppliedUpdate applied, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, applied.Undo, cancel);
 
     private static Task<int> CountEarlierCandidates(TeamContext work, PendingEdits pending, CancellationToken cancel)
     {

@@ -26,8 +26,8 @@ internal sealed record UpdatedText(
             return answer with { Question = variant };
         }
 
-        var originalPlaces = Places.Index().ToDictionary(place => place.Item, place => place.Index);
-        if (new ResponseMapper(answer.Question, variant, originalPlaces).Map(answer.Response) is not { } response)
+        var originalIndexes = Places.Index().ToDictionary(place => place.Item, place => place.Index);
+        if (new ResponseMapper(answer.Question, variant, originalIndexes).Map(answer.Response) is not { } response)
         {
             return answer;
         }

@@ -35,7 +35,7 @@ internal sealed record VersionMap(
     }
 
     /// <summary>Returns the original version with the current points.</summary>
-    public FrozenSet ApplyPoints(FrozenSet original)
+    public SetSnapshot ApplyPoints(SetSnapshot original)
     {
         if (Points.IsEmpty)
         {
@@ -53,6 +53,6 @@ internal sealed record VersionMap(
 
         var items = original.Items
             .Select(item => item with { Points = parts.Find(part => part.IsQuestion(item.Question))?.Points });
-        return new FrozenSet(original.Definition with { Sections = [.. sections] }, [.. items]);
+        return new SetSnapshot(original.Definition with { Sections = [.. sections] }, [.. items]);
     }
 }

@@ -1,6 +1,6 @@
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>A webhook endpoint that receives an organization's events.</summary>
+/// <summary>A webhook endpoint that receives a team's events.</summary>
 /// <param name="Address">The endpoint's URL.</param>
 public sealed record Webhook(Guid Id, string Address, DateTimeOffset CreatedAt);
 

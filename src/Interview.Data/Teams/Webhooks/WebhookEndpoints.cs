@@ -5,10 +5,10 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>Manages organizations' webhook endpoints and their delivery history.</summary>
+/// <summary>Manages teams' webhook endpoints and their delivery history.</summary>
 public sealed class WebhookEndpoints
 {
-    /// <summary>The maximum number of webhook endpoints per organization.</summary>
+    /// <summary>The maximum number of webhook endpoints per team.</summary>
     public const int MaxEndpoints = 10;
 
     /// <summary>The maximum length of an endpoint's URL, in characters.</summary>
@@ -29,8 +29,8 @@ public sealed class WebhookEndpoints
 
     /// <summary>Adds a webhook endpoint.</summary>
     public Task<TeamResult<NewWebhook>> Add(
-        Guid user, Guid organization, string address, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<NewWebhook>>(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, string address, CancellationToken cancel = default) =>
+        _authorizer.Write<TeamResult<NewWebhook>>(user, teamId, TeamRight.Manage, async work =>
         {
             if (address.Length > MaxUrlLength || !Uri.IsWellFormedUriString(address, UriKind.Absolute))
             {
@@ -46,7 +46,7 @@ public sealed class WebhookEndpoints
             var row = new WebhookRow
             {
                 Id = Guid.CreateVersion7(work.Now),
-                OrganizationId = organization,
+                OrganizationId = teamId,
                 Address = address,
                 Secret = secret,
                 CreatedAt = work.Now,
@@ -56,23 +56,23 @@ public sealed class WebhookEndpoints
             return new NewWebhook(row.Id, secret);
         }, cancel);
 
-    /// <summary>Lists an organization's webhook endpoints, oldest first.</summary>
+    /// <summary>Lists a team's webhook endpoints, oldest first.</summary>
     public Task<IReadOnlyList<Webhook>?> ListForTeam(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Webhook>>(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<Webhook>>(user, teamId, TeamRight.Manage, async work =>
             await QueryWebhooks(work)
                 .OrderBy(row => row.Id)
                 .Select(row => new Webhook(row.Id, row.Address, row.CreatedAt))
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Deletes a webhook endpoint, along with its past and pending deliveries.</summary>
-    public Task<TeamOutcome> Remove(Guid user, Guid organization, Guid webhook, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, work => Remove(work, webhook), cancel);
+    public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Manage, work => Remove(work, webhook), cancel);
 
-    /// <summary>Lists the most recent deliveries across an organization's endpoints, newest first.</summary>
+    /// <summary>Lists the most recent deliveries across a team's endpoints, newest first.</summary>
     public Task<IReadOnlyList<Delivery>?> ListDeliveries(
-        Guid user, Guid organization, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Delivery>>(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<Delivery>>(user, teamId, TeamRight.Manage, async work =>
             await work.Db.Deliveries
                 .Join(
                     QueryWithTrackers(work),
@@ -94,8 +94,8 @@ public sealed class WebhookEndpoints
 
     /// <summary>Requeues a delivery with its retry count reset, even if it was already delivered.</summary>
     public Task<TeamOutcome> SendAgain(
-        Guid user, Guid organization, Guid delivery, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+        Guid user, Guid teamId, Guid delivery, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var webhookIds = QueryWithTrackers(work).Select(webhook => webhook.Id);
             var updated = await work.Db.Deliveries
@@ -108,8 +108,8 @@ public sealed class WebhookEndpoints
         }, cancel);
 
     /// <summary>Creates a test delivery with no candidate data. The caller sends it and records the outcome.</summary>
-    public Task<DueDelivery?> Test(Guid user, Guid organization, Guid webhook, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Manage, async work =>
+    public Task<DueDelivery?> Test(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             if (await QueryWebhooks(work).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
             {
@@ -144,7 +144,7 @@ public sealed class WebhookEndpoints
     internal static IQueryable<WebhookRow> QueryWebhooks(TeamContext work) =>
         QueryWithTrackers(work).Where(row => row.Tracker == null);
 
-    /// <summary>Queries the organization's webhook endpoints and applicant tracking systems.</summary>
+    /// <summary>Queries the team's webhook endpoints and applicant tracking systems.</summary>
     internal static IQueryable<WebhookRow> QueryWithTrackers(TeamContext work) =>
-        work.Db.Webhooks.Where(row => row.OrganizationId == work.Organization);
+        work.Db.Webhooks.Where(row => row.OrganizationId == work.TeamId);
 }

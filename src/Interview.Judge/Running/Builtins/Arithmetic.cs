@@ -133,7 +133,7 @@ internal static class Arithmetic
             Operator.FloorDivide => (left - Modulo(left, right)) / right,
             Operator.Modulo => Modulo(left, right),
             Operator.Power => Power(left, right),
-            Operator.ShiftLeft => left << Pool.RequireBits(right),
+            Operator.ShiftLeft => left << ValuePool.RequireBits(right),
             Operator.ShiftRight => left >> (int)BigInteger.Min(right, int.MaxValue),
             Operator.And => left & right,
             Operator.Or => left | right,
@@ -145,7 +145,7 @@ internal static class Arithmetic
     {
         if (BigInteger.Abs(number) > 1)
         {
-            Pool.RequireBits((BigInteger.Abs(number).GetBitLength() - 1) * exponent);
+            ValuePool.RequireBits((BigInteger.Abs(number).GetBitLength() - 1) * exponent);
             return BigInteger.Pow(number, (int)exponent);
         }
 

@@ -119,8 +119,8 @@ internal static class Comparisons
             case Kind.Dict or Kind.Set:
                 return m.Has(container, item);
             case Kind.Range when item.IsInt:
-                var offset = m.ToIndex(item) - m.ToIndex(m.Heap[container, Fields.Range.Start]);
-                var step = m.ToIndex(m.Heap[container, Fields.Range.Step]);
+                var offset = m.ToIndex(item) - m.ToIndex(m.Heap[container, HeapField.Range.Start]);
+                var step = m.ToIndex(m.Heap[container, HeapField.Range.Step]);
                 return offset % step == 0 && offset / step >= 0 && offset / step < m.GetLength(container);
             case Kind.Immediate when container.Tag == Tag.Text:
                 return m.Search(m.ToText(container), m.ToText(item)) >= 0;
@@ -132,7 +132,7 @@ internal static class Comparisons
     public static bool IsSetLike(this Machine m, Value value) => m.Heap.GetKind(value) switch
     {
         Kind.Set => true,
-        Kind.View => m.Heap[value, Fields.View.Part].Payload != Fields.ViewPart.Values,
+        Kind.View => m.Heap[value, HeapField.View.Part].Payload != HeapField.ViewPart.Values,
         _ => false,
     };
 

@@ -86,7 +86,7 @@ internal static class Constructors
 
         var unsigned = text is ['-' or '+', ..] ? text[1..] : text;
         var digits = unsigned.Select(digit => DigitSymbols.IndexOf(digit, StringComparison.Ordinal)).ToList();
-        m.Budget.Spend(20L * Pool.RequireBits(3 * digits.Count));
+        m.Budget.Spend(20L * ValuePool.RequireBits(3 * digits.Count));
         if (digits.Count == 0 || radix > DigitSymbols.Length || digits.Exists(digit => digit < 0 || digit >= radix))
         {
             throw m.ValueError($"invalid literal for int() with base {radix}: {m.Describe(literal)}");

@@ -40,7 +40,7 @@ internal static class Errors
         return true;
     }
 
-    public static Failure ToFailure(this Machine m, Value error)
+    public static PythonError ToFailure(this Machine m, Value error)
     {
         var line = m.GetOwn(error, m.Names.Place).Payload;
         var source = line < 0 ? Source.Check : Source.Code;

@@ -12,7 +12,7 @@ internal static class FunctionAttributes
     {
         if (m.Heap.GetKind(function) == Kind.Method)
         {
-            function = m.Heap[function, Fields.Method.Function];
+            function = m.Heap[function, HeapField.Method.Function];
         }
 
         return m.FindFunctionCode(function) is not null && m.FindTable() is { IsSet: true } table

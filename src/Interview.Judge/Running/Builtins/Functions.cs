@@ -1,7 +1,7 @@
 using System.Numerics;
 using Interview.Judge.Reading;
 using Interview.Judge.Running.Values;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 using Interview.Simulation.Kernel;
 
 namespace Interview.Judge.Running.Builtins;
@@ -169,7 +169,7 @@ internal static class Functions
 
         if (!m.GetOwn(value, m.Names.Id).IsSet)
         {
-            m.SetOwn(value, m.Names.Id, m.IncrementCounter(Fields.World.LastId));
+            m.SetOwn(value, m.Names.Id, m.IncrementCounter(HeapField.World.LastId));
         }
 
         return m.GetOwn(value, m.Names.Id).Payload;

@@ -4,7 +4,7 @@ using System.Text;
 using Interview.Judge.Reading;
 using Interview.Judge.Running.Compiling;
 using Interview.Judge.Running.Values;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Running.Builtins;
 
@@ -33,7 +33,7 @@ internal static class Intrinsics
         .AddCommand("possible(/, text, condition=)", RecordPossibility);
 
     private static void DefineThreads(Natives intrinsics) => intrinsics
-        .AddOpaque("vm_number()", (m, _) => m.IncrementCounter(Fields.World.LastThread))
+        .AddOpaque("vm_number()", (m, _) => m.IncrementCounter(HeapField.World.LastThread))
         .AddOpaque("vm_uuid()", (m, _) => NextUuid(m))
         .AddOpaque("vm_start(number, thread, main, is_process)", (m, a) =>
             RunCommand(() => m.Start(m.Pool.Int(m.ToIndex(a[0])), a[1], a[2], a[3] == Value.True)))
@@ -55,7 +55,7 @@ internal static class Intrinsics
         .Add("vm_iterator(items)", (m, a) =>
         {
             var iterator = m.NewIterator(a[0]);
-            m.Heap[iterator, Fields.Iterator.HasName] = true;
+            m.Heap[iterator, HeapField.Iterator.HasName] = true;
             return iterator;
         })
         .AddOpaque("vm_is_iterator(value)", (m, a) => m.Heap.GetKind(a[0]) is Kind.Iterator or Kind.Generator)
@@ -134,7 +134,7 @@ internal static class Intrinsics
             throw m.TypeError("a context manager's function has to yield");
         }
 
-        m.Heap[generator, Fields.Generator.Error] = error;
+        m.Heap[generator, HeapField.Generator.Error] = error;
         return error;
     }
 

@@ -73,10 +73,10 @@ internal sealed class Native : Definition
     }
 
     /// <summary>Parses the parameters. Only the written list still has the "/" and "*" markers.</summary>
-    private static List<Parameter> ParseParameters(string[] written, string[] parameters)
+    private static List<FunctionParameter> ParseParameters(string[] written, string[] parameters)
     {
         var marker = Array.FindIndex(written, each => each[0] is '/' or '*');
-        var parsed = new List<Parameter>();
+        var parsed = new List<FunctionParameter>();
         foreach (var (at, text) in parameters.Index())
         {
             var followsMarker = marker >= 0 && at >= marker;
@@ -88,7 +88,8 @@ internal sealed class Native : Definition
                 _ when isKeywordOnly => ParameterKind.KeywordOnly,
                 _ => ParameterKind.Positional,
             };
-            parsed.Add(new Parameter(text.Trim('[', ']', '*', '='), kind) { IsPositionalOnly = !followsMarker });
+            parsed.Add(
+                new FunctionParameter(text.Trim('[', ']', '*', '='), kind) { IsPositionalOnly = !followsMarker });
         }
 
         return parsed;

@@ -34,7 +34,7 @@ internal static class Objects
 
     /// <summary>Returns an object's instance attributes as alternating names and values.</summary>
     public static Span<Value> GetAttributes(this Machine m, Value of) =>
-        m.HasAttributes(of) ? m.Heap.GetFields(m.Heap[of, Fields.Attributes]) : [];
+        m.HasAttributes(of) ? m.Heap.GetFields(m.Heap[of, HeapField.Attributes]) : [];
 
     /// <summary>An attribute of the object itself, or unset.</summary>
     public static Value GetOwn(this Machine m, Value of, Value name)
@@ -50,18 +50,18 @@ internal static class Objects
         ReadOnlySpan<Value> entry = value.IsSet ? [name, value] : [];
         if (at < 0)
         {
-            m.Heap.Append(ref m.Heap[of, Fields.Attributes], entry);
+            m.Heap.Append(ref m.Heap[of, HeapField.Attributes], entry);
         }
         else
         {
-            m.Heap.Splice(ref m.Heap[of, Fields.Attributes], at, 2, entry);
+            m.Heap.Splice(ref m.Heap[of, HeapField.Attributes], at, 2, entry);
         }
     }
 
     /// <summary>An attribute that no class stores, such as <c>__name__</c>, or unset.</summary>
     public static Value GetBuiltInAttribute(this Machine m, Value of, Value name)
     {
-        var unbound = m.Heap.GetKind(of) == Kind.Method ? m.Heap[of, Fields.Method.Function] : of;
+        var unbound = m.Heap.GetKind(of) == Kind.Method ? m.Heap[of, HeapField.Method.Function] : of;
         var definition = m.FindFunctionCode(unbound) ?? m.Pool.FindDefinition(of);
         return m.ToText(name) switch
         {
@@ -214,7 +214,8 @@ internal static class Objects
 
     private static Class GetObjectClass(this Machine m, Value value) => m.Heap.GetKind(value) switch
     {
-        Kind.Instance or Kind.List or Kind.Deque or Kind.Dict or Kind.Set => (Class)m.Pool[m.Heap[value, Fields.Type]],
+        Kind.Instance or Kind.List or Kind.Deque or Kind.Dict or Kind.Set =>
+            (Class)m.Pool[m.Heap[value, HeapField.Type]],
         Kind.Tuple => m.Types.Tuple,
         Kind.Range => m.Types.Range,
         Kind.Slice => m.Types.Slice,

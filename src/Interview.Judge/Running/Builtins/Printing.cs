@@ -180,7 +180,7 @@ internal static class Printing
             Kind.Deque when m.GetOwn(value, m.Names.MaxLen) is { IsGiven: true } limit =>
                 $"deque([{Items(value)}], maxlen={write(limit)})",
             Kind.Deque => $"deque([{Items(value)}])",
-            Kind.View => $"dict_{Views[m.Heap[value, Fields.View.Part].Payload]}([{Items(value)}])",
+            Kind.View => $"dict_{Views[m.Heap[value, HeapField.View.Part].Payload]}([{Items(value)}])",
             Kind.Range => m.FormatRange(value, write),
             _ when m.FindErrorArguments(value) is { IsSet: true } args => $"{owner.Name}({Items(args)})",
             _ => m.FindFunctionCode(value) is { } code ? $"<function {code.Name}>" : $"<{owner.Name} object>",
@@ -189,8 +189,8 @@ internal static class Printing
 
     private static string FormatRange(this Machine m, Value range, Func<Value, string> write)
     {
-        var bounds = $"{write(m.Heap[range, Fields.Range.Start])}, {write(m.Heap[range, Fields.Range.Stop])}";
-        var step = m.Heap[range, Fields.Range.Step];
+        var bounds = $"{write(m.Heap[range, HeapField.Range.Start])}, {write(m.Heap[range, HeapField.Range.Stop])}";
+        var step = m.Heap[range, HeapField.Range.Step];
         return step == Value.Small(1) ? $"range({bounds})" : $"range({bounds}, {write(step)})";
     }
 

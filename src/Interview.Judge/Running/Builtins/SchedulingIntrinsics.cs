@@ -1,5 +1,5 @@
 using Interview.Judge.Running.Values;
-using Thread = Interview.Judge.Running.Values.Fields.Thread;
+using Thread = Interview.Judge.Running.Values.HeapField.Thread;
 
 namespace Interview.Judge.Running.Builtins;
 

@@ -8,12 +8,12 @@ internal static class Sequences
 {
     /// <summary>Returns a container's items without copying. A dict's keys and values alternate.</summary>
     public static ReadOnlySpan<Value> GetItems(this Machine m, Value of) =>
-        m.Heap.GetFields(m.Heap.GetKind(of) == Kind.Tuple ? of : m.Heap[of, Fields.Items]);
+        m.Heap.GetFields(m.Heap.GetKind(of) == Kind.Tuple ? of : m.Heap[of, HeapField.Items]);
 
     public static void Splice(this Machine m, Value of, int at, int count, params ReadOnlySpan<Value> items)
     {
         Budget.CheckLimit(m.GetItems(of).Length - count + items.Length);
-        m.Heap.Splice(ref m.Heap[of, Fields.Items], at, count, items);
+        m.Heap.Splice(ref m.Heap[of, HeapField.Items], at, count, items);
     }
 
     public static void Append(this Machine m, Value of, params ReadOnlySpan<Value> items) =>
@@ -54,11 +54,11 @@ internal static class Sequences
     {
         Kind.Dict => m.GetItems(of).Length / 2,
         Kind.List or Kind.Deque or Kind.Set or Kind.Tuple => m.GetItems(of).Length,
-        Kind.View => m.GetLength(m.Heap[of, Fields.View.Dict]),
+        Kind.View => m.GetLength(m.Heap[of, HeapField.View.Dict]),
         Kind.Range => Slices.Count(
-            m.ToIndex(m.Heap[of, Fields.Range.Start]),
-            m.ToIndex(m.Heap[of, Fields.Range.Stop]),
-            m.ToIndex(m.Heap[of, Fields.Range.Step])),
+            m.ToIndex(m.Heap[of, HeapField.Range.Start]),
+            m.ToIndex(m.Heap[of, HeapField.Range.Stop]),
+            m.ToIndex(m.Heap[of, HeapField.Range.Step])),
         _ when of.Tag == Tag.Text => m.SplitWideCharacters(of)?.Length ?? m.ToText(of).Length,
         _ => throw m.NoOperator(of, "__len__", $"object of type '{m.GetClass(of).Name}' has no len()"),
     };
@@ -69,7 +69,7 @@ internal static class Sequences
         Kind.Dict => m.GetItems(of)[2 * (int)index],
         Kind.View => m.ViewItemAt(of, (int)index),
         Kind.Range => m.Pool.Int(
-            m.ToIndex(m.Heap[of, Fields.Range.Start]) + (index * m.ToIndex(m.Heap[of, Fields.Range.Step]))),
+            m.ToIndex(m.Heap[of, HeapField.Range.Start]) + (index * m.ToIndex(m.Heap[of, HeapField.Range.Step]))),
         Kind.Immediate => m.Pool.Text(m.SplitWideCharacters(of)?[index] ?? m.ToText(of)[(int)index].ToString()),
         _ => m.GetItems(of)[(int)index],
     };
@@ -117,9 +117,9 @@ internal static class Sequences
     public static bool Advance(this Machine m, Value iterator, out Value item)
     {
         var fields = m.Heap.GetFields(iterator);
-        var of = fields[Fields.Iterator.Iterable];
-        var at = fields[Fields.Iterator.Next].Payload;
-        var shape = fields[Fields.Iterator.Shape];
+        var of = fields[HeapField.Iterator.Iterable];
+        var at = fields[HeapField.Iterator.Next].Payload;
+        var shape = fields[HeapField.Iterator.Shape];
         var length = m.GetLength(of);
         if (shape.Tag == Tag.Object)
         {
@@ -141,7 +141,7 @@ internal static class Sequences
 
         m.SetOrder.OnIterate(of);
         item = at < length ? m.ItemAt(of, at) : Value.Unset;
-        fields[Fields.Iterator.Next] = Value.Small(item.IsSet ? at + 1 : at);
+        fields[HeapField.Iterator.Next] = Value.Small(item.IsSet ? at + 1 : at);
         return item.IsSet;
     }
 
@@ -172,9 +172,9 @@ internal static class Sequences
 
     private static Value ViewItemAt(this Machine m, Value view, int index)
     {
-        var entries = m.GetItems(m.Heap[view, Fields.View.Dict]);
-        var part = m.Heap[view, Fields.View.Part].Payload;
-        return part == Fields.ViewPart.Pairs ? m.NewTuple(entries.Slice(2 * index, 2)) : entries[(2 * index) + part];
+        var entries = m.GetItems(m.Heap[view, HeapField.View.Dict]);
+        var part = m.Heap[view, HeapField.View.Part].Payload;
+        return part == HeapField.ViewPart.Pairs ? m.NewTuple(entries.Slice(2 * index, 2)) : entries[(2 * index) + part];
     }
 
     /// <summary>What must not change during a loop: the keys of an OrderedDict, or else the length.</summary>
@@ -182,7 +182,7 @@ internal static class Sequences
     {
         if (m.Heap.GetKind(container) == Kind.View)
         {
-            container = m.Heap[container, Fields.View.Dict];
+            container = m.Heap[container, HeapField.View.Dict];
         }
 
         return m.IsOrderedDict(container)

@@ -52,7 +52,7 @@ internal static class Slices
             case Kind.Dict: m.RemoveExisting(of, key); break;
             case Kind.List when m.Heap.GetKind(key) == Kind.Slice: m.SetSlice(of, key, value); break;
             case Kind.List or Kind.Deque when value.IsSet:
-                m.Heap.Replace(m.Heap[of, Fields.Items], (int)m.ResolveIndex(of, key), value);
+                m.Heap.Replace(m.Heap[of, HeapField.Items], (int)m.ResolveIndex(of, key), value);
                 break;
             case Kind.List or Kind.Deque: m.Splice(of, (int)m.ResolveIndex(of, key), 1); break;
             default: throw m.TypeError($"'{m.GetClass(of).Name}' object does not support item assignment");
@@ -83,7 +83,7 @@ internal static class Slices
         if (m.Heap.GetKind(of) == Kind.Range && count > 0)
         {
             var first = m.ToIndex(m.ItemAt(of, start));
-            var stride = step * m.ToIndex(m.Heap[of, Fields.Range.Step]);
+            var stride = step * m.ToIndex(m.Heap[of, HeapField.Range.Step]);
             return m.Heap.New(Kind.Range, m.Pool.Int(first), m.Pool.Int(first + (count * stride)), m.Pool.Int(stride));
         }
 
@@ -121,7 +121,7 @@ internal static class Slices
     private static (long Start, long Count, long Step) GetBounds(this Machine m, Value of, Value slice)
     {
         var length = m.GetLength(of);
-        var step = m.Heap[slice, Fields.Range.Step].IsGiven ? m.ToIndex(m.Heap[slice, Fields.Range.Step]) : 1;
+        var step = m.Heap[slice, HeapField.Range.Step].IsGiven ? m.ToIndex(m.Heap[slice, HeapField.Range.Step]) : 1;
         if (step == 0)
         {
             throw m.ValueError("slice step cannot be zero");
@@ -140,8 +140,8 @@ internal static class Slices
             return Math.Clamp(index < 0 ? index + length : index, lowest, highest);
         }
 
-        var start = ResolveBound(m.Heap[slice, Fields.Range.Start], step > 0 ? lowest : highest);
-        var stop = ResolveBound(m.Heap[slice, Fields.Range.Stop], step > 0 ? highest : lowest);
+        var start = ResolveBound(m.Heap[slice, HeapField.Range.Start], step > 0 ? lowest : highest);
+        var stop = ResolveBound(m.Heap[slice, HeapField.Range.Stop], step > 0 ? highest : lowest);
         return (start, Count(start, stop, step), step);
     }
 }

@@ -35,9 +35,9 @@ internal static class TableMethods
         .Add("setdefault(key, default=)", (m, a) => m.Put(a[0], a[1], m.Get(a[0], a[1]).Or(a[2]).Or(Value.None)))
         .Add("pop(key, default=)", (m, a) => RequireFound(m, m.Remove(a[0], a[1]).Or(a[2]), key: a[1]))
         .Add("popitem(/, last=)", PopItem)
-        .AddOpaque("keys()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(Fields.ViewPart.Keys)))
-        .AddOpaque("values()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(Fields.ViewPart.Values)))
-        .AddOpaque("items()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(Fields.ViewPart.Pairs)));
+        .AddOpaque("keys()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(HeapField.ViewPart.Keys)))
+        .AddOpaque("values()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(HeapField.ViewPart.Values)))
+        .AddOpaque("items()", (m, a) => m.Heap.New(Kind.View, a[0], Value.Small(HeapField.ViewPart.Pairs)));
 
     private static void DefineSets(Machine machine)
     {
@@ -109,7 +109,7 @@ internal static class TableMethods
     {
         var copy = m.New(m.GetClass(a[0]));
         m.Append(copy, m.GetItems(a[0]));
-        m.Heap.Append(ref m.Heap[copy, Fields.Attributes], m.GetAttributes(a[0]));
+        m.Heap.Append(ref m.Heap[copy, HeapField.Attributes], m.GetAttributes(a[0]));
         m.SetOwn(copy, m.Names.Id, Value.Unset);
         return copy;
     }

@@ -42,7 +42,7 @@ internal static class Tables
         var at = m.IndexOfKey(dict, key);
         if (at >= 0)
         {
-            m.Heap.Replace(m.Heap[dict, Fields.Items], at + 1, value);
+            m.Heap.Replace(m.Heap[dict, HeapField.Items], at + 1, value);
             return value;
         }
 

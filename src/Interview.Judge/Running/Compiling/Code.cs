@@ -4,11 +4,11 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Running.Compiling;
 
 /// <summary>A compiled function, class body, or module. Without captured variables, it's the function, too.</summary>
-internal sealed class Code(Routine routine, Module module) : Definition(routine.Name, module.Author)
+internal sealed class Code(Routine routine, PythonModule module) : Definition(routine.Name, module.Author)
 {
     public Routine Routine => routine;
 
-    public Module Module => module;
+    public PythonModule Module => module;
 
     public Signature Signature { get; } = new(routine.Parameters);
 
@@ -34,7 +34,7 @@ internal sealed class Code(Routine routine, Module module) : Definition(routine.
     /// <summary>For each instruction, the variable with the exception that is being handled, or -1.</summary>
     public int[] HandledErrors { get; set; } = [];
 
-    public Jitter? Jitter { get; set; }
+    public DelayAnalyzer? Jitter { get; set; }
 
     /// <summary>The variable names, parameters first. Compiler-generated names start with a dot.</summary>
     public Value[] Variables { get; set; } = [];
@@ -57,7 +57,7 @@ internal sealed class Code(Routine routine, Module module) : Definition(routine.
     private Code? Atomic { get; set; }
 
     /// <summary>Returns a version of this code that runs as a single step.</summary>
-    public Code AsAtomic(Pool pool)
+    public Code AsAtomic(ValuePool pool)
     {
         if (IsAtomic || IsGenerator)
         {

@@ -4,15 +4,15 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Running.Compiling;
 
 /// <summary>Compiles one module and collects the static facts that the judge needs.</summary>
-internal sealed class Compilation(Module module, Pool pool)
+internal sealed class Compilation(PythonModule module, ValuePool pool)
 {
     private const int MaxInstructions = 60_000;
 
     private int _instructions;
 
-    public Module Module => module;
+    public PythonModule Module => module;
 
-    public Pool Pool => pool;
+    public ValuePool Pool => pool;
 
     public List<Compiler> Routines { get; } = [];
 
@@ -22,7 +22,7 @@ internal sealed class Compilation(Module module, Pool pool)
     /// <summary>The labels of all <c>possible</c> calls, because even an unreached call counts.</summary>
     public List<string> Possibilities { get; } = [];
 
-    public Jitter Jitter { get; } = new();
+    public DelayAnalyzer Jitter { get; } = new();
 
     /// <summary>Whether the module asks for the exception that is being handled, so handlers must keep it.</summary>
     public bool ReadsHandledError { get; set; }

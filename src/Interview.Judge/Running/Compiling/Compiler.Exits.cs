@@ -144,7 +144,8 @@ internal sealed partial class Compiler
     {
         Compile(with.Manager);
         var manager = new Name(StoreTemporary());
-        Call Method(string name, params List<Expression> arguments) => new(new Member(manager, name), arguments, []);
+        Call Method(string name, params List<Expression> arguments) =>
+            new(new MemberAccess(manager, name), arguments, []);
         Compile([with.Target is { } target ? new Assign([target], Method("__enter__")) : Method("__enter__")]);
         var none = new Literal(null);
         Guard(with.Body, () => Compile([Method("__exit__", none, none, none)]), error =>

@@ -16,7 +16,7 @@ internal sealed partial class Compiler
             case Name(var id): Load(routine.Kind == RoutineKind.Class ? Mangle(id) : id); break;
             case Intrinsic(var id): Emit(Op.LoadIntrinsic, _pool.Text(id)); break;
             case Display display: Build(display); break;
-            case Member(var of, var name): Apply(Op.LoadAttribute, _pool.Text(Mangle(name)).Bits, [of]); break;
+            case MemberAccess(var of, var name): Apply(Op.LoadAttribute, _pool.Text(Mangle(name)).Bits, [of]); break;
             case Subscript(var of, var key): Apply(Op.LoadItem, 0, [of, key]); break;
             case Binary(var op, var left, var right): Apply(Op.Binary, (int)op, [left, right]); break;
             case Call call: CompileCall(call); break;
@@ -86,7 +86,7 @@ internal sealed partial class Compiler
 
     private void CompileCall(Call call)
     {
-        if (call is (Name("possible") or Member(_, "possible"), [Literal(string text), ..], _))
+        if (call is (Name("possible") or MemberAccess(_, "possible"), [Literal(string text), ..], _))
         {
             compilation.Possibilities.Add(text);
         }

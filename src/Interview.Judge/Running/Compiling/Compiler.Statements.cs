@@ -52,7 +52,7 @@ internal sealed partial class Compiler
         switch (target)
         {
             case Name(var id): Store(routine.Kind == RoutineKind.Class ? Mangle(id) : id); break;
-            case Member(var of, var name): Compile(of); StoreAttribute(name); break;
+            case MemberAccess(var of, var name): Compile(of); StoreAttribute(name); break;
             case Subscript(var of, var key): Apply(Op.StoreItem, 0, [of, key]); break;
             case Display(DisplayKind.Tuple or DisplayKind.List, var items)
                 when items.Count(each => each is Starred) < 2:
@@ -81,7 +81,7 @@ internal sealed partial class Compiler
         Visit(target);
         switch (target)
         {
-            case Member(var of, var name):
+            case MemberAccess(var of, var name):
                 Apply(Op.Copy, 1, [of]);
                 Emit(Op.LoadAttribute, _pool.Text(Mangle(name)));
                 Apply(Op.Binary, (int)op, [value], extra: 1);

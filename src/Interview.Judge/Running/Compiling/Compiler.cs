@@ -7,7 +7,7 @@ namespace Interview.Judge.Running.Compiling;
 /// <remarks>The operand stack is empty between statements, so a value that lives longer gets a variable.</remarks>
 internal sealed partial class Compiler(Compilation compilation, Routine routine, Compiler? outer)
 {
-    private readonly Pool _pool = compilation.Pool;
+    private readonly ValuePool _pool = compilation.Pool;
     private readonly Code _code = compilation.Pool.Define(new Code(routine, compilation.Module));
     private readonly Scope _scope = new(routine.Kind, outer?._scope);
 
@@ -71,7 +71,7 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
             KeepHandledErrors();
         }
 
-        _code.FrameLength = Fields.Frame.Count + _code.Variables.Length
+        _code.FrameLength = HeapField.Frame.Count + _code.Variables.Length
             + FlowAnalysis.MaxStackDepth(_code.Instructions);
     }
 
@@ -147,7 +147,8 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         if (_code.Author != Author.Library)
         {
             compilation.Jitter.Record(node, routine.Name);
-            compilation.ReadsHandledError |= node is Name("exc_info") or Member(_, "exc_info") or Literal("exc_info");
+            compilation.ReadsHandledError |= node is Name("exc_info") or MemberAccess(_, "exc_info") or Literal(
+                "exc_info");
         }
 
         var previousSite = _site;

@@ -47,7 +47,7 @@ internal static class FlowAnalysis
     }
 
     /// <summary>Computes the live variables at each instruction. Dead variables aren't part of a state.</summary>
-    public static ulong[] ComputeLiveness(Instruction[] instructions, Pool pool)
+    public static ulong[] ComputeLiveness(Instruction[] instructions, ValuePool pool)
     {
         var live = new ulong[instructions.Length];
         var changed = true;
@@ -65,7 +65,7 @@ internal static class FlowAnalysis
         return live;
     }
 
-    private static ulong ComputeLiveBefore(Instruction instruction, int at, ulong[] live, Pool pool)
+    private static ulong ComputeLiveBefore(Instruction instruction, int at, ulong[] live, ValuePool pool)
     {
         var variables = 0UL;
         if (instruction.Continues)
@@ -91,7 +91,7 @@ internal static class FlowAnalysis
         return variables | Reads(instruction, pool);
     }
 
-    private static ulong Reads(Instruction instruction, Pool pool) => instruction.Op switch
+    private static ulong Reads(Instruction instruction, ValuePool pool) => instruction.Op switch
     {
         Op.LoadLocal or Op.LoadCell or Op.StoreCell => Bit(instruction.Argument),
         Op.MakeFunction => GetCaptured((Code)pool[new(instruction.Argument)]),

@@ -5,7 +5,7 @@ using Interview.Judge.Running.Values;
 namespace Interview.Judge.Running.Compiling;
 
 /// <summary>Matches the arguments of a call to the parameters of a function.</summary>
-internal sealed class Signature(List<Parameter> parameters)
+internal sealed class Signature(List<FunctionParameter> parameters)
 {
     private readonly int _positionalCount = parameters.Count(each => each.Kind == ParameterKind.Positional);
     private readonly int _restIndex = parameters.FindIndex(each => each.Kind == ParameterKind.Rest);

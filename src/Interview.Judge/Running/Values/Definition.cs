@@ -32,4 +32,4 @@ internal abstract class Namespace(string name, Author author) : Definition(name,
     public bool HasState { get; set; }
 }
 
-internal sealed class Module(string name, Author author) : Namespace(name, author);
+internal sealed class PythonModule(string name, Author author) : Namespace(name, author);

@@ -55,6 +55,6 @@ internal enum Kind
     /// <summary>The value of a variable that an inner function uses.</summary>
     Cell,
 
-    /// <summary>The world, a thread, or a frame; see <see cref="Fields"/>.</summary>
+    /// <summary>The world, a thread, or a frame; see <see cref="HeapField"/>.</summary>
     Record,
 }

@@ -11,7 +11,7 @@ namespace Interview.Mocks.Runs;
 internal sealed class LegacyFixRuns(QuestionBank bank, SituationRunCache runs)
 {
     /// <summary>The run of the fix that the interviewer tried in a line, or null if it tried none.</summary>
-    public (int Curveball, string Run)? FindFixRun(MockInterview mock, Cue cue)
+    public (int Drill, string Run)? FindFixRun(MockInterview mock, Cue cue)
     {
         if (cue is not { Move: CueKind.Holds, Subjects: [_, var fix] }
             || !int.TryParse(fix, CultureInfo.InvariantCulture, out var index))
@@ -19,12 +19,12 @@ internal sealed class LegacyFixRuns(QuestionBank bank, SituationRunCache runs)
             return null;
         }
 
-        var curveball = bank.Scripts.GetScript(mock).Curveballs.ElementAtOrDefault(cue.Number);
-        var run = curveball?.LegacyFixes.ElementAtOrDefault(index)?.Run;
+        var drill = bank.Scripts.GetScript(mock).Drills.ElementAtOrDefault(cue.Number);
+        var run = drill?.LegacyFixes.ElementAtOrDefault(index)?.Run;
         return run is null ? null : (cue.Number, run);
     }
 
-    /// <summary>Whether the candidate fixed what a curveball broke, or null if there was nothing to fix.</summary>
+    /// <summary>Whether the candidate fixed what a drill broke, or null if there was nothing to fix.</summary>
     public bool? IsFixed(MockInterview mock, MockSession session, MockPlace place)
     {
         if (!session.Has(MockEventKind.Answered, place))
@@ -32,23 +32,23 @@ internal sealed class LegacyFixRuns(QuestionBank bank, SituationRunCache runs)
             return null;
         }
 
-        var original = CurveballFixAttempt.Of(mock, place);
+        var original = DrillFixAttempt.Of(mock, place);
         if (original is null || SatisfiesInvariant(original))
         {
             return null;
         }
 
-        if (CurveballFixAttempt.ListAttempts(mock, session, place).Any(SatisfiesInvariant))
+        if (DrillFixAttempt.ListAttempts(mock, session, place).Any(SatisfiesInvariant))
         {
             return true;
         }
 
         return session.Events
             .Where(mockEvent => mockEvent.Kind == MockEventKind.Remarked)
-            .Any(remark => FindFixRun(mock, Cue.Parse(remark.Text).Cue)?.Curveball == place.Number);
+            .Any(remark => FindFixRun(mock, Cue.Parse(remark.Text).Cue)?.Drill == place.Number);
     }
 
-    private bool SatisfiesInvariant(CurveballFixAttempt repair)
+    private bool SatisfiesInvariant(DrillFixAttempt repair)
     {
         if (RunUrlParser.Parse(repair.Run) is not (var scenario, var settings))
         {

@@ -10,7 +10,7 @@ internal static class AssistantMarks
     {
         var review = new RoundReview(Points: [], Flags: [], Dives: [], Curveballs: [])
         {
-            Tests = [.. TestedAnswer.ListForCurveballs(round)],
+            Tests = [.. TestedAnswer.ListForDrills(round)],
         };
         if (log.Model is not { IsTextOnly: false } model)
         {
@@ -19,7 +19,7 @@ internal static class AssistantMarks
 
         var dives = RoundAgenda.ListDives(round).ToList();
         var points = round.Script.Points
-            .Where(point => point.Curveballs != CurveballPart.Fix)
+            .Where(point => point.Drills != DrillPart.Fix)
             .Where(point => point.Dive is not { } dive || dives.Contains(dive));
         return review with
         {

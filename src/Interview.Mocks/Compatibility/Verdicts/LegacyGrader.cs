@@ -14,17 +14,17 @@ internal static class LegacyGrader
         IsWeighed = point.Stage > 0 && point.Stage < round.LastStage,
     };
 
-    public static ImmutableArray<GradedCurveball> GradeCurveballs(
+    public static ImmutableArray<GradedDrill> GradeDrills(
         Round round, RuleFindings findings, ImmutableArray<GradedPoint> points)
     {
-        return ImmutableArray.CreateRange(findings.Curveballs, answer => new GradedCurveball(
+        return ImmutableArray.CreateRange(findings.Drills, answer => new GradedDrill(
             answer.Number,
-            FindEvidence(answer.Number, CurveballPart.Cause, answer.Cause),
-            FindEvidence(answer.Number, CurveballPart.Fix, answer.Fix),
-            FindEvidence(answer.Number, CurveballPart.Price, answer.Price)));
+            FindEvidence(answer.Number, DrillPart.Cause, answer.Cause),
+            FindEvidence(answer.Number, DrillPart.Fix, answer.Fix),
+            FindEvidence(answer.Number, DrillPart.Price, answer.Price)));
 
-        // A correction to a point such as "Says what it costs" also applies to its curveball.
-        GradeEvidence? FindEvidence(int curveball, CurveballPart part, MatchedQuote? heard)
+        // A correction to a point such as "Says what it costs" also applies to its drill.
+        GradeEvidence? FindEvidence(int drill, DrillPart part, MatchedQuote? heard)
         {
             var point = FindGradedPoint(round, points, part);
             if (point is null)
@@ -44,13 +44,13 @@ internal static class LegacyGrader
                 return GradeEvidence.From(heard);
             }
 
-            return AnswersCurveball(round, point.Proof, curveball) ? point.Proof : null;
+            return AnswersDrill(round, point.Proof, drill) ? point.Proof : null;
         }
     }
 
-    private static GradedPoint? FindGradedPoint(Round round, ImmutableArray<GradedPoint> points, CurveballPart part)
+    private static GradedPoint? FindGradedPoint(Round round, ImmutableArray<GradedPoint> points, DrillPart part)
     {
-        var rubricPoint = round.Script.Points.FirstOrDefault(point => point.Curveballs == part);
+        var rubricPoint = round.Script.Points.FirstOrDefault(point => point.Drills == part);
         if (rubricPoint is null)
         {
             return null;
@@ -59,9 +59,9 @@ internal static class LegacyGrader
         return points.FirstOrDefault(graded => graded.Place == RuleFindings.GetPosition(rubricPoint));
     }
 
-    private static bool AnswersCurveball(Round round, GradeEvidence? proof, int curveball)
+    private static bool AnswersDrill(Round round, GradeEvidence? proof, int drill)
     {
         var question = round.Lines.FirstOrDefault(line => line.Number == proof?.Line)?.RepliesTo?.Cue;
-        return question?.Move is CueKind.Curveball or CueKind.Run or CueKind.Price && question.Number == curveball;
+        return question?.Move is CueKind.Curveball or CueKind.Run or CueKind.Price && question.Number == drill;
     }
 }

@@ -77,7 +77,7 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
         yield return Practice(round.DiveStage, why) with { Kind = RoundNextStepKind.Deepen };
     }
 
-    /// <summary>The design comes first. The last stage isn't practiced, because that would reveal curveballs.</summary>
+    /// <summary>The design comes first. The last stage isn't practiced, because that would reveal drills.</summary>
     private IEnumerable<RoundNextStep> ListMissedPoints()
     {
         var missed = review.Points.Where(point => point is { Proof: null, IsTested: false, IsPending: false })

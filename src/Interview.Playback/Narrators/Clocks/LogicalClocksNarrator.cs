@@ -20,7 +20,7 @@ internal sealed class LogicalClocksNarrator : Narrator<LogicalClocksModel>
     {
         var (sentence, formula) = Selected.Describe();
         var outcome = JudgeDesign(isSafe: Result.ComparesVectors);
-        if (outcome == Outcome.Lucky && Selected.Text.Length == 0)
+        if (outcome == DesignOutcome.Lucky && Selected.Text.Length == 0)
         {
             sentence = "Lamport timestamps work here, but only because no concurrent events got different ones.";
         }

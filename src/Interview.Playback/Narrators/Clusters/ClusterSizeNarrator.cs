@@ -24,12 +24,12 @@ internal sealed class ClusterSizeNarrator : ClusterSceneNarrator
     private int Voters => Model.Voters;
 
     public override ScenarioResult Summarize() => new(
-        InvariantHolds ? Outcome.Holds : Outcome.Unavailable,
+        InvariantHolds ? DesignOutcome.Holds : DesignOutcome.Unavailable,
         GetOutcome() switch
         {
-            Outcome.Breaks when Model.VotersUp == 0 => "No voter gets the write, so it can't commit later.",
-            Outcome.Breaks => "The write isn't confirmed, and may still commit when a majority is back.",
-            Outcome.Holds => "The write commits, because a majority of the voters is up.",
+            DesignOutcome.Breaks when Model.VotersUp == 0 => "No voter gets the write, so it can't commit later.",
+            DesignOutcome.Breaks => "The write isn't confirmed, and may still commit when a majority is back.",
+            DesignOutcome.Holds => "The write commits, because a majority of the voters is up.",
             _ => $"The write commits, but {Voters} voters survive no more crashes than {Voters - 1}.",
         },
         $"[n|{Prose.FormatCount(Voters, "voter")}] − [down|{Voters - Model.VotersUp} down] = {Model.VotersUp} "

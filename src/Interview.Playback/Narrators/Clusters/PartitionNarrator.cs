@@ -51,7 +51,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
         Model.Policy == PartitionScenario.LocalReads ? "Nodes that take writes" : "Nodes that answer";
 
     public override ScenarioResult Summarize() => new(
-        Model.Progresses ? JudgeDesign(isSafe: HasSetting("policy", "majority")) : Outcome.Unavailable,
+        Model.Progresses ? JudgeDesign(isSafe: HasSetting("policy", "majority")) : DesignOutcome.Unavailable,
         DescribeResult(),
         FormatFormula(),
         new KeyFigure(ServedLabel, $"{Model.Served.Length} of {Model.Nodes}"),

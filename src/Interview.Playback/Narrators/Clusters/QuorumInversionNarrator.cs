@@ -27,13 +27,13 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             outcome,
             outcome switch
             {
-                Outcome.Breaks when !model.WriteBack && !Wording.HidesFix =>
+                DesignOutcome.Breaks when !model.WriteBack && !Wording.HidesFix =>
                     $"Without write-back, a read can return the new {Item}, and a later one the old.",
-                Outcome.Breaks => $"One read can return the new {Item}, and a later read the old one.",
-                Outcome.Lucky when HasSetting("readers", "same-set") =>
+                DesignOutcome.Breaks => $"One read can return the new {Item}, and a later read the old one.",
+                DesignOutcome.Lucky when HasSetting("readers", "same-set") =>
                     "These reads don't go back, but readers that ask different replicas can.",
-                Outcome.Lucky => "The write has spread far enough, but earlier reads could go from new to old.",
-                Outcome.Holds => "Reads can't go from new back to old at any point in the write.",
+                DesignOutcome.Lucky => "The write has spread far enough, but earlier reads could go from new to old.",
+                DesignOutcome.Holds => "Reads can't go from new back to old at any point in the write.",
                 _ => "Reads can't go from new back to old, but they can miss a saved write.",
             },
             model.Readers switch
@@ -46,7 +46,7 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             new KeyFigure("First read sees it", Prose.FormatPercent(GetFact("first-new"))),
             new KeyFigure("New, then old", Prose.FormatPercent(GetFact("inversion"))))
         {
-            Hint = outcome == Outcome.Holds ? "" : "This design isn't linearizable.",
+            Hint = outcome == DesignOutcome.Holds ? "" : "This design isn't linearizable.",
         };
     }
 

@@ -59,7 +59,7 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
     protected override StepScene DrawSteps(Situation situation)
     {
         var result = InvariantHolds ? "none stale" : $"replicas lag {GetInt("lag")} s";
-        var tally = new Tally((int)GetFact("stale-reads"), $"One {Request} per second: {result}", situation.Deciding)
+        var tally = new DotTally((int)GetFact("stale-reads"), $"One {Request} per second: {result}", situation.Deciding)
         {
             Count = Reads,
             FirstWrong = InvariantHolds ? 0 : (int)GetFact("first-stale"),

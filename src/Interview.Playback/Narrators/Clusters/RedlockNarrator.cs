@@ -48,7 +48,7 @@ internal sealed class RedlockNarrator : ClusterSceneNarrator
     private Slot Client => GetSlot("client", "client");
 
     public override ScenarioResult Summarize() => new(
-        Model.FirstHolds ? JudgeDesign(isSafe: false) : Outcome.Unavailable,
+        Model.FirstHolds ? JudgeDesign(isSafe: false) : DesignOutcome.Unavailable,
         Model switch
         {
             { Validity: <= 0 } => $"{Client.Label} 1 runs out of time before it can use the lock.",

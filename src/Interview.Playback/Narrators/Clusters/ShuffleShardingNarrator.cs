@@ -44,7 +44,7 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
 
     protected override StepScene DrawSteps(Situation situation) => CreateScene(situation) with
     {
-        Tally = Tally.Of(GetFact("failing"), $"Of all other tenants, {Odds} see errors", situation),
+        Tally = DotTally.Of(GetFact("failing"), $"Of all other tenants, {Odds} see errors", situation),
     };
 
     protected override IEnumerable<Moment> BuildMoments()

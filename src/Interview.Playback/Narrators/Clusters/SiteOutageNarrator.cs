@@ -61,29 +61,29 @@ internal sealed class SiteOutageNarrator(SiteOutage outage) : ClusterSceneNarrat
 
     private static string[] ListNames(IEnumerable<SiteNode> nodes) => [.. nodes.Select(node => node.Name)];
 
-    private (Outcome Outcome, string Ending) JudgeOutage()
+    private (DesignOutcome Outcome, string Ending) JudgeOutage()
     {
         if (outage.Leaders == 0)
         {
-            return (Outcome.Unavailable, "and without a majority, no write is confirmed");
+            return (DesignOutcome.Unavailable, "and without a majority, no write is confirmed");
         }
 
         if (outage.Leaders > 1)
         {
-            return (Outcome.Breaks, "and both sides accept writes: split brain");
+            return (DesignOutcome.Breaks, "and both sides accept writes: split brain");
         }
 
         if (!outage.HasMajority)
         {
-            return (Outcome.Unavailable, "and B accepts writes without a majority");
+            return (DesignOutcome.Unavailable, "and B accepts writes without a majority");
         }
 
         if (outage.RuleOfB == SiteOutage.TakesOver && CountVotes('B') > 0)
         {
-            return (Outcome.Lucky, "and by luck, there's only one leader");
+            return (DesignOutcome.Lucky, "and by luck, there's only one leader");
         }
 
-        return (Outcome.Holds, "and a majority keeps accepting writes");
+        return (DesignOutcome.Holds, "and a majority keeps accepting writes");
     }
 
     private string OutlineSite(char site) =>

@@ -40,9 +40,10 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
             outcome,
             outcome switch
             {
-                Outcome.Holds => $"It takes {detection} to detect {Failure.WithArticle}, and false alarms are rare.",
-                Outcome.Lucky => "The pause raises no alarm, but only because it starts right after a heartbeat.",
-                Outcome.Unavailable =>
+                DesignOutcome.Holds =>
+                    $"It takes {detection} to detect {Failure.WithArticle}, and false alarms are rare.",
+                DesignOutcome.Lucky => "The pause raises no alarm, but only because it starts right after a heartbeat.",
+                DesignOutcome.Unavailable =>
                     $"False alarms are rare, but {Failure.WithArticle} goes unnoticed for {detection}.",
                 _ when isPauseSuspected => $"The {Watcher} mistakes {Paused.WithArticle} {Node} for a dead one.",
                 _ => $"Lost heartbeats make a healthy {Node} look dead about every {AlarmInterval}.",

@@ -33,7 +33,7 @@ internal sealed class RaftElectionNarrator : LanesNarrator
         : null;
 
     public override ScenarioResult Summarize() => new(
-        InvariantHolds ? Outcome.Holds : Outcome.Unavailable,
+        InvariantHolds ? DesignOutcome.Holds : DesignOutcome.Unavailable,
         InvariantHolds
             ? $"Raft is safe, and {SplitVotePercent} of elections need a retry, within the 1% goal."
             : $"Raft is safe, but {SplitVotePercent} of elections need a retry, above the 1% goal.",

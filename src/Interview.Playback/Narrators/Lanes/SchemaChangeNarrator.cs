@@ -42,10 +42,12 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
             outcome,
             outcome switch
             {
-                Outcome.Breaks => $"Requests are stuck behind the migration for up to {wait}.",
-                Outcome.Unavailable => $"Requests wait behind the migration for up to {wait}, and connections run out.",
-                Outcome.Lucky when Model.WorkMs > 0 => "No request waits long, but only because the table is small.",
-                Outcome.Lucky => "No request waits long, but only because no long report is reading the table.",
+                DesignOutcome.Breaks => $"Requests are stuck behind the migration for up to {wait}.",
+                DesignOutcome.Unavailable =>
+                    $"Requests wait behind the migration for up to {wait}, and connections run out.",
+                DesignOutcome.Lucky when Model.WorkMs > 0 =>
+                    "No request waits long, but only because the table is small.",
+                DesignOutcome.Lucky => "No request waits long, but only because no long report is reading the table.",
                 _ when GetFact("waiting") == 0 => "No request has to wait for the migration.",
                 _ => $"Requests wait behind the migration for up to {wait}.",
             },

@@ -154,7 +154,7 @@ internal sealed class StampedeNarrator : RequestsNarrator
             queries = $"about {queries}";
         }
 
-        if (GetOutcome() == Outcome.Unavailable)
+        if (GetOutcome() == DesignOutcome.Unavailable)
         {
             return $"The {Store} has to run {queries}, and wastes work on duplicates.";
         }

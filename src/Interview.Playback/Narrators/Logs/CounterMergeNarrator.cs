@@ -35,8 +35,8 @@ internal sealed class CounterMergeNarrator : SnapshotsNarrator
             outcome,
             outcome switch
             {
-                Outcome.Breaks => $"{shown}, but the true count is {Prose.FormatNumber(Model.Expected)}.",
-                Outcome.Holds => $"{shown}, which is the true count.",
+                DesignOutcome.Breaks => $"{shown}, but the true count is {Prose.FormatNumber(Model.Expected)}.",
+                DesignOutcome.Holds => $"{shown}, which is the true count.",
                 _ when Model.Kind == "lww" => $"{shown}, but only because the losing write added none.",
                 _ => $"{shown}, but a duplicate message would inflate that.",
             },

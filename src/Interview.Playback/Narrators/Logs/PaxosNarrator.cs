@@ -26,7 +26,7 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
         var (sentence, cause) = DescribeOutcome();
         var isStalled = Model.Adopts && (!Model.IsMajority || Model.DuelIsEndless);
         return new(
-            isStalled ? Outcome.Unavailable : JudgeDesign(Model.Adopts),
+            isStalled ? DesignOutcome.Unavailable : JudgeDesign(Model.Adopts),
             sentence,
             cause,
             new("Majority", $"{Model.Majority} of {Model.Acceptors}"),

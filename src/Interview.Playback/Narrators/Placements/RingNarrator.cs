@@ -97,7 +97,7 @@ internal sealed class RingNarrator : Narrator
         var servers = Placement.Adds ? $"({Settings.Highlight("n")} + 1)" : Settings.Highlight("n");
         var detail = DescribeMoveDetail();
         return new(
-            InvariantHolds ? Outcome.Holds : Outcome.Breaks,
+            InvariantHolds ? DesignOutcome.Holds : DesignOutcome.Breaks,
             $"{Prose.FormatNumber(Moved)} of {Prose.FormatNumber(RingPlacement.Keys)} {Item.Plural} move, {detail}.",
             $"Ideal: 1 ÷ {servers} "
                 + $"{Equation.FormatResult(100 * IdealShare)}% move. Here: [scheme|{FormatShare(Moved)}]",

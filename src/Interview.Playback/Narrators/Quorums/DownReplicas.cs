@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Simulation.Scenarios.Quorum;
 
 namespace Interview.Playback.Narrators.Quorums;
 

@@ -42,7 +42,7 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
 
     private bool IsSloppy => Result.IsSloppy;
 
-    private Outcome Judgment => IsRefused ? Outcome.Unavailable : JudgeDesign(isSafe: !IsSloppy);
+    private DesignOutcome Judgment => IsRefused ? DesignOutcome.Unavailable : JudgeDesign(isSafe: !IsSloppy);
 
     public override ScenarioResult Summarize() =>
         new(Judgment, DescribeOutcome(), IsRefused ? FormatShortage() : FormatSum(), ListFigures())
@@ -63,7 +63,7 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
 
         // The trace ends at a refused write, so it doesn't say what a read would do.
         var refusal = Scene.Writer.Result!;
-        var read = Placement.ReadWorks ? refusal with { Text = "works", Look = Outcome.Holds } : refusal;
+        var read = Placement.ReadWorks ? refusal with { Text = "works", Look = DesignOutcome.Holds } : refusal;
         return Scene with { Reader = Scene.Reader with { Result = read } };
     }
 

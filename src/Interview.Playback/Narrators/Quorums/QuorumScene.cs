@@ -16,7 +16,7 @@ internal sealed record QuorumScene(
     /// <param name="Result">How its operation ends, or null if it doesn't.</param>
     internal sealed record Client(string Name, int Quorum, OperationResult? Result);
 
-    internal sealed record OperationResult(double At, string Text, Outcome? Look = null);
+    internal sealed record OperationResult(double At, string Text, DesignOutcome? Look = null);
 
     /// <summary>A replica or a stand-in.</summary>
     /// <param name="WrittenAt">When it stores the write.</param>

@@ -58,7 +58,9 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
     private OperationResult? FindWriteResult()
     {
         var lastReply = ListReceipts(QuorumLanes.Writer).ElementAtOrDefault(system.WriteQuorum - 1);
-        return lastReply is null ? FindFailure(QuorumLanes.Writer) : new OperationResult(getTime(lastReply.Number), "saved");
+        return lastReply is null
+            ? FindFailure(QuorumLanes.Writer)
+            : new OperationResult(getTime(lastReply.Number), "saved");
     }
 
     private OperationResult? FindReadResult()
@@ -69,13 +71,15 @@ internal sealed class QuorumSceneBuilder(QuorumSystem system, Trace trace, Func<
         }
 
         return trace.FirstViolation() is { } violation
-            ? new OperationResult(getTime(violation), "sees old", Outcome.Breaks)
-            : new OperationResult(getTime(_events.Count - 1), "sees new", Outcome.Holds);
+            ? new OperationResult(getTime(violation), "sees old", DesignOutcome.Breaks)
+            : new OperationResult(getTime(_events.Count - 1), "sees new", DesignOutcome.Holds);
     }
 
     private OperationResult? FindFailure(string client)
     {
         var refusal = _events.FirstOrDefault(item => item.Lane == client && item.Data is QuorumEvent.Refused);
-        return refusal is null ? null : new OperationResult(getTime(refusal.Number), "failed", Outcome.Unavailable);
+        return refusal is null
+            ? null
+            : new OperationResult(getTime(refusal.Number), "failed", DesignOutcome.Unavailable);
     }
 }

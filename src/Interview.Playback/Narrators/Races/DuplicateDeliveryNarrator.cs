@@ -89,7 +89,7 @@ internal sealed class DuplicateDeliveryNarrator : RaceNarrator
         if (GetFact("twice") > 0)
         {
             return new(
-                Outcome.Lucky,
+                DesignOutcome.Lucky,
                 $"This run has one {Effect}, but two {Actor.Plural} that race can cause two.",
                 $"Here, {GetName(1)} doesn't start until {GetName(0)} has ended.");
         }
@@ -97,7 +97,7 @@ internal sealed class DuplicateDeliveryNarrator : RaceNarrator
         if (IsExternal && !HasSetting("downstream-key"))
         {
             return new(
-                Outcome.Lucky,
+                DesignOutcome.Lucky,
                 $"This run has one {Effect}, but a crash right after the call would cause two.",
                 $"A rollback can't undo a call to the {Store}.");
         }

@@ -71,7 +71,7 @@ internal sealed class LastItemNarrator : RaceNarrator
         if (HasSetting("style", "check-then-decrement") && View.Race.Outcome == RaceOutcome.Works)
         {
             return new(
-                Outcome.Lucky,
+                DesignOutcome.Lucky,
                 $"This only works because there's {Item.WithArticle} for every {Actor}.",
                 $"With fewer {Item.Plural} than {Actor.Plural}, every check can still pass.");
         }

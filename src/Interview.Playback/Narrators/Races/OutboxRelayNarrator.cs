@@ -74,7 +74,7 @@ internal sealed class OutboxRelayNarrator : RaceNarrator
         if (InvariantHolds && HasSetting("crash"))
         {
             return new(
-                Outcome.Holds,
+                DesignOutcome.Holds,
                 $"Despite the crash, every {Item} arrives at least once.",
                 "Consumers have to drop the duplicates.");
         }

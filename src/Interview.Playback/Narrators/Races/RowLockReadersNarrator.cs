@@ -75,7 +75,7 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
         if (outcome == "error 40001")
         {
             return new(
-                Outcome.Unavailable,
+                DesignOutcome.Unavailable,
                 $"T2 waits {wait}, and then fails with a serialization error.",
                 $"Its snapshot at {start} s is older than T1's commit at {commit} s.");
         }
@@ -83,7 +83,7 @@ internal sealed class RowLockReadersNarrator : RaceNarrator
         if (GetFact("waits") > 0)
         {
             return new(
-                Outcome.Unavailable,
+                DesignOutcome.Unavailable,
                 $"T2 waits {wait} for the lock, and then {action}.",
                 $"It starts at {start} s, and T1 commits at {commit} s.");
         }

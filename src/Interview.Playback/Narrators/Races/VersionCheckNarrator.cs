@@ -89,14 +89,14 @@ internal sealed class VersionCheckNarrator : RaceNarrator
         {
             var attempts = Prose.FormatNumber(GetFact("attempts"));
             return new(
-                Outcome.Holds,
+                DesignOutcome.Holds,
                 $"Every change is saved, but it takes {attempts} attempts.",
                 $"One winner per round: {Writers} × ({Writers} + 1) ÷ 2 = {attempts}.");
         }
 
         var saved = MaxRetries == 0 ? 1 : GetFact("successes");
         return new(
-            Outcome.Breaks,
+            DesignOutcome.Breaks,
             $"Nothing is overwritten, but {RetryText}, this run saves {saved} of {Writers} changes.",
             Resends && MaxRetries != 0
                 ? "A retry with the old version can't succeed."

@@ -22,12 +22,12 @@ internal sealed class HistoryMarks
     /// </summary>
     public static HistoryMarks Of(HistoryReport report, ImmutableArray<int> shown)
     {
-        var places = shown.Index().ToDictionary(entry => entry.Item, entry => entry.Index);
+        var indexes = shown.Index().ToDictionary(entry => entry.Item, entry => entry.Index);
         var marks = report.Linearizable.Outcome == Outcome.Legal
-            ? MarkOrder(report.Linearizable.Order.Where(places.ContainsKey))
+            ? MarkOrder(report.Linearizable.Order.Where(indexes.ContainsKey))
             : report.Cores.SelectMany(MarkContradiction);
-        return new HistoryMarks(marks.Where(mark => places.ContainsKey(mark.Key))
-            .Select(mark => KeyValuePair.Create(places[mark.Key], mark.Value)));
+        return new HistoryMarks(marks.Where(mark => indexes.ContainsKey(mark.Key))
+            .Select(mark => KeyValuePair.Create(indexes[mark.Key], mark.Value)));
     }
 
     /// <summary>The mark of an operation, or null where it has none.</summary>
@@ -35,9 +35,9 @@ internal sealed class HistoryMarks
 
     private static IEnumerable<KeyValuePair<int, HistoryMark>> MarkOrder(IEnumerable<int> order)
     {
-        foreach (var (place, operation) in order.Index())
+        foreach (var (index, operation) in order.Index())
         {
-            var number = (place + 1).ToString(CultureInfo.InvariantCulture);
+            var number = (index + 1).ToString(CultureInfo.InvariantCulture);
             yield return KeyValuePair.Create(operation, new HistoryMark("order", number));
         }
     }

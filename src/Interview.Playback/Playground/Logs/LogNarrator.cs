@@ -36,11 +36,11 @@ internal static class LogNarrator
             "Your log",
             "",
             [],
-            [opening, .. events.Select((traceEvent, place) => NarrateEvent(trace, traceEvent, place)), closing]);
+            [opening, .. events.Select((traceEvent, index) => NarrateEvent(trace, traceEvent, index)), closing]);
         return new StagedRun("The clocks are consistent", situation, Guess: null) { Picture = Draw(trace, part) };
     }
 
-    private static Moment NarrateEvent(Trace trace, TraceEvent traceEvent, int place)
+    private static Moment NarrateEvent(Trace trace, TraceEvent traceEvent, int index)
     {
         var why = $"Event {TryPageText.FormatNumber(traceEvent.Stamp[traceEvent.Lane])} of {GetHost(traceEvent)}.";
         if (traceEvent.Cause is { } cause)
@@ -52,7 +52,7 @@ internal static class LogNarrator
         var happens = traceEvent.Text.Length > 0
             ? TryPageText.Truncate(traceEvent.Text, 110)
             : "The log has no text for this event.";
-        return new Moment(happens, why, [], IsKept: null, place);
+        return new Moment(happens, why, [], IsKept: null, index);
 
         string GetHost(TraceEvent logged) => TryPageText.Truncate(trace.Lanes[logged.Lane].Id, 30);
     }
@@ -69,11 +69,11 @@ internal static class LogNarrator
         int GetLane(TraceEvent traceEvent) => aliases.GetIndex(trace.Lanes[traceEvent.Lane].Id);
 
         var picture = new LanesScene(aliases.Nodes) { End = events.Length + 1 };
-        foreach (var (place, traceEvent) in events.Index())
+        foreach (var (index, traceEvent) in events.Index())
         {
             var number = events.Length <= MaxNumberedEvents ? $"{traceEvent.Stamp[traceEvent.Lane]}" : "";
             var lane = GetLane(traceEvent);
-            picture.Marks.Add(new(lane, place + 1, number, Hue: lane));
+            picture.Marks.Add(new(lane, index + 1, number, Hue: lane));
             if (traceEvent.Cause is not { } cause)
             {
                 continue;
@@ -82,7 +82,7 @@ internal static class LogNarrator
             var senderLane = GetLane(trace.Events[cause]);
             if (senderLane != lane)
             {
-                picture.Arrows.Add(new(senderLane, lane, Math.Max(0, cause - part.First + 1), place + 1));
+                picture.Arrows.Add(new(senderLane, lane, Math.Max(0, cause - part.First + 1), index + 1));
             }
         }
 

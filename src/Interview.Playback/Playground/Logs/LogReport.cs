@@ -34,10 +34,10 @@ public sealed record LogReport(ImmutableArray<ShiVizLog> Runs, int Run, Trace Wh
                 .Select(lane => lane with { Id = TryPageText.Truncate(lane.Id, 60) });
             return new Trace([.. shownLanes], [.. events.Select(ToShownEvent)]);
 
-            TraceEvent ToShownEvent(TraceEvent traceEvent, int place)
+            TraceEvent ToShownEvent(TraceEvent traceEvent, int position)
             {
                 var isUnreceivedSend =
-                    traceEvent.Kind == TraceEventKind.Send && !receivedSends.Contains(Part.First + place);
+                    traceEvent.Kind == TraceEventKind.Send && !receivedSends.Contains(Part.First + position);
                 return new TraceEvent(
                     Array.IndexOf(lanes, traceEvent.Lane),
                     isUnreceivedSend ? TraceEventKind.Local : traceEvent.Kind,

@@ -91,9 +91,9 @@ internal sealed partial class SandboxRun
         {
             var side = new List<int> { unassigned[0] };
             unassigned.RemoveAt(0);
-            for (var place = 0; place < side.Count; place++)
+            for (var index = 0; index < side.Count; index++)
             {
-                var from = side[place];
+                var from = side[index];
                 side.AddRange(unassigned.Where(to => _system.HasLink(from, to) && !_cut[from, to]));
                 unassigned.RemoveAll(side.Contains);
             }

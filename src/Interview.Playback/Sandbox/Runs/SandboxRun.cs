@@ -68,12 +68,12 @@ internal sealed partial class SandboxRun
     public void CancelTimer(int node, int timer)
     {
         var timers = _timers[node];
-        for (var place = timers.Count - 1; place >= 0; place--)
+        for (var index = timers.Count - 1; index >= 0; index--)
         {
-            if (timers[place].Id == timer)
+            if (timers[index].Id == timer)
             {
-                timers[place].End = Now;
-                timers.RemoveAt(place);
+                timers[index].End = Now;
+                timers.RemoveAt(index);
             }
         }
     }

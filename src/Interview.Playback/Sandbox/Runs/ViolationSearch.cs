@@ -79,7 +79,7 @@ internal static class ViolationSearch
     private static SandboxPlan Shrink(SandboxPlan plan)
     {
         var shorter = Enumerable.Range(0, plan.Acts.Length)
-            .Select(place => plan with { Acts = plan.Acts.RemoveAt(place) })
+            .Select(index => plan with { Acts = plan.Acts.RemoveAt(index) })
             .FirstOrDefault(sandboxPlan => new SandboxRun(sandboxPlan).RunUntil(RunMs).Broken is not null);
         return shorter is null ? plan : Shrink(shorter);
     }

@@ -120,9 +120,9 @@ internal abstract class SandboxSystem<TMessage>(SandboxPlan plan, SandboxRun run
     /// <summary>Applies the effects of the last step. Timers are numbered from <paramref name="firstTimer"/>.</summary>
     protected void ApplyEffects(int self, int tag = 0, int firstTimer = 0)
     {
-        for (var place = 0; place < Effects.Timers.Count; place++)
+        for (var index = 0; index < Effects.Timers.Count; index++)
         {
-            var (timer, isSet, shortest, longest) = Effects.Timers[place];
+            var (timer, isSet, shortest, longest) = Effects.Timers[index];
             if (isSet)
             {
                 Run.SetTimer(self, firstTimer + timer, (int)(shortest / 1000), (int)(longest / 1000));
@@ -133,9 +133,9 @@ internal abstract class SandboxSystem<TMessage>(SandboxPlan plan, SandboxRun run
             }
         }
 
-        for (var place = 0; place < Effects.Sent.Count; place++)
+        for (var index = 0; index < Effects.Sent.Count; index++)
         {
-            Run.Send(self, Effects.Sent[place].To, Effects.Sent[place].Message, tag);
+            Run.Send(self, Effects.Sent[index].To, Effects.Sent[index].Message, tag);
         }
 
         Effects.Clear();

@@ -29,22 +29,22 @@ internal sealed record SystemKind(
         new(
             "raft", "Raft", "One leader per term. Saved writes survive. Reads are fresh.",
             "Logs: filled is committed, · is a no-op", 0,
-            (plan, run) => new RaftSystem(plan, run),
+            (plan, run) => new RaftSandbox(plan, run),
             [
                 CorrectRuleOption, ("early", "Commit without a majority"), ("forget", "A restart forgets votes"),
                 ("blind", "Voters ignore the logs"), ("local", "Read without a majority"),
             ]),
         new(
             "paxos", "Paxos", "One value per slot.", "Slots: filled is chosen", 2,
-            (plan, run) => new PaxosSystem(plan, run),
+            (plan, run) => new PaxosSandbox(plan, run),
             [CorrectRuleOption, ("own", "Proposers keep their own value"), ("forget", "A restart forgets everything")]),
         new(
             "quorum", "Quorum store", "Reads are fresh.", "Each server's copy", 0,
-            (plan, run) => new QuorumSystem(plan, run),
+            (plan, run) => new QuorumSandbox(plan, run),
             [CorrectRuleOption, ("r1", "Read one copy"), ("w1", "Write one copy"), ("lazy", "No read repair")]),
         new(
             "backup", "Primary and backup", "One primary per epoch. Saved writes survive.", "Logs: filled is saved", 1,
-            (plan, run) => new BackupSystem(plan, run),
+            (plan, run) => new BackupSandbox(plan, run),
             [
                 CorrectRuleOption,
                 ("async", "Replicate asynchronously"),
@@ -53,16 +53,16 @@ internal sealed record SystemKind(
             ]),
         new(
             "commit", "Two-phase commit", "All commit, or all abort.", "Transactions: ✓ commit, ✕ abort, ? in doubt", 0,
-            (plan, run) => new CommitSystem(plan, run),
+            (plan, run) => new CommitSandbox(plan, run),
             [CorrectRuleOption, ("guess", "Abort when in doubt"), ("forget", "A restart forgets the decision")]),
         new(
             "lease", "Leader leases", "One leaseholder at a time.", "Each server's grant", 2,
-            (plan, run) => new LeaseSystem(plan, run),
+            (plan, run) => new LeaseSandbox(plan, run),
             [CorrectRuleOption, ("hasty", "Grant right after a restart")]),
         new(
             "swim", "SWIM", "Only crashed members are declared dead.",
             "What each believes: ? suspected, ✕ dead", 0,
-            (plan, run) => new SwimSystem(plan, run),
+            (plan, run) => new SwimSandbox(plan, run),
             [CorrectRuleOption, ("direct", "No indirect pings"), ("hasty", "No time to refute")]),
     ];
 }

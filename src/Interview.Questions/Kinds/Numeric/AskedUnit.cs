@@ -46,7 +46,7 @@ internal sealed partial record AskedUnit(string Name, string Asking, string Prom
 
     public NumberReading Read(string typed)
     {
-        var text = typed.Length > NumberText.MaxLength ? "" : NumberPhrase.Normalize(typed);
+        var text = typed.Length > NumberParts.MaxLength ? "" : NumberPhrase.Normalize(typed);
         if (WrittenNumber.Read(text) is not { } number)
         {
             return NumberReading.Refuse(Name.Length == 0 ? "Write a number." : $"Write a number in {Name}.");

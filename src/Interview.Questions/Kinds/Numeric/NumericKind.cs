@@ -67,7 +67,7 @@ internal sealed class NumericKind : FreeResponseKind<NumericQuestion>
 
     private static Quantity ReadQuantity(string text, int line, string? unit, FaultList faults)
     {
-        var number = NumberText.Cut(text);
+        var number = NumberParts.Cut(text);
         var value = number?.StrictValue();
         var quantity = new Quantity(value ?? 0, number?.Unit ?? unit ?? "");
         if (text.Length == 0)

@@ -169,7 +169,7 @@ public sealed record NumericQuestion : Question
     /// <summary>Parses a stored response without <see cref="Read"/>, so parser changes can't alter it.</summary>
     internal decimal Value(string response)
     {
-        if (NumberText.Cut(response)?.StrictValue() is { } value && Canonical(value) == response)
+        if (NumberParts.Cut(response)?.StrictValue() is { } value && Canonical(value) == response)
         {
             return value;
         }

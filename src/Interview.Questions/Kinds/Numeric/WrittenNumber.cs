@@ -37,7 +37,7 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
     /// <summary>Reads a text; null if it does not begin with a number.</summary>
     public static WrittenNumber? Read(string text)
     {
-        if (text.Length > NumberText.MaxLength)
+        if (text.Length > NumberParts.MaxLength)
         {
             return null;
         }
@@ -48,7 +48,7 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
             return new WrittenNumber(Quotient(fraction.Groups), IsFraction: true, fraction.Groups["rest"].Value);
         }
 
-        var number = NumberText.Cut(plain);
+        var number = NumberParts.Cut(plain);
         return number is null ? null : new WrittenNumber([.. number.Values()], IsFraction: false, number.Unit);
     }
 

@@ -63,19 +63,19 @@ public sealed record OrderQuestion : Question
             return AskForAllPositions();
         }
 
-        var places = submitted.Split(',').Select(ParsePlace).ToList();
-        if (places.Count != Steps.Length || !places.TrueForAll(place => place >= 1 && place <= Steps.Length))
+        var indexes = submitted.Split(',').Select(ParseIndex).ToList();
+        if (indexes.Count != Steps.Length || !indexes.TrueForAll(index => index >= 1 && index <= Steps.Length))
         {
             return AskForAllPositions();
         }
 
-        var repeated = places.GroupBy(place => place).FirstOrDefault(group => group.Count() > 1)?.Key;
+        var repeated = indexes.GroupBy(index => index).FirstOrDefault(group => group.Count() > 1)?.Key;
         if (repeated is not null)
         {
             return new ResponseReading(Response: null, $"Several steps are in position {repeated}. Give each its own.");
         }
 
-        return new ResponseReading(string.Join(',', places), Problem: null);
+        return new ResponseReading(string.Join(',', indexes), Problem: null);
     }
 
     /// <inheritdoc/>
@@ -86,7 +86,7 @@ public sealed record OrderQuestion : Question
             where step.Reason is not null
             select new Remark(step.Text, step.Misconception, step.Reason!);
         var pairCount = Pairs.All.Length;
-        var wrong = Pairs.FindViolations(ParsePlaces(response)).Length;
+        var wrong = Pairs.FindViolations(ParseIndexes(response)).Length;
         var right = pairCount - wrong;
         return new Grade(Math.Max(0, (double)(right - wrong) / pairCount), [.. remarks]);
     }
@@ -96,7 +96,7 @@ public sealed record OrderQuestion : Question
     /// <exception cref="ArgumentException">The response is not canonical.</exception>
     public ImmutableArray<int> Misplaced(string response)
     {
-        var wrong = Pairs.FindViolations(ParsePlaces(response));
+        var wrong = Pairs.FindViolations(ParseIndexes(response));
         return ListSubsets(Steps.Length)
             .Where(moved => wrong.All(pair => moved.Contains(pair.Earlier) || moved.Contains(pair.Later)))
             .OrderBy(moved => moved.Length)
@@ -106,7 +106,7 @@ public sealed record OrderQuestion : Question
 
     /// <inheritdoc/>
     public override RichText Describe(string response) =>
-        FormatList(ParsePlaces(response).Zip(Steps).OrderBy(placed => placed.First).Select(placed => placed.Second));
+        FormatList(ParseIndexes(response).Zip(Steps).OrderBy(placed => placed.First).Select(placed => placed.Second));
 
     /// <inheritdoc/>
     public bool Equals(OrderQuestion? other) => base.Equals(other);
@@ -127,16 +127,16 @@ public sealed record OrderQuestion : Question
             string.Join('\n', texts.Select(text => text.Plain)));
     }
 
-    private static int? ParsePlace(string text) =>
-        int.TryParse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
+    private static int? ParseIndex(string text) =>
+        int.TryParse(text.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : null;
 
     private ResponseReading AskForAllPositions() =>
         new(Response: null, $"Give every step a position from 1 to {Steps.Length}.");
 
-    internal ImmutableArray<int> ParsePlaces(string response)
+    internal ImmutableArray<int> ParseIndexes(string response)
     {
         RequireCanonical(response);
-        return [.. response.Split(',').Select(place => ParsePlace(place)!.Value)];
+        return [.. response.Split(',').Select(place => ParseIndex(place)!.Value)];
     }
 }
 

@@ -7,9 +7,9 @@ namespace Interview.Questions.Kinds.Order;
 public sealed record StepPairs(ImmutableArray<(int Earlier, int Later)> All)
 {
     /// <summary>Returns the pairs that are out of order.</summary>
-    /// <param name="places">The place of each step.</param>
-    internal ImmutableArray<(int Earlier, int Later)> FindViolations(ImmutableArray<int> places) =>
-        [.. All.Where(pair => places[pair.Earlier] > places[pair.Later])];
+    /// <param name="indexes">The place of each step.</param>
+    internal ImmutableArray<(int Earlier, int Later)> FindViolations(ImmutableArray<int> indexes) =>
+        [.. All.Where(pair => indexes[pair.Earlier] > indexes[pair.Later])];
 
     /// <summary>Counts the orders that keep every pair.</summary>
     internal int CountOrders(int steps)

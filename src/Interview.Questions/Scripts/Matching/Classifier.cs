@@ -53,7 +53,7 @@ internal sealed class Classifier
         [
             .. from example in examples.Index()
                from term in WeighTerms(example.Item.Question)
-               orderby term.Place
+               orderby term.Index
                select ((ushort)example.Index, (Half)term.Weight),
         ];
         _coefficients = Train(examples, labels);
@@ -70,7 +70,7 @@ internal sealed class Classifier
 
     private Half[][] Train(IReadOnlyList<(Features Question, int Label)> examples, int labels)
     {
-        float[][] kernel = [.. examples.Select((example, place) => GetSimilarities(example.Question, place + 1))];
+        float[][] kernel = [.. examples.Select((example, index) => GetSimilarities(example.Question, index + 1))];
         foreach (var row in kernel)
         {
             // A row ends on the diagonal: the example's similarity to itself, plus the regularization term.
@@ -93,9 +93,9 @@ internal sealed class Classifier
     private float[] GetSimilarities(Features question, int count)
     {
         var similarities = new float[count];
-        foreach (var (place, weight) in WeighTerms(question))
+        foreach (var (index, weight) in WeighTerms(question))
         {
-            for (var use = _starts[place]; use < _starts[place + 1] && _uses[use].Example < count; use++)
+            for (var use = _starts[index]; use < _starts[index + 1] && _uses[use].Example < count; use++)
             {
                 similarities[_uses[use].Example] += weight * (float)_uses[use].Weight;
             }
@@ -113,16 +113,16 @@ internal sealed class Classifier
     }
 
     /// <summary>Returns the known terms' TF-IDF weights, normalized together with the unknown terms.</summary>
-    private List<(int Place, float Weight)> WeighTerms(Features question)
+    private List<(int Index, float Weight)> WeighTerms(Features question)
     {
         var all = Terms(question).Select(term =>
         {
-            var place = Array.BinarySearch(_terms, term.Key);
-            var exampleCount = place < 0 ? 0 : _starts[place + 1] - _starts[place];
-            return (Place: place, Weight: term.Value * MathF.Log(1 + (_exampleCount / (1f + exampleCount))));
+            var index = Array.BinarySearch(_terms, term.Key);
+            var exampleCount = index < 0 ? 0 : _starts[index + 1] - _starts[index];
+            return (Index: index, Weight: term.Value * MathF.Log(1 + (_exampleCount / (1f + exampleCount))));
         }).ToList();
         var length = MathF.Sqrt(all.Sum(term => term.Weight * term.Weight));
-        return [.. all.Where(term => term.Place >= 0).Select(term => (term.Place, term.Weight / length))];
+        return [.. all.Where(term => term.Index >= 0).Select(term => (term.Index, term.Weight / length))];
     }
 
     private static Dictionary<uint, float> Terms(Features question)

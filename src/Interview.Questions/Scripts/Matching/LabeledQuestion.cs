@@ -21,37 +21,37 @@ internal sealed record LabeledQuestion(int Line, string Mock, string Question, s
         Ways.SelectMany(way => way).Where(id => id != None && script.Find(id) is null);
 
     /// <summary>Compares the recognized intents with the expected ones.</summary>
-    public Outcome OutcomeOf(Understanding understood)
+    public MatcherOutcome OutcomeOf(Understanding understood)
     {
         var answers = understood.Answers.Select(intent => intent.Id).ToHashSet(StringComparer.Ordinal);
         var ways = Ways.Select(way => way.Except([None], StringComparer.Ordinal).ToList()).ToList();
         var acceptableIds = ways.SelectMany(way => way).ToHashSet(StringComparer.Ordinal);
         if (!answers.IsSubsetOf(acceptableIds))
         {
-            return Outcome.Wrong;
+            return MatcherOutcome.Wrong;
         }
 
         if (ways.Exists(way => answers.IsSupersetOf(way) && (way.Count > 0 || understood.Offers.IsEmpty)))
         {
-            return Outcome.Right;
+            return MatcherOutcome.Right;
         }
 
         if (understood.Offers.IsEmpty)
         {
-            return Outcome.None;
+            return MatcherOutcome.None;
         }
 
         if (understood.Offers.Any(offer => acceptableIds.Contains(offer.Id)))
         {
-            return Outcome.Offered;
+            return MatcherOutcome.Offered;
         }
 
-        return Outcome.Asked;
+        return MatcherOutcome.Asked;
     }
 }
 
 /// <summary>The result of testing the matcher on a labeled question.</summary>
-internal enum Outcome
+internal enum MatcherOutcome
 {
     /// <summary>It got its answer, or none if none fits.</summary>
     Right,

@@ -43,9 +43,9 @@ internal sealed partial class WordVectors
         }
 
         var vectors = new WordVectors(file);
-        foreach (var (place, word) in words.Index())
+        foreach (var (index, word) in words.Index())
         {
-            vectors._entryOffsets[word] = vectorsStart + (place * EntrySize);
+            vectors._entryOffsets[word] = vectorsStart + (index * EntrySize);
         }
 
         return vectors;

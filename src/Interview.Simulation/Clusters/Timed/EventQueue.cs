@@ -78,9 +78,9 @@ internal sealed class EventQueue<TMessage>
         }
     }
 
-    private static int ParentOf(int place) => (place - 1) / Arity;
+    private static int ParentOf(int index) => (index - 1) / Arity;
 
-    private static int FirstChildOf(int place) => (Arity * place) + 1;
+    private static int FirstChildOf(int index) => (Arity * index) + 1;
 
     private void Add(long at, long order, in Pending<TMessage> entry)
     {
@@ -98,23 +98,23 @@ internal sealed class EventQueue<TMessage>
         _count++;
     }
 
-    private void SiftUp(in Key key, int place)
+    private void SiftUp(in Key key, int index)
     {
-        while (place > 0 && key.IsBefore(_heap[ParentOf(place)]))
+        while (index > 0 && key.IsBefore(_heap[ParentOf(index)]))
         {
-            _heap[place] = _heap[ParentOf(place)];
-            place = ParentOf(place);
+            _heap[index] = _heap[ParentOf(index)];
+            index = ParentOf(index);
         }
 
-        _heap[place] = key;
+        _heap[index] = key;
     }
 
     private void SiftDown(in Key key)
     {
-        var place = 0;
-        while (FirstChildOf(place) < _count)
+        var index = 0;
+        while (FirstChildOf(index) < _count)
         {
-            var firstChild = FirstChildOf(place);
+            var firstChild = FirstChildOf(index);
             var childrenEnd = Math.Min(firstChild + Arity, _count);
             var smallest = firstChild;
             for (var child = firstChild + 1; child < childrenEnd; child++)
@@ -130,11 +130,11 @@ internal sealed class EventQueue<TMessage>
                 break;
             }
 
-            _heap[place] = _heap[smallest];
-            place = smallest;
+            _heap[index] = _heap[smallest];
+            index = smallest;
         }
 
-        _heap[place] = key;
+        _heap[index] = key;
     }
 
     [StructLayout(LayoutKind.Auto)]

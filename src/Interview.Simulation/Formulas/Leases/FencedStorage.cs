@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Interview.Simulation.Formulas.Leases;
 
 /// <summary>An immutable single-value store that rejects requests with stale fencing tokens.</summary>

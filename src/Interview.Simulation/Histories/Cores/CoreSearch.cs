@@ -29,8 +29,8 @@ internal sealed class CoreSearch<TState, TOperation, TResult>(
     private readonly int[] _all = [.. Enumerable.Range(0, operations.Length)];
 
     /// <summary>Null for short histories.</summary>
-    private readonly StateTable<TState, TOperation, TResult>? _table =
-        operations.Length > FewOperations ? new StateTable<TState, TOperation, TResult>(model, operations) : null;
+    private readonly TransitionTable<TState, TOperation, TResult>? _table =
+        operations.Length > FewOperations ? new TransitionTable<TState, TOperation, TResult>(model, operations) : null;
 
     /// <summary>Finds the core, as indexes into the searched operations.</summary>
     public IllegalCore Find()

@@ -18,10 +18,10 @@ public sealed class ObjectsModel<TState>(ISequentialModel<TState, Request, strin
     /// <inheritdoc/>
     public string Apply(in ObjectStates<TState> state, in Request operation, out ObjectStates<TState> next)
     {
-        var place = state.PlaceOf(operation.Key);
-        var before = place >= 0 ? state.Objects[place].State : each.Initial;
+        var index = state.IndexOf(operation.Key);
+        var before = index >= 0 ? state.Objects[index].State : each.Initial;
         var result = each.Apply(before, operation, out var after);
-        next = after.Equals(before) ? state : state.With(place, operation.Key, after);
+        next = after.Equals(before) ? state : state.With(index, operation.Key, after);
         return result;
     }
 
@@ -61,7 +61,7 @@ public readonly record struct ObjectStates<TState>(ImmutableArray<(string Name, 
     public override int GetHashCode() => Objects.Length;
 
     /// <summary>Returns a name's index, or the bitwise complement of its insertion point.</summary>
-    internal int PlaceOf(string name)
+    internal int IndexOf(string name)
     {
         var low = 0;
         var high = Objects.Length - 1;
@@ -87,7 +87,7 @@ public readonly record struct ObjectStates<TState>(ImmutableArray<(string Name, 
         return ~low;
     }
 
-    internal ObjectStates<TState> With(int place, string name, TState state) => place >= 0
-        ? new(Objects.SetItem(place, (name, state)))
-        : new(Objects.Insert(~place, (name, state)));
+    internal ObjectStates<TState> With(int index, string name, TState state) => index >= 0
+        ? new(Objects.SetItem(index, (name, state)))
+        : new(Objects.Insert(~index, (name, state)));
 }

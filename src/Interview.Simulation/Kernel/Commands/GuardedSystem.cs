@@ -18,7 +18,7 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
     public abstract TState Initial { get; }
 
     /// <summary>The invariants to check, in the scenario's order.</summary>
-    public abstract ImmutableArray<Promise<TState>> Promises { get; }
+    public abstract ImmutableArray<StateInvariant<TState>> Promises { get; }
 
     /// <inheritdoc/>
     public void Enabled(in TState state, ICollection<GuardedCommand<TState>> into)

@@ -237,7 +237,7 @@ internal abstract class BreadthFirst<TState, TAction>(
 
     private void ThrowIfDifferent(TState known, TState state)
     {
-        if (Difference.Between(known, state) is { } field)
+        if (FieldComparer.Between(known, state) is { } field)
         {
             Expanding = SeenStates.None;
             throw new InvalidOperationException(

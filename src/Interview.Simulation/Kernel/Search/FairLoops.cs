@@ -36,9 +36,9 @@ internal sealed class FairLoops
     /// <summary>
     /// Builds a fair loop through a state by repeatedly heading to the nearest step that fairness requires.
     /// </summary>
-    public List<Step> Through(int start)
+    public List<GraphEdge> Through(int start)
     {
-        var loop = new List<Step>();
+        var loop = new List<GraphEdge>();
         while (true)
         {
             var current = loop.Count == 0 ? start : loop[^1].Target;
@@ -89,11 +89,11 @@ internal sealed class FairLoops
         return isAnyUnfair;
     }
 
-    private IEnumerable<Step> StepsWithin(int state) => _graph.Steps(state)
+    private IEnumerable<GraphEdge> StepsWithin(int state) => _graph.Steps(state)
         .Where(step => step.Target != SeenStates.None && _components[step.Target] == _components[state]);
 
     /// <summary>Returns the processes that a loop unfairly starves.</summary>
-    private HashSet<int> FindStarvedProcesses(int[] states, IEnumerable<Step> steps)
+    private HashSet<int> FindStarvedProcesses(int[] states, IEnumerable<GraphEdge> steps)
     {
         if (_fairness == Fairness.None)
         {
@@ -118,6 +118,6 @@ internal sealed class FairLoops
     }
 
     /// <summary>Whether a step runs a starved process or, under weak fairness, disables it.</summary>
-    private bool EndsStarvation(Step step, HashSet<int> starved) => starved.Contains(step.Process)
+    private bool EndsStarvation(GraphEdge step, HashSet<int> starved) => starved.Contains(step.Process)
         || (_fairness == Fairness.Weak && !starved.IsSubsetOf(_graph.Movers(step.Target)));
 }

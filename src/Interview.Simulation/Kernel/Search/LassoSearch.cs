@@ -67,7 +67,7 @@ internal sealed class LassoSearch<TState, TAction>(
     {
         if (_processes is not null)
         {
-            _graph.Add(from, new Step(to, to == from ? Step.Unforced : ProcessOf(action)));
+            _graph.Add(from, new GraphEdge(to, to == from ? GraphEdge.Unforced : ProcessOf(action)));
         }
         else if (to != SeenStates.None)
         {
@@ -111,10 +111,10 @@ internal sealed class LassoSearch<TState, TAction>(
     private bool CanEndIn(int index, int steps) => _processes is null ? steps == 0 : !_graph.Movers(index).Any();
 
     private int ProcessOf(in TAction action) =>
-        _processes!.IsOptional(action) ? Step.Unforced : _processes.ProcessOf(action);
+        _processes!.IsOptional(action) ? GraphEdge.Unforced : _processes.ProcessOf(action);
 
     /// <summary>Returns a path to a goal on which the property stays false after its trigger, or null.</summary>
-    private List<Step>? PathTo(Func<int, bool> isGoal)
+    private List<GraphEdge>? PathTo(Func<int, bool> isGoal)
     {
         var goalIndex = _triggers.FindIndex(state => isGoal(state));
         if (goalIndex >= 0)
@@ -132,13 +132,14 @@ internal sealed class LassoSearch<TState, TAction>(
         return [.. StepsTo(trigger), .. steps];
     }
 
-    private List<Step> StepsTo(int index) => [.. Seen.PathTo(index).Select(state => new Step(state, Step.Unforced))];
+    private List<GraphEdge> StepsTo(int index) =>
+        [.. Seen.PathTo(index).Select(state => new GraphEdge(state, GraphEdge.Unforced))];
 
-    private Path<TState, TAction> Follow(List<Step> steps, int? loopStart) => Space.Follow(
+    private Path<TState, TAction> Follow(List<GraphEdge> steps, int? loopStart) => Space.Follow(
         [.. steps.Select(step => Seen.FingerprintOf(step.Target))],
         loopStart,
         (taken, action) => _processes is null || MatchesProcess(steps[taken + 1], action));
 
-    private bool MatchesProcess(Step step, in TAction action) =>
-        step.Process == Step.Unforced || step.Process == ProcessOf(action);
+    private bool MatchesProcess(GraphEdge step, in TAction action) =>
+        step.Process == GraphEdge.Unforced || step.Process == ProcessOf(action);
 }

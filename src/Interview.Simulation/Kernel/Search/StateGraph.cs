@@ -28,7 +28,7 @@ internal sealed class StateGraph
     }
 
     /// <summary>Adds an edge with its process. Either all edges have a process or none do.</summary>
-    public void Add(int from, Step step)
+    public void Add(int from, GraphEdge step)
     {
         Add(from, step.Target);
         _processes.Add(step.Process);
@@ -39,17 +39,17 @@ internal sealed class StateGraph
         CollectionsMarshal.AsSpan(_targets)[StartOf(state)..StartOf(state + 1)];
 
     /// <summary>The steps from a state.</summary>
-    public IEnumerable<Step> Steps(int state)
+    public IEnumerable<GraphEdge> Steps(int state)
     {
         for (var i = StartOf(state); i < StartOf(state + 1); i++)
         {
-            yield return new(_targets[i], _processes.Count == 0 ? Step.Unforced : _processes[i]);
+            yield return new(_targets[i], _processes.Count == 0 ? GraphEdge.Unforced : _processes[i]);
         }
     }
 
     /// <summary>The processes that fairness can force to move in a state.</summary>
     public IEnumerable<int> Movers(int state) =>
-        Steps(state).Select(step => step.Process).Where(process => process != Step.Unforced);
+        Steps(state).Select(step => step.Process).Where(process => process != GraphEdge.Unforced);
 
     /// <summary>The number of each state's strongly connected component, from 1.</summary>
     /// <param name="states">How many states there are.</param>
@@ -83,10 +83,10 @@ internal sealed class StateGraph
     /// <param name="sources">Where it may begin.</param>
     /// <param name="isWithin">Which states it may pass.</param>
     /// <param name="isLast">Which steps may end it.</param>
-    public (int From, List<Step> Steps)? ShortestPath(
-        List<int> sources, Func<int, bool> isWithin, Func<Step, bool> isLast)
+    public (int From, List<GraphEdge> Steps)? ShortestPath(
+        List<int> sources, Func<int, bool> isWithin, Func<GraphEdge, bool> isLast)
     {
-        var arrivals = sources.ToDictionary(source => source, _ => (From: SeenStates.None, Step: default(Step)));
+        var arrivals = sources.ToDictionary(source => source, _ => (From: SeenStates.None, Step: default(GraphEdge)));
         var queue = new Queue<int>(sources);
         while (queue.TryDequeue(out var from))
         {
@@ -94,7 +94,7 @@ internal sealed class StateGraph
             {
                 if (isLast(step))
                 {
-                    List<Step> steps = [step];
+                    List<GraphEdge> steps = [step];
                     for (; arrivals[from].From != SeenStates.None; from = arrivals[from].From)
                     {
                         steps.Add(arrivals[from].Step);
@@ -121,7 +121,7 @@ internal sealed class StateGraph
 /// <param name="Target">The state after it; none if that isn't part of the search.</param>
 /// <param name="Process">The process that takes it, or <see cref="Unforced"/>.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct Step(int Target, int Process)
+internal readonly record struct GraphEdge(int Target, int Process)
 {
     /// <summary>The process value for a step that fairness ignores.</summary>
     public const int Unforced = -1;

@@ -49,7 +49,7 @@ internal sealed class StateSample<TState>(ExploreOptions options)
 
     private void Thin()
     {
-        _states = [.. _states.Where((_, place) => place % 2 == 0)];
+        _states = [.. _states.Where((_, index) => index % 2 == 0)];
         _bytes = _states.Sum(item => (long)item.Bytes);
         _shift++;
     }

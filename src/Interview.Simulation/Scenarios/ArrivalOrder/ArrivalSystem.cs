@@ -16,7 +16,7 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
     // Changes are numbered from 1, so bits 1 to n are set, and bit 0 is unused.
     public override ArrivalState Initial => new(Flying: (1 << (model.Events + 1)) - 2, Kept: 0, HasLost: false);
 
-    public override ImmutableArray<Promise<ArrivalState>> Promises =>
+    public override ImmutableArray<StateInvariant<ArrivalState>> Promises =>
     [
         new(
             "newest-stays",

@@ -34,7 +34,7 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
     public override CacheRaceState Initial => new(
         Sequence.Repeat(readers, 0), Sequence.Repeat(readers, 0), Canceled: 0, Writes: 0, Cached: 0, HasLost: false);
 
-    public override ImmutableArray<Promise<CacheRaceState>> Promises =>
+    public override ImmutableArray<StateInvariant<CacheRaceState>> Promises =>
     [
         new(
             CacheRaceScenario.OldPriceLeaves,

@@ -16,7 +16,7 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
     public override CartState Initial { get; } = new(
         HasRemoved: false, Added: 0, IsApart: true, AtLaptop: false, AtPhone: false, Losses: 1);
 
-    public override ImmutableArray<Promise<CartState>> Promises =>
+    public override ImmutableArray<StateInvariant<CartState>> Promises =>
     [
         new(
             "no-addition-lost",

@@ -22,7 +22,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
 
     public override MajorityState Initial => new(Down: 0, Restarts: 3, Writes: 0, Acknowledged: 0);
 
-    public override ImmutableArray<Promise<MajorityState>> Promises =>
+    public override ImmutableArray<StateInvariant<MajorityState>> Promises =>
     [
         new(
             "majority-up",

@@ -13,7 +13,7 @@ internal sealed class SiteOutageSystem(SiteOutage outage) : GuardedSystem<SiteOu
 
     public override SiteOutageState Initial => new(HasFailed: false, HasWritten: false);
 
-    public override ImmutableArray<Promise<SiteOutageState>> Promises =>
+    public override ImmutableArray<StateInvariant<SiteOutageState>> Promises =>
     [
         new("majority-up", state => !state.HasWritten || outage.HasMajority, _ => outage.WhyMajority),
         new("one-leader", state => !state.HasWritten || outage.Leaders <= 1, _ => outage.WhyLeaders),

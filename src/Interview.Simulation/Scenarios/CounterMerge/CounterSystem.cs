@@ -8,16 +8,16 @@ namespace Interview.Simulation.Scenarios.CounterMerge;
 
 /// <summary>The <c>counter-merge</c> state machine: each replica counts, sends its state, and merges.</summary>
 /// <remarks>The network delivers each state the configured number of times.</remarks>
-internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<CounterState>(
+internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<MergeState>(
     new Lane("A", "replica"), new Lane("B", "replica"))
 {
     private const int A = 0;
     private const int B = 1;
     private const int Uncounted = -1;
 
-    public override CounterState Initial => new([Uncounted, Uncounted], HasLost: false);
+    public override MergeState Initial => new([Uncounted, Uncounted], HasLost: false);
 
-    public override ImmutableArray<Promise<CounterState>> Promises =>
+    public override ImmutableArray<StateInvariant<MergeState>> Promises =>
     [
         new(
             "all-counted",
@@ -33,15 +33,15 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
         writer.AddEvent(B, $"B shows {Likes(model.Start)}.");
     }
 
-    public override IEnumerable<StateChange> Shown(CounterState state, int lane) =>
+    public override IEnumerable<StateChange> Shown(MergeState state, int lane) =>
         [new("likes", ProseNumber.Of(ValueOf(state, lane)))];
 
-    public override IEnumerable<GuardedCommand<CounterState>> Commands(CounterState state) =>
+    public override IEnumerable<GuardedCommand<MergeState>> Commands(MergeState state) =>
         [.. Steps(state, A), .. Steps(state, B)];
 
     private static string Likes(long count) => $"{ProseNumber.Of(count)} {(count == 1 ? "like" : "likes")}";
 
-    private long ValueOf(CounterState state, int lane)
+    private long ValueOf(MergeState state, int lane)
     {
         if (state.Merges[lane] == Uncounted)
         {
@@ -52,7 +52,7 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
         return values[state.Merges[lane]];
     }
 
-    private IEnumerable<GuardedCommand<CounterState>> Steps(CounterState state, int lane)
+    private IEnumerable<GuardedCommand<MergeState>> Steps(MergeState state, int lane)
     {
         var own = Lanes[lane].Id;
         var otherLane = 1 - lane;
@@ -99,7 +99,7 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Cou
 /// <summary>The progress of both replicas.</summary>
 /// <param name="Merges">Each replica's number of merges, or -1 before it has counted its own likes.</param>
 /// <param name="HasLost">Whether a message was lost.</param>
-internal sealed record CounterState(Sequence<int> Merges, bool HasLost) : IDigested
+internal sealed record MergeState(Sequence<int> Merges, bool HasLost) : IDigested
 {
     public void AddTo(Fingerprint digest) => digest.AddAll(Merges).Add(HasLost ? 1 : 0);
 }

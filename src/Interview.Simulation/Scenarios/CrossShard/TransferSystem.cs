@@ -34,7 +34,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     public override TransferState Initial => new(
         Sequence.Repeat(shards + 1, None), Sequence.Repeat(shards + 1, None), Down: 0, Crashes: 2, Losses: 2);
 
-    public override ImmutableArray<Promise<TransferState>> Promises =>
+    public override ImmutableArray<StateInvariant<TransferState>> Promises =>
     [
         new(
             "atomic",

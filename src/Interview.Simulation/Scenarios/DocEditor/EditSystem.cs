@@ -25,7 +25,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
 
     public override EditState Initial => new([NotMade, NotMade], Last: 0, IsInTurn: false, HasLost: false);
 
-    public override ImmutableArray<Promise<EditState>> Promises =>
+    public override ImmutableArray<StateInvariant<EditState>> Promises =>
     [
         new(
             "no-edit-vanishes",

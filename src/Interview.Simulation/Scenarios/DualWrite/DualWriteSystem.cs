@@ -43,7 +43,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
 
     public override DualWriteState Initial { get; }
 
-    public override ImmutableArray<Promise<DualWriteState>> Promises =>
+    public override ImmutableArray<StateInvariant<DualWriteState>> Promises =>
     [
         new(
             "published-iff-row",

@@ -22,7 +22,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
     public override FailoverState Initial { get; } =
         new(Sent: 0, Near: 0, Far: 0, Acknowledged: 0, IsDown: false, Leader: 0);
 
-    public override ImmutableArray<Promise<FailoverState>> Promises { get; } =
+    public override ImmutableArray<StateInvariant<FailoverState>> Promises { get; } =
     [
         new(
             "acknowledged-survive",

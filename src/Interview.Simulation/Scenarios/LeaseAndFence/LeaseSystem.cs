@@ -29,7 +29,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         AtMs: 0, A: HolderStep.Works, Renewals: 0, B: HolderStep.Waits, Known: null,
         story.Fences ? FencedStorage.Fenced : FencedStorage.Open, IsOutOfOrder: false, Lost: null, Faults: 1);
 
-    public override ImmutableArray<Promise<LeaseState>> Promises { get; } =
+    public override ImmutableArray<StateInvariant<LeaseState>> Promises { get; } =
     [
         new("tokens-in-order", state => !state.IsOutOfOrder, _ => "Storage has applied token 33 after token 34."),
         new(

@@ -27,7 +27,7 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
 
     public override ScriptState Initial { get; }
 
-    public override ImmutableArray<Promise<ScriptState>> Promises =>
+    public override ImmutableArray<StateInvariant<ScriptState>> Promises =>
     [
         new("effects-are-larger", state => GetModel(state).EffectsAreLarger, _ => "An effect has no larger number."),
         new("vectors-are-causality", state => GetModel(state).VectorsAreCausality, _ => "Vectors and causes differ."),

@@ -20,7 +20,7 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
     public override LwwState Initial { get; } = new(
         HasWrittenA: false, HasHeard: false, HasWrittenB: false, LwwTransfer.Unsent, LwwTransfer.Unsent, Losses: 1);
 
-    public override ImmutableArray<Promise<LwwState>> Promises =>
+    public override ImmutableArray<StateInvariant<LwwState>> Promises =>
     [
         new(
             "later-survives",

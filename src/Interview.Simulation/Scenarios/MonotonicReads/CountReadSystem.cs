@@ -22,7 +22,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
 
     public override CountReadState Initial { get; } = new(Read: 0, Highest: 0, Seen: 0, IsDown: false, Losses: 1);
 
-    public override ImmutableArray<Promise<CountReadState>> Promises { get; } =
+    public override ImmutableArray<StateInvariant<CountReadState>> Promises { get; } =
     [
         new(
             MonotonicReadsScenario.NeverBack,

@@ -23,7 +23,7 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
     public override TwoLeaderState Initial { get; } = new(
         CopyStep.None, CopyStep.None, IsMilkLater: false, KnewOther: false, Cuts: 1, IsCut: false);
 
-    public override ImmutableArray<Promise<TwoLeaderState>> Promises =>
+    public override ImmutableArray<StateInvariant<TwoLeaderState>> Promises =>
     [
         new("no-silent-loss", state => !LosesWrites(policy) || !state.HasMet, DescribeLoss),
     ];

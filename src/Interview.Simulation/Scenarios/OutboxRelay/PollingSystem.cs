@@ -15,7 +15,7 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
 {
     public override PollingState Initial => new(Sequence.Repeat(transactions, 0), Committed: [], Published: []);
 
-    public override ImmutableArray<Promise<PollingState>> Promises =>
+    public override ImmutableArray<StateInvariant<PollingState>> Promises =>
     [
         new(
             OutboxRelayScenario.NothingSkipped,

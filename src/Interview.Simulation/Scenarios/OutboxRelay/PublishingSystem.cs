@@ -20,7 +20,7 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
     public override PublishingState Initial => new(
         Sequence.Repeat(relays + 1, 0), Arrived: 0, Marked: 0, Log: [], HasCrashed: false, HasLost: false);
 
-    public override ImmutableArray<Promise<PublishingState>> Promises =>
+    public override ImmutableArray<StateInvariant<PublishingState>> Promises =>
     [
         new(
             OutboxRelayScenario.InOrder,

@@ -40,7 +40,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
     public override PartitionState Initial { get; }
 
-    public override ImmutableArray<Promise<PartitionState>> Promises =>
+    public override ImmutableArray<StateInvariant<PartitionState>> Promises =>
     [
         new(
             "one-truth",

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Formulas;
-using Interview.Simulation.Formulas.Quorums;
 using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Scenarios.Quorum;

@@ -26,7 +26,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         Writes: LaneRange(1, _replicas + InitialStandIns), Stored: 0, Reads: 0, Answers: 0, HasAsked: false,
         HasSeen: false, Down: LaneRange(_live + 1, _replicas), Crashes: 2);
 
-    public override ImmutableArray<Promise<QuorumState>> Promises =>
+    public override ImmutableArray<StateInvariant<QuorumState>> Promises =>
     [
         new(
             "read-sees-write",
@@ -114,7 +114,8 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         return
         [
             new(QuorumLanes.Writer, "client"),
-            .. Enumerable.Range(1, settings.Whole(QuorumScenario.Replicas)).Select(i => new Lane($"S{i}", QuorumLanes.ReplicaRole)),
+            .. Enumerable.Range(1, settings.Whole(QuorumScenario.Replicas)).Select(
+                i => new Lane($"S{i}", QuorumLanes.ReplicaRole)),
             .. Enumerable.Range(1, standIns).Select(i => new Lane($"H{i}", QuorumLanes.StandInRole)),
             new(QuorumLanes.Reader, "client"),
         ];

@@ -24,7 +24,7 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
     public override ElectionState Initial { get; } =
         new(Candidates: [], Votes: Sequence.Repeat(model.Servers, NoVote), UnderWay: 0, Losses: 1);
 
-    public override ImmutableArray<Promise<ElectionState>> Promises =>
+    public override ImmutableArray<StateInvariant<ElectionState>> Promises =>
     [
         new(
             "one-leader",

@@ -37,7 +37,7 @@ internal sealed class Figure8System : RaftGroupSystem
 
     public override RaftGroup Initial { get; }
 
-    public override ImmutableArray<Promise<RaftGroup>> Promises =>
+    public override ImmutableArray<StateInvariant<RaftGroup>> Promises =>
     [
         new(
             "committed-stays",

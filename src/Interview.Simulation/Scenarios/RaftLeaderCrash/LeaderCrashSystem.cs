@@ -32,7 +32,7 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
 
     public override RaftGroup Initial { get; }
 
-    public override ImmutableArray<Promise<RaftGroup>> Promises =>
+    public override ImmutableArray<StateInvariant<RaftGroup>> Promises =>
     [
         new(
             "acknowledged-survives",

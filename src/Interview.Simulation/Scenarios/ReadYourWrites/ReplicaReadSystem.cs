@@ -19,7 +19,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
 
     public override ReplicaReadState Initial { get; } = new(Second: 0, Copies: 0, Down: -1, IsStale: false);
 
-    public override ImmutableArray<Promise<ReplicaReadState>> Promises { get; } =
+    public override ImmutableArray<StateInvariant<ReplicaReadState>> Promises { get; } =
     [
         new(ReadYourWritesScenario.OwnWriteSeen, state => !state.IsStale, _ => "The client's own write is missing."),
     ];

@@ -22,7 +22,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         Keys: Sequence.Repeat(model.Servers + 1, 0), Pending: [AllLive, 0], Grants: [0, 0], HasAsked: false, Crashed: 0,
         IsBack: false, HasJumped: false);
 
-    public override ImmutableArray<Promise<RedlockState>> Promises =>
+    public override ImmutableArray<StateInvariant<RedlockState>> Promises =>
     [
         new(
             "one-holder",

@@ -59,10 +59,10 @@ internal sealed class SchemaChangeTrace
     private void Plan(MigrationAttempt attempt)
     {
         _steps.Add((attempt.StartMs * MicrosecondsPerMs, () => Start(attempt)));
-        for (var place = 0; place < Math.Min(MaxUngroupedRequests, attempt.Waiting); place++)
+        for (var index = 0; index < Math.Min(MaxUngroupedRequests, attempt.Waiting); index++)
         {
-            var number = place + 1;
-            _steps.Add((attempt.ArrivesAtMicroseconds(place), () => Request(number)));
+            var number = index + 1;
+            _steps.Add((attempt.ArrivesAtMicroseconds(index), () => Request(number)));
         }
 
         if (attempt.Waiting > _model.Connections)

@@ -36,7 +36,7 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
         Stage: 0, StaleLeaderMessage.None, IsCut: false, NewLeads: false, IsStored: false, IsAcknowledged: false,
         Answer: null, IsStale: false, Losses: 1);
 
-    public override ImmutableArray<Promise<StaleLeaderState>> Promises { get; } =
+    public override ImmutableArray<StateInvariant<StaleLeaderState>> Promises { get; } =
     [
         new(
             "linearizable-reads",

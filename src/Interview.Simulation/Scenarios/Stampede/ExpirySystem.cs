@@ -23,11 +23,11 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
     public override ExpiryState Initial { get; } = new(
         IsExpired: false, Requests: 0, Computing: 0, HasOthers: false, IsFresh: false);
 
-    public override ImmutableArray<Promise<ExpiryState>> Promises
+    public override ImmutableArray<StateInvariant<ExpiryState>> Promises
     {
         get
         {
-            var oneRecompute = new Promise<ExpiryState>(
+            var oneRecompute = new StateInvariant<ExpiryState>(
                 StampedeScenario.OneRecompute,
                 state => state.Computing <= 1,
                 state => $"The value is computed {ProseNumber.Of(state.Computing)} times for one expiry.");
@@ -36,7 +36,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
                 return [oneRecompute];
             }
 
-            var storeSurvives = new Promise<ExpiryState>(
+            var storeSurvives = new StateInvariant<ExpiryState>(
                 StampedeScenario.StoreSurvives,
                 state => Load(state) <= model.Store,
                 state => $"The store computes {ProseNumber.Of(Load(state))} values at the same time; it can "

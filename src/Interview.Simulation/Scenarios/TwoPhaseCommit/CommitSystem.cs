@@ -38,7 +38,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
 
     public override CommitState Initial { get; }
 
-    public override ImmutableArray<Promise<CommitState>> Promises =>
+    public override ImmutableArray<StateInvariant<CommitState>> Promises =>
     [
         new(
             "atomic",

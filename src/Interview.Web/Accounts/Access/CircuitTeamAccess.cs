@@ -18,7 +18,7 @@ internal sealed class CircuitTeamAccess
     /// Determines whether the user has every required right. The result isn't cached, so a removal on any node takes
     /// effect immediately.
     /// </summary>
-    public async ValueTask<bool> IsGranted(Guid? userId, Organizations teams)
+    public async ValueTask<bool> IsGranted(Guid? userId, TeamStore teams)
     {
         if (_requirements.IsEmpty)
         {

@@ -17,7 +17,7 @@ internal sealed class SignInCircuitHandler(
     AuthenticationStateProvider authentication,
     CookieValidator cookieValidator,
     CircuitTeamAccess teamAccess,
-    Organizations teams,
+    TeamStore teams,
     IJSRuntime scripts)
     : CircuitHandler
 {

@@ -47,13 +47,13 @@ internal static class LegacyTeamRoutes
         routes.MapMethods(
             pattern,
             [HttpMethods.Get, HttpMethods.Post],
-            async (Guid organization, Organizations teams, Assessments assessments, HttpRequest request) =>
+            async (Guid teamId, TeamStore teams, Assessments assessments, HttpRequest request) =>
             {
                 var user = request.HttpContext.GetMemberId();
                 var cancel = request.HttpContext.RequestAborted;
                 var hasAccess = Guid.TryParse(request.RouteValues["assessment"] as string, out var assessment)
-                    ? await assessments.Find(user, organization, assessment, cancel) is not null
-                    : await teams.Find(user, organization, cancel) is not null;
+                    ? await assessments.Find(user, teamId, assessment, cancel) is not null
+                    : await teams.Find(user, teamId, cancel) is not null;
                 if (!hasAccess)
                 {
                     return Results.NotFound();
@@ -71,26 +71,26 @@ internal static class LegacyTeamRoutes
 
     /// <summary>Statistics are on the set's page, except for viewers who can't open sets.</summary>
     private static async Task<IResult> RedirectToQuestions(
-        Guid organization, Guid assessment, Assessments assessments, QuestionSets sets, HttpRequest request)
+        Guid teamId, Guid assessment, Assessments assessments, QuestionSets sets, HttpRequest request)
     {
         var user = request.HttpContext.GetMemberId();
-        if (await assessments.Find(user, organization, assessment) is not { } test)
+        if (await assessments.Find(user, teamId, assessment) is not { } test)
         {
             return Results.NotFound();
         }
 
-        var gradingUrl = $"/teams/{organization}/assessments/{assessment}/marking";
+        var gradingUrl = $"/teams/{teamId}/assessments/{assessment}/marking";
         if (request.Query["view"] == "estimates")
         {
             return Results.LocalRedirect(QueryHelpers.AddQueryString(gradingUrl, request.Query));
         }
 
-        if (await sets.Find(user, organization, test.Set) is null)
+        if (await sets.Find(user, teamId, test.Set) is null)
         {
             return Results.LocalRedirect($"{gradingUrl}?view=questions");
         }
 
-        var setUrl = $"/teams/{organization}/sets/{test.Set}?test={assessment}";
+        var setUrl = $"/teams/{teamId}/sets/{test.Set}?test={assessment}";
         var question = KeyValuePair.Create("question", request.Query["text"]);
         return Results.LocalRedirect(QueryHelpers.AddQueryString(setUrl, [question, .. request.Query]));
     }

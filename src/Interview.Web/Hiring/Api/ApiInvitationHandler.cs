@@ -11,7 +11,7 @@ namespace Interview.Web.Hiring.Api;
 
 /// <summary>Invites the candidates that an API client sends.</summary>
 internal sealed class ApiInvitationHandler(
-    Organizations teams, Assessments assessments, InvitationSender invitations, TimeProvider time)
+    TeamStore teams, Assessments assessments, InvitationSender invitations, TimeProvider time)
 {
     /// <summary>The header that identifies a request the client may retry.</summary>
     public const string IdempotencyHeader = "Idempotency-Key";

@@ -40,7 +40,7 @@ internal sealed class ApiKeyAuthentication(
         var identity = new ClaimsIdentity(
             [
                 new Claim(ClaimTypes.NameIdentifier, $"{caller.Key}"),
-                new Claim(TeamClaim, $"{caller.Organization}"),
+                new Claim(TeamClaim, $"{caller.TeamId}"),
                 .. scopes,
             ],
             SchemeName);

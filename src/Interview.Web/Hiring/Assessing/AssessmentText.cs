@@ -43,7 +43,7 @@ internal static class AssessmentText
             (true, true) => "Yours is included in the time above. If you need more, choose it before you start.",
             (false, true) => "If you need more time, for example because of a disability, choose it before you start. "
                 + "The team sees how much you took. You don't have to say why.",
-            _ => $"If you need more time, for example because of a disability, ask {offer.Organization} before you "
+            _ => $"If you need more time, for example because of a disability, ask {offer.TeamName} before you "
                 + "start.",
         };
     }
@@ -56,7 +56,7 @@ internal static class AssessmentText
             $"You see your score. After {FormatTime(offer.Terms, offer.Terms.ClosesAt)}, "
             + "you also see each question with its answer, once the team no longer asks it. "
             + "That excludes questions that this site reserves for hiring tests.",
-        _ => $"You get a confirmation. {offer.Organization} tells you the result.",
+        _ => $"You get a confirmation. {offer.TeamName} tells you the result.",
     };
 
     /// <summary>How to see more than the completion page shows, or null if there is nothing more.</summary>

@@ -18,7 +18,7 @@ internal static class GradingEndpoints
     }
 
     private static async Task<IResult> SaveGrade(
-        Guid organization, Guid assessment, [AsParameters] GradeInput input, BlindGrading grading, HttpContext context)
+        Guid teamId, Guid assessment, [AsParameters] GradeInput input, BlindGrading grading, HttpContext context)
     {
         if (!Guid.TryParse(input.Attempt, out var attempt) || input.ToGrade() is not { } mark)
         {
@@ -31,8 +31,8 @@ internal static class GradingEndpoints
         }
 
         var next =
-            $"{GetAssessmentUrl(organization, assessment)}/mark?question={Uri.EscapeDataString(input.Question ?? "")}";
-        var outcome = await grading.SaveGrade(context.GetMemberId(), organization, assessment, attempt, mark);
+            $"{GetAssessmentUrl(teamId, assessment)}/mark?question={Uri.EscapeDataString(input.Question ?? "")}";
+        var outcome = await grading.SaveGrade(context.GetMemberId(), teamId, assessment, attempt, mark);
         if (outcome is TeamOutcome.GradeNotNeeded or TeamOutcome.InvalidGrades)
         {
             return TypedResults.LocalRedirect($"{next}&late=yes");
@@ -42,7 +42,7 @@ internal static class GradingEndpoints
     }
 
     private static async Task<IResult> SetGrader(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         [FromForm] string? member,
         [FromForm] string? marks,
@@ -54,24 +54,24 @@ internal static class GradingEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await teams.SetGrader(context.GetMemberId(), organization, assessment, grader, marks == "on");
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/marking");
+        var outcome = await teams.SetGrader(context.GetMemberId(), teamId, assessment, grader, marks == "on");
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/marking");
     }
 
     private static async Task<IResult> SetReviewers(
-        Guid organization, Guid assessment, [FromForm] string? reviewers, GradingTeams teams, HttpContext context)
+        Guid teamId, Guid assessment, [FromForm] string? reviewers, GradingTeams teams, HttpContext context)
     {
         if (reviewers is not ("1" or "2"))
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await teams.SetOneReviewer(context.GetMemberId(), organization, assessment, reviewers == "1");
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/marking");
+        var outcome = await teams.SetOneReviewer(context.GetMemberId(), teamId, assessment, reviewers == "1");
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/marking");
     }
 
-    private static string GetAssessmentUrl(Guid organization, Guid assessment) =>
-        $"/teams/{organization}/assessments/{assessment}";
+    private static string GetAssessmentUrl(Guid teamId, Guid assessment) =>
+        $"/teams/{teamId}/assessments/{assessment}";
 
     /// <summary>A grade as posted by <c>GradingForm</c>.</summary>
     internal sealed class GradeInput
@@ -95,13 +95,13 @@ internal static class GradingEndpoints
         public RubricGrade? ToGrade()
         {
             var found = Found.Select(point => FormText.ParseInt(point.Text)).ToList();
-            if (FormText.ParseInt(Place) is not { } place || found.Contains(null))
+            if (FormText.ParseInt(Place) is not { } index || found.Contains(null))
             {
                 return null;
             }
 
             var comment = FormText.NormalizeLines(Comment);
-            return new RubricGrade(place, [.. found.OfType<int>()]) { Comment = comment.Length > 0 ? comment : null };
+            return new RubricGrade(index, [.. found.OfType<int>()]) { Comment = comment.Length > 0 ? comment : null };
         }
     }
 }

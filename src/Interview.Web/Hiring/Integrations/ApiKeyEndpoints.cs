@@ -15,14 +15,14 @@ internal static class ApiKeyEndpoints
     }
 
     private static async Task<IResult> Withdraw(
-        Guid organization, [FromForm] string? key, ApiKeys keys, HttpContext context)
+        Guid teamId, [FromForm] string? key, ApiKeys keys, HttpContext context)
     {
         if (!Guid.TryParse(key, out var id))
         {
             return TypedResults.NotFound();
         }
 
-        await keys.Withdraw(context.GetMemberId(), organization, id);
-        return TypedResults.LocalRedirect($"/teams/{organization}/integrations");
+        await keys.Withdraw(context.GetMemberId(), teamId, id);
+        return TypedResults.LocalRedirect($"/teams/{teamId}/integrations");
     }
 }

@@ -21,45 +21,45 @@ internal static class LiveInterviewEndpoints
     }
 
     private static async Task<IResult> SetPanel(
-        Guid organization,
+        Guid teamId,
         Guid interview,
         [FromForm] Guid[]? panel,
         LiveInterviewControls controls,
         HttpContext context)
     {
-        var outcome = await controls.SetPanel(context.GetMemberId(), organization, interview, [.. panel ?? []]);
-        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(organization, interview));
+        var outcome = await controls.SetPanel(context.GetMemberId(), teamId, interview, [.. panel ?? []]);
+        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
     }
 
     private static async Task<IResult> ReplaceLink(
-        Guid organization, Guid interview, [FromForm] string? _, LiveInterviewControls controls, HttpContext context)
+        Guid teamId, Guid interview, [FromForm] string? _, LiveInterviewControls controls, HttpContext context)
     {
-        var outcome = await controls.ReplaceLink(context.GetMemberId(), organization, interview);
-        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(organization, interview));
+        var outcome = await controls.ReplaceLink(context.GetMemberId(), teamId, interview);
+        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
     }
 
     private static async Task<IResult> Cancel(
-        Guid organization, Guid interview, [FromForm] string? sure, LiveInterviewControls controls, HttpContext context)
+        Guid teamId, Guid interview, [FromForm] string? sure, LiveInterviewControls controls, HttpContext context)
     {
         if (sure != "on")
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await controls.Cancel(context.GetMemberId(), organization, interview);
-        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(organization, interview));
+        var outcome = await controls.Cancel(context.GetMemberId(), teamId, interview);
+        return outcome.RedirectOrNotFound(LiveInterviewText.GetUrl(teamId, interview));
     }
 
     private static async Task<IResult> DownloadKit(
-        Guid organization, Guid set, string? answers, LiveInterviewKits kits, AuditLog log, HttpContext context)
+        Guid teamId, Guid set, string? answers, LiveInterviewKits kits, AuditLog log, HttpContext context)
     {
-        var kit = await kits.GetForSet(context.GetMemberId(), organization, set, context.RequestAborted);
+        var kit = await kits.GetForSet(context.GetMemberId(), teamId, set, context.RequestAborted);
         if (!kit.Succeeded)
         {
             return kit.Outcome.RedirectOrNotFound("/");
         }
 
-        await log.RecordDownload(context.GetMemberId(), organization, set, Download.Set);
+        await log.RecordDownload(context.GetMemberId(), teamId, set, Download.Set);
         context.Response.Headers.CacheControl = "no-store";
         var hasAnswers = answers != "no";
         var fileName = hasAnswers ? "interview-kit-with-answers.html" : "interview-kit.html";
@@ -68,25 +68,25 @@ internal static class LiveInterviewEndpoints
     }
 
     private static Task<IResult> ExportTeam(
-        Guid organization, string format, Scorecards scorecards, AuditLog log, HttpContext context) =>
-        Export(organization, set: null, format, scorecards, log, context);
+        Guid teamId, string format, Scorecards scorecards, AuditLog log, HttpContext context) =>
+        Export(teamId, set: null, format, scorecards, log, context);
 
     private static Task<IResult> ExportSet(
-        Guid organization, Guid set, string format, Scorecards scorecards, AuditLog log, HttpContext context) =>
-        Export(organization, set, format, scorecards, log, context);
+        Guid teamId, Guid set, string format, Scorecards scorecards, AuditLog log, HttpContext context) =>
+        Export(teamId, set, format, scorecards, log, context);
 
     private static async Task<IResult> Export(
-        Guid organization, Guid? set, string format, Scorecards scorecards, AuditLog log, HttpContext context)
+        Guid teamId, Guid? set, string format, Scorecards scorecards, AuditLog log, HttpContext context)
     {
         var user = context.GetMemberId();
-        var tables = ScorecardTables.Build(await scorecards.List(user, organization, new(Set: set)) ?? []);
+        var tables = ScorecardTables.Build(await scorecards.List(user, teamId, new(Set: set)) ?? []);
         context.Response.Headers.CacheControl = "no-store";
         if (ResultExportEndpoints.Serialize(tables, format, tables[0]) is not { } file)
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(user, organization, set ?? organization, Download.Results);
+        var outcome = await log.RecordDownload(user, teamId, set ?? teamId, Download.Results);
         return outcome == TeamOutcome.Succeeded
             ? TypedResults.File(file.Bytes, file.Type, $"scorecards.{format}")
             : TypedResults.NotFound();

@@ -50,12 +50,12 @@ internal sealed class ScorecardForm
     public static ScorecardForm FromDraft(string json, ImmutableArray<LiveInterviewItem> items)
     {
         var fields = JsonSerializer.Deserialize<Dictionary<string, string[]>>(json)!;
-        var places = Enumerable.Range(0, items.Length).ToList();
+        var indexes = Enumerable.Range(0, items.Length).ToList();
         return new ScorecardForm
         {
             Found = fields.GetValueOrDefault("Form.Found"),
-            Ratings = places.ToDictionary(place => place, place => Get($"Form.Ratings[{place}]")),
-            Notes = places.ToDictionary(place => place, place => Get($"Form.Notes[{place}]")),
+            Ratings = indexes.ToDictionary(index => index, index => Get($"Form.Ratings[{index}]")),
+            Notes = indexes.ToDictionary(index => index, index => Get($"Form.Notes[{index}]")),
             Recommendation = Get("Form.Recommendation"),
             Summary = Get("Form.Summary"),
         };
@@ -68,7 +68,7 @@ internal sealed class ScorecardForm
     public bool Merge(ScorecardForm newer, ImmutableArray<LiveInterviewItem> items)
     {
         var before = Serialize();
-        var answers = items.Select((item, place) => Merge(ToAnswer(item, place), newer.ToAnswer(item, place), item));
+        var answers = items.Select((item, index) => Merge(ToAnswer(item, index), newer.ToAnswer(item, index), item));
         SetAnswers([.. answers], items);
         Summary = Merge(FormText.NormalizeLines(Summary), FormText.NormalizeLines(newer.Summary));
         if (!string.IsNullOrEmpty(newer.Recommendation))
@@ -82,9 +82,9 @@ internal sealed class ScorecardForm
             new { Answers = items.Select(ToAnswer), Recommendation, Summary = FormText.NormalizeLines(Summary) });
     }
 
-    public string GetRating(int place) => Ratings?.GetValueOrDefault(place) ?? RatingLabels[^1];
+    public string GetRating(int index) => Ratings?.GetValueOrDefault(index) ?? RatingLabels[^1];
 
-    public bool IsChecked(int place, int point) => Found?.Contains($"{place} {point}", StringComparer.Ordinal) == true;
+    public bool IsChecked(int index, int point) => Found?.Contains($"{index} {point}", StringComparer.Ordinal) == true;
 
     /// <summary>Returns null without a recommendation.</summary>
     public Scorecard? ToScorecard(ImmutableArray<LiveInterviewItem> items)
@@ -139,47 +139,47 @@ internal sealed class ScorecardForm
         var checkedValues = new List<string>();
         Notes = [];
         Ratings = [];
-        foreach (var (place, answer) in answers.Index())
+        foreach (var (index, answer) in answers.Index())
         {
-            Notes[place] = answer.Notes;
+            Notes[index] = answer.Notes;
             if (answer.Found is not { } found)
             {
                 continue;
             }
 
-            if (items[place].Criteria == 1)
+            if (items[index].Criteria == 1)
             {
-                Ratings[place] = ToRating(answer);
+                Ratings[index] = ToRating(answer);
             }
             else
             {
-                var noneOfThese = items[place].Criteria;
-                checkedValues.AddRange(found.DefaultIfEmpty(noneOfThese).Select(point => $"{place} {point}"));
+                var noneOfThese = items[index].Criteria;
+                checkedValues.AddRange(found.DefaultIfEmpty(noneOfThese).Select(point => $"{index} {point}"));
             }
         }
 
         Found = [.. checkedValues];
     }
 
-    private ScorecardAnswer ToAnswer(LiveInterviewItem item, int place)
+    private ScorecardAnswer ToAnswer(LiveInterviewItem item, int index)
     {
-        var notes = FormText.NormalizeLines(Notes?.GetValueOrDefault(place));
+        var notes = FormText.NormalizeLines(Notes?.GetValueOrDefault(index));
 
         // Only a question with a single criterion has a rating, and that criterion's index is 0.
-        return GetRating(place) switch
+        return GetRating(index) switch
         {
             "Yes" => new([0], notes),
             "Partly" => new([0], notes, IsPartial: true),
             "No" => new([], notes),
-            _ => new(GetCheckedPoints(item, place), notes),
+            _ => new(GetCheckedPoints(item, index), notes),
         };
     }
 
     /// <summary>Returns null if nothing is checked, and an empty array if only "None of these" is.</summary>
-    private ImmutableArray<int>? GetCheckedPoints(LiveInterviewItem item, int place)
+    private ImmutableArray<int>? GetCheckedPoints(LiveInterviewItem item, int index)
     {
         var noneOfThese = item.Criteria;
-        var points = Enumerable.Range(0, item.Criteria + 1).Where(point => IsChecked(place, point)).ToImmutableArray();
+        var points = Enumerable.Range(0, item.Criteria + 1).Where(point => IsChecked(index, point)).ToImmutableArray();
         return points.IsEmpty ? null : points.Remove(noneOfThese);
     }
 }

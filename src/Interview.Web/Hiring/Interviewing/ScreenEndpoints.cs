@@ -32,11 +32,11 @@ internal static class ScreenEndpoints
     }
 
     private static async Task<IResult> GetForMember(
-        Guid organization, Guid interview, string? board, CandidateScreens screens, HttpContext context)
+        Guid teamId, Guid interview, string? board, CandidateScreens screens, HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
         var user = context.GetMemberId();
-        if (await screens.FindForMember(user, organization, interview, context.RequestAborted) is not { } screen)
+        if (await screens.FindForMember(user, teamId, interview, context.RequestAborted) is not { } screen)
         {
             return TypedResults.NotFound();
         }
@@ -46,7 +46,7 @@ internal static class ScreenEndpoints
     }
 
     private static async Task<IResult> Change(
-        Guid organization,
+        Guid teamId,
         Guid interview,
         [FromForm] string? show,
         CandidateScreens screens,
@@ -56,10 +56,10 @@ internal static class ScreenEndpoints
         var user = context.GetMemberId();
         var outcome = await (show switch
         {
-            "end" => controls.End(user, organization, interview),
-            "board" => screens.ShowBoard(user, organization, interview, isShown: true),
-            "no board" => screens.ShowBoard(user, organization, interview, isShown: false),
-            _ => screens.Show(user, organization, interview, ParseChange(show ?? "")),
+            "end" => controls.End(user, teamId, interview),
+            "board" => screens.ShowBoard(user, teamId, interview, isShown: true),
+            "no board" => screens.ShowBoard(user, teamId, interview, isShown: false),
+            _ => screens.Show(user, teamId, interview, ParseChange(show ?? "")),
         });
         return outcome == TeamOutcome.Succeeded ? TypedResults.NoContent() : TypedResults.NotFound();
     }
@@ -68,10 +68,10 @@ internal static class ScreenEndpoints
     private static ScreenChange ParseChange(string text)
     {
         var words = text.Split(' ');
-        var place = FormText.ParseInt(words[0]);
+        var index = FormText.ParseInt(words[0]);
         var showsWidget = words is [_, "widget", ..];
         var restartsClock = words[^1] == "restart";
-        return new ScreenChange(place, showsWidget, restartsClock);
+        return new ScreenChange(index, showsWidget, restartsClock);
     }
 
     private static async Task<IResult> SaveBoard(string key, DraftChange change, CandidateScreens screens)

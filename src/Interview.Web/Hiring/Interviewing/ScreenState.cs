@@ -22,7 +22,7 @@ internal sealed record ScreenState(string Shown, double? Seconds, bool ShowsBoar
 
     public static ScreenState Create(CandidateScreen screen)
     {
-        var place = screen.Place?.ToString(CultureInfo.InvariantCulture) ?? "";
+        var place = screen.Index?.ToString(CultureInfo.InvariantCulture) ?? "";
         var shown = screen.ShowsWidget ? $"{place} widget" : place;
         var isOver = screen.Status is LiveInterviewStatus.Ended or LiveInterviewStatus.Canceled;
         return new ScreenState(shown, screen.Elapsed?.TotalSeconds, screen.ShowsBoard, isOver)

@@ -20,7 +20,7 @@ public sealed partial class StartLiveInterviewForm(
     private string? _error;
 
     /// <summary>The team.</summary>
-    [Parameter, EditorRequired] public required Organization Team { get; set; }
+    [Parameter, EditorRequired] public required Team Team { get; set; }
 
     /// <summary>The set to ask, or null to offer a choice.</summary>
     [Parameter] public Guid? Set { get; set; }

@@ -31,11 +31,11 @@ internal sealed partial class AssessmentTemplates
     }
 
     /// <summary>Lists the templates whose questions the team can use, shortest first.</summary>
-    public ImmutableArray<AssessmentTemplate> ListForTeam(Organization team) =>
+    public ImmutableArray<AssessmentTemplate> ListForTeam(Team team) =>
         team.HasReservedQuestions ? _all : _public;
 
     /// <summary>Returns the team's template with the given file name, or null if there is none.</summary>
-    public AssessmentTemplate? Find(Organization team, string? slug) =>
+    public AssessmentTemplate? Find(Team team, string? slug) =>
         ListForTeam(team).FirstOrDefault(set => set.Slug == slug);
 
     private static ImmutableArray<AssessmentTemplate> Load(

@@ -34,7 +34,7 @@ internal static partial class CandidateEmails
     /// <summary>Builds an invitation. Appends the link and any notice about Python if a team omits them.</summary>
     public static Email BuildInvitation(AssessmentOffer offer, NewCandidate person, string link)
     {
-        var team = offer.Organization;
+        var team = offer.TeamName;
         var terms = offer.Terms;
         var text = terms.EmailText.Length == 0 ? BuildDefaultTemplate(team, terms) : terms.EmailText;
         if (QuestionKindText.HasCode(offer.Kinds) && !text.Contains(QuestionsPlaceholder, StringComparison.Ordinal))

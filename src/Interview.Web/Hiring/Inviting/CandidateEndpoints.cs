@@ -18,25 +18,25 @@ internal static class CandidateEndpoints
     }
 
     private static async Task<IResult> Withdraw(
-        Guid organization, Guid assessment, [FromForm] string? candidate, Candidates candidates, HttpContext context)
+        Guid teamId, Guid assessment, [FromForm] string? candidate, Candidates candidates, HttpContext context)
     {
         if (!Guid.TryParse(candidate, out var id))
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await candidates.Withdraw(context.GetMemberId(), organization, id);
+        var outcome = await candidates.Withdraw(context.GetMemberId(), teamId, id);
         var query = QueryString.Create(context.Request.Query.Where(parameter => parameter.Key != "problem"));
         if (outcome != TeamOutcome.Succeeded)
         {
             query = query.Add("problem", $"{outcome}");
         }
 
-        return TypedResults.LocalRedirect($"/teams/{organization}/assessments/{assessment}{query}#invited");
+        return TypedResults.LocalRedirect($"/teams/{teamId}/assessments/{assessment}{query}#invited");
     }
 
     private static async Task<IResult> Reopen(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         Guid candidate,
         [FromForm] string? minutes,
@@ -44,8 +44,8 @@ internal static class CandidateEndpoints
         HttpContext context)
     {
         var reopenedMinutes = FormText.ParseInt(minutes) ?? InvalidMinutes;
-        var outcome = await candidates.Reopen(context.GetMemberId(), organization, candidate, reopenedMinutes);
-        var list = $"/teams/{organization}/assessments/{assessment}";
+        var outcome = await candidates.Reopen(context.GetMemberId(), teamId, candidate, reopenedMinutes);
+        var list = $"/teams/{teamId}/assessments/{assessment}";
         var report = $"{list}/candidates/{candidate}/report";
         return outcome switch
         {
@@ -60,9 +60,9 @@ internal static class CandidateEndpoints
     }
 
     private static async Task<IResult> ClosePublicLink(
-        Guid organization, Guid assessment, [FromForm] string? _, Assessments assessments, HttpContext context)
+        Guid teamId, Guid assessment, [FromForm] string? _, Assessments assessments, HttpContext context)
     {
-        var outcome = await assessments.RevokePublicLink(context.GetMemberId(), organization, assessment);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}/invite");
+        var outcome = await assessments.RevokePublicLink(context.GetMemberId(), teamId, assessment);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}/invite");
     }
 }

@@ -13,7 +13,7 @@ public sealed partial class InvitationForms
     private SentInvitations? _renewed;
     private TeamOutcome? _refusal;
 
-    [Parameter, EditorRequired] public required Organization Team { get; set; }
+    [Parameter, EditorRequired] public required Team Team { get; set; }
 
     /// <summary>The test that the table lists, if it's only one.</summary>
     [Parameter, EditorRequired] public required Assessment? Test { get; set; }

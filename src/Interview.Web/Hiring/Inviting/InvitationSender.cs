@@ -31,7 +31,7 @@ internal sealed class InvitationSender(
         (await sets.GetVersion(user, team, assessment.Set, assessment.Version))?.ListKinds() ?? [];
 
     /// <summary>Creates the offer that a newly invited candidate would see, without the question count.</summary>
-    public AssessmentOffer CreateOffer(Organization team, AssessmentTerms terms, IReadOnlyList<string> kinds) =>
+    public AssessmentOffer CreateOffer(Team team, AssessmentTerms terms, IReadOnlyList<string> kinds) =>
         new(Candidate: null, team.Name, terms, terms.Minutes, Questions: 0, AttemptState.Ready)
         {
             Kinds = kinds,
@@ -51,7 +51,7 @@ internal sealed class InvitationSender(
     /// <param name="inviting">The candidates and the invitation options.</param>
     /// <param name="request">Supplies the site's URL if none is configured.</param>
     public async Task<TeamResult<InvitationAnswer>> Invite(
-        Guid user, Organization team, Assessment assessment, InvitationRequest inviting, HttpRequest request)
+        Guid user, Team team, Assessment assessment, InvitationRequest inviting, HttpRequest request)
     {
         var offer = await LoadOffer(user, team, assessment);
         var answer = await invitations.Invite(user, team.Id, assessment.Id, WithEmailBuilder(inviting, offer, request));
@@ -62,7 +62,7 @@ internal sealed class InvitationSender(
     /// <inheritdoc cref="IdempotentInvitations.InviteFirst"/>
     public async Task<TeamResult<InvitationAnswer>> InviteFirst(
         Guid user,
-        Organization team,
+        Team team,
         FirstAssessment first,
         IReadOnlyList<string> kinds,
         InvitationRequest inviting,
@@ -76,7 +76,7 @@ internal sealed class InvitationSender(
 
     /// <summary>Gives a candidate a new link, and emails it if the old one was emailed.</summary>
     public async Task<TeamResult<SentInvitations>> Renew(
-        Guid user, Organization team, Assessment assessment, Candidate candidate, HttpRequest request)
+        Guid user, Team team, Assessment assessment, Candidate candidate, HttpRequest request)
     {
         if (CanSend && candidate.EmailState is not null)
         {
@@ -92,7 +92,7 @@ internal sealed class InvitationSender(
 
     /// <summary>Gives a candidate a new link, and emails it.</summary>
     public async Task<TeamResult<SentInvitations>> Resend(
-        Guid user, Organization team, Assessment assessment, Candidate candidate, HttpRequest request)
+        Guid user, Team team, Assessment assessment, Candidate candidate, HttpRequest request)
     {
         var offer = await LoadOffer(user, team, assessment);
         var person = candidate.ToRenewed(assessment.Terms, time.GetUtcNow());
@@ -104,7 +104,7 @@ internal sealed class InvitationSender(
     }
 
     /// <summary>Emails the member what a candidate would get, without a link, and returns a status message.</summary>
-    public async Task<string> SendSample(Guid user, Organization team, AssessmentOffer offer, NewCandidate person)
+    public async Task<string> SendSample(Guid user, Team team, AssessmentOffer offer, NewCandidate person)
     {
         if (!CanSend)
         {
@@ -121,7 +121,7 @@ internal sealed class InvitationSender(
             : $"Not sent. {TeamRefusals.DescribeForTeam(outcome)}";
     }
 
-    private async Task<AssessmentOffer> LoadOffer(Guid user, Organization team, Assessment assessment) =>
+    private async Task<AssessmentOffer> LoadOffer(Guid user, Team team, Assessment assessment) =>
         CreateOffer(team, assessment.Terms, await ListKinds(user, team.Id, assessment));
 
     private InvitationRequest WithEmailBuilder(

@@ -11,14 +11,14 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
     private const string ApprovalNeeded = "In your team, a second person approves each question set.";
 
     /// <summary>Selects a template.</summary>
-    public static QuestionSelection FromTemplate(AssessmentTemplate template, Organization team) =>
+    public static QuestionSelection FromTemplate(AssessmentTemplate template, Team team) =>
         new(template.Slug, template.Draft, template.Questions)
         {
             Error = team.ReviewsSets ? $"{ApprovalNeeded} Edit a copy of this template, and ask for approval." : null,
         };
 
     /// <summary>Selects a version of a set. The default is its draft, or else its latest approved version.</summary>
-    public async Task<QuestionSelection?> LoadSet(Guid user, Organization team, Guid id, int? version)
+    public async Task<QuestionSelection?> LoadSet(Guid user, Team team, Guid id, int? version)
     {
         if (await sets.Find(user, team.Id, id) is not { } set || await sets.Check(user, team.Id, id) is not { } check)
         {
@@ -49,7 +49,7 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
     }
 
     private async Task<QuestionSelection?> LoadVersion(
-        Guid user, Organization team, QuestionSelection draft, int number)
+        Guid user, Team team, QuestionSelection draft, int number)
     {
         var id = draft.SetId!.Value;
         if (await sets.GetVersion(user, team.Id, id, number) is not { } published)

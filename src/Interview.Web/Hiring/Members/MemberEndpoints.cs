@@ -22,19 +22,19 @@ internal static class MemberEndpoints
     }
 
     private static async Task<IResult> ChangeRole(
-        Guid organization, Guid member, [FromForm] string? role, Organizations organizations, HttpContext context)
+        Guid teamId, Guid member, [FromForm] string? role, TeamStore teams, HttpContext context)
     {
         if (FormText.ParseEnum<TeamRole>(role) is not { } chosen)
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await organizations.ChangeRole(context.GetMemberId(), organization, member, chosen);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await teams.ChangeRole(context.GetMemberId(), teamId, member, chosen);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> GrantAssessments(
-        Guid organization,
+        Guid teamId,
         Guid member,
         [FromForm] string? all,
         [FromForm] Guid[]? assessment,
@@ -43,41 +43,41 @@ internal static class MemberEndpoints
     {
         var selected = assessment ?? [];
         var outcome = await access.SetAssessments(
-            context.GetMemberId(), organization, member, all == "on" ? null : selected);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+            context.GetMemberId(), teamId, member, all == "on" ? null : selected);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> Remove(
-        Guid organization, Guid member, [FromForm] string? _, Organizations organizations, HttpContext context)
+        Guid teamId, Guid member, [FromForm] string? _, TeamStore teams, HttpContext context)
     {
         var user = context.GetMemberId();
-        var outcome = await organizations.Remove(user, organization, member);
-        return outcome.RedirectOrNotFound(member == user ? "/teams" : $"/teams/{organization}/members");
+        var outcome = await teams.Remove(user, teamId, member);
+        return outcome.RedirectOrNotFound(member == user ? "/teams" : $"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> WithdrawOrphanedGrants(
-        Guid organization, Guid member, [FromForm] string? _, OrphanedGrants grants, HttpContext context)
+        Guid teamId, Guid member, [FromForm] string? _, OrphanedGrants grants, HttpContext context)
     {
-        var outcome = await grants.Withdraw(context.GetMemberId(), organization, member);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await grants.Withdraw(context.GetMemberId(), teamId, member);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> KeepOrphanedGrants(
-        Guid organization, Guid member, [FromForm] string? _, OrphanedGrants grants, HttpContext context)
+        Guid teamId, Guid member, [FromForm] string? _, OrphanedGrants grants, HttpContext context)
     {
-        var outcome = await grants.Keep(context.GetMemberId(), organization, member);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await grants.Keep(context.GetMemberId(), teamId, member);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> WithdrawInvitation(
-        Guid organization, Guid invitation, [FromForm] string? _, Organizations organizations, HttpContext context)
+        Guid teamId, Guid invitation, [FromForm] string? _, TeamStore teams, HttpContext context)
     {
-        var outcome = await organizations.Withdraw(context.GetMemberId(), organization, invitation);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await teams.Withdraw(context.GetMemberId(), teamId, invitation);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> SetRule(
-        Guid organization,
+        Guid teamId,
         [FromForm] string? provider,
         [FromForm] string? domain,
         [FromForm] string? role,
@@ -90,14 +90,14 @@ internal static class MemberEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await rules.Set(context.GetMemberId(), organization, company, chosen);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await rules.Set(context.GetMemberId(), teamId, company, chosen);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 
     private static async Task<IResult> RemoveRule(
-        Guid organization, Guid rule, [FromForm] string? _, JoinRules rules, HttpContext context)
+        Guid teamId, Guid rule, [FromForm] string? _, JoinRules rules, HttpContext context)
     {
-        var outcome = await rules.Remove(context.GetMemberId(), organization, rule);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await rules.Remove(context.GetMemberId(), teamId, rule);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 }

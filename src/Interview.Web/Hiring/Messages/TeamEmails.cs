@@ -14,7 +14,7 @@ internal sealed class TeamEmails(
     NotificationDigests digests,
     CandidateReminders reminders,
     ActionItems actionItems,
-    Organizations teams,
+    TeamStore teams,
     Assessments assessments,
     DeletionRequests requests,
     EmailOutbox outbox,
@@ -54,13 +54,13 @@ internal sealed class TeamEmails(
         }
 
         var notifiedSubjects = digest.Notices.Select(notice => (notice.Kind, notice.Subject)).ToHashSet();
-        var memberItems = await actionItems.ListForUser(digest.User, digest.Organization, cancel);
+        var memberItems = await actionItems.ListForUser(digest.User, digest.TeamId, cancel);
         var candidateItems = await ListCandidateItems(digest, cancel);
         var items = memberItems.Concat(candidateItems)
             .Where(item => notifiedSubjects.Contains((item.Kind, item.Subject)))
             .OrderByDescending(item => item.Kind)
             .ToList();
-        if (items.Count == 0 || await teams.Find(digest.User, digest.Organization, cancel) is not { } team)
+        if (items.Count == 0 || await teams.Find(digest.User, digest.TeamId, cancel) is not { } team)
         {
             return null;
         }
@@ -68,7 +68,7 @@ internal sealed class TeamEmails(
         return FormatDigest(digest.Address, team, items);
     }
 
-    private Email FormatDigest(string address, Organization team, List<ActionItem> items)
+    private Email FormatDigest(string address, Team team, List<ActionItem> items)
     {
         var subject = $"{team.Name}: {items[0].Text}";
         if (items.Count > 1)
@@ -100,8 +100,8 @@ internal sealed class TeamEmails(
 
     private async Task<IEnumerable<ActionItem>> ListCandidateItems(Digest digest, CancellationToken cancel)
     {
-        var teamUrl = $"/teams/{digest.Organization}";
-        var teamAssessments = await assessments.ListForTeam(digest.User, digest.Organization, cancel) ?? [];
+        var teamUrl = $"/teams/{digest.TeamId}";
+        var teamAssessments = await assessments.ListForTeam(digest.User, digest.TeamId, cancel) ?? [];
         var statusNotices = digest.Notices.Where(notice => DescribeStatus(notice) is not null);
         var statuses = statusNotices.Join(
             teamAssessments,
@@ -113,7 +113,7 @@ internal sealed class TeamEmails(
                 DescribeStatus(notice)!,
                 assessment.Terms.Title,
                 $"{teamUrl}/assessments/{assessment.Id}"));
-        var openRequests = await requests.ListOpen(digest.User, digest.Organization, cancel) ?? [];
+        var openRequests = await requests.ListOpen(digest.User, digest.TeamId, cancel) ?? [];
         var deletions = openRequests
             .GroupBy(request => request.Assessment)
             .Select(group => new ActionItem(

@@ -17,7 +17,7 @@ internal static class EstimateEndpoints
     }
 
     private static async Task<IResult> Save(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         [FromForm] string? slot,
         [FromForm] string? estimate,
@@ -29,14 +29,14 @@ internal static class EstimateEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await estimates.Save(context.GetMemberId(), organization, assessment, number, value);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}{ViewPath}");
+        var outcome = await estimates.Save(context.GetMemberId(), teamId, assessment, number, value);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}{ViewPath}");
     }
 
     private static async Task<IResult> Withdraw(
-        Guid organization, Guid assessment, [FromForm] string? _, Estimates estimates, HttpContext context)
+        Guid teamId, Guid assessment, [FromForm] string? _, Estimates estimates, HttpContext context)
     {
-        var outcome = await estimates.Withdraw(context.GetMemberId(), organization, assessment);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/assessments/{assessment}{ViewPath}");
+        var outcome = await estimates.Withdraw(context.GetMemberId(), teamId, assessment);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/assessments/{assessment}{ViewPath}");
     }
 }

@@ -18,7 +18,7 @@ public sealed partial class CandidateDataSection(LiveInterviews interviews, Navi
     private string? _error;
 
     /// <summary>The team.</summary>
-    [Parameter, EditorRequired] public required Organization Team { get; set; }
+    [Parameter, EditorRequired] public required Team Team { get; set; }
 
     /// <summary>The person.</summary>
     [Parameter, EditorRequired] public required CandidateProfile Profile { get; set; }

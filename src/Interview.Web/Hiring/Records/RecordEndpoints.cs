@@ -14,7 +14,7 @@ internal static class RecordEndpoints
 {
     public static void MapRecords(this IEndpointRouteBuilder routes)
     {
-        var team = routes.MapGroup("/teams/{organization:guid}").RequireAuthorization();
+        var team = routes.MapGroup("/teams/{teamId:guid}").RequireAuthorization();
         team.MapGet("/log.{format}", DownloadLog);
         team.MapGet("/assessments/{assessment:guid}/table.{format}", DownloadTable);
         team.MapGet("/assessments/{assessment:guid}/candidates/{candidate:guid}/report/file.html", DownloadFile);
@@ -23,39 +23,39 @@ internal static class RecordEndpoints
     }
 
     private static async Task<IResult> DownloadLog(
-        Guid organization, string format, Guid? assessment, AuditLog log, HttpContext context)
+        Guid teamId, string format, Guid? assessment, AuditLog log, HttpContext context)
     {
         if (IsSupportedFormat(format)
-            && await log.Export(context.GetMemberId(), organization, assessment) is { } entries)
+            && await log.Export(context.GetMemberId(), teamId, assessment) is { } entries)
         {
-            return ToFileResult(RecordTables.BuildAuditTable(entries), format, context);
+            return ToFileResult(RecordExportTables.BuildAuditTable(entries), format, context);
         }
 
         return TypedResults.NotFound();
     }
 
     private static async Task<IResult> DownloadTable(
-        Guid organization, Guid assessment, string format, PointTables tables, AuditLog log, HttpContext context)
+        Guid teamId, Guid assessment, string format, PointTables tables, AuditLog log, HttpContext context)
     {
         var user = context.GetMemberId();
         if (!IsSupportedFormat(format)
-            || await tables.GetForAssessment(user, organization, assessment, context.RequestAborted) is not { } table)
+            || await tables.GetForAssessment(user, teamId, assessment, context.RequestAborted) is not { } table)
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(user, organization, assessment, Download.Table);
+        var outcome = await log.RecordDownload(user, teamId, assessment, Download.Table);
         return outcome == TeamOutcome.Succeeded
-            ? ToFileResult(RecordTables.BuildPointsTable(table), format, context)
+            ? ToFileResult(RecordExportTables.BuildPointsTable(table), format, context)
             : TypedResults.NotFound();
     }
 
     private static async Task<IResult> DownloadFile(
-        Guid organization, Guid candidate, string? copy, CandidateFiles files, HttpContext context)
+        Guid teamId, Guid candidate, string? copy, CandidateFiles files, HttpContext context)
     {
         var kind = copy is null ? FileCopy.Team : FileCopy.Candidate;
         var suffix = copy is null ? "" : "-their-copy";
-        var file = await files.Export(context.GetMemberId(), organization, candidate, kind);
+        var file = await files.Export(context.GetMemberId(), teamId, candidate, kind);
         return ToFileResult(file, context, suffix);
     }
 

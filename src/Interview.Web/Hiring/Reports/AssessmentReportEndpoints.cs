@@ -19,32 +19,32 @@ internal static class AssessmentReportEndpoints
     }
 
     private static async Task<IResult> DeleteCandidate(
-        Guid organization, Guid candidate, [FromForm] string? sure, CandidateData data, HttpContext context)
+        Guid teamId, Guid candidate, [FromForm] string? sure, CandidateData data, HttpContext context)
     {
         if (sure != "on")
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await data.Delete(context.GetMemberId(), organization, candidate);
-        return outcome.RedirectOrNotFound($"/teams/{organization}/candidates?deleted=yes");
+        var outcome = await data.Delete(context.GetMemberId(), teamId, candidate);
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/candidates?deleted=yes");
     }
 
     private static async Task<IResult> ApplyCorrection(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         [AsParameters] CorrectionInput input,
         Corrections corrections,
         HttpContext context)
     {
         var outcome = await corrections.Apply(
-            context.GetMemberId(), organization, assessment, input.ToRequest(), input.Reason ?? "");
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{input.Text}");
+            context.GetMemberId(), teamId, assessment, input.ToRequest(), input.Reason ?? "");
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/questions#{input.Text}");
     }
 
     /// <summary>Puts a replacement question in the draft of the assessment's set and redirects there.</summary>
     private static async Task<IResult> ReplaceQuestion(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         [FromForm] string? question,
         [FromForm] string? successor,
@@ -52,13 +52,13 @@ internal static class AssessmentReportEndpoints
         QuestionSets sets,
         HttpContext context)
     {
-        var found = await assessments.Find(context.GetMemberId(), organization, assessment);
+        var found = await assessments.Find(context.GetMemberId(), teamId, assessment);
         if (found is null)
         {
             return TypedResults.NotFound();
         }
 
-        var set = await sets.Find(context.GetMemberId(), organization, found.Set);
+        var set = await sets.Find(context.GetMemberId(), teamId, found.Set);
         if (set is null || question is null || successor is null)
         {
             return TypedResults.NotFound();
@@ -66,12 +66,12 @@ internal static class AssessmentReportEndpoints
 
         var basis = new SetDraft(set.Title, set.Draft);
         var changed = basis with { Definition = set.Draft.ReplaceQuestion(question, successor) };
-        var result = await sets.Merge(context.GetMemberId(), organization, found.Set, basis, changed);
-        return result.Outcome.RedirectOrNotFound($"/teams/{organization}/sets/{found.Set}");
+        var result = await sets.Merge(context.GetMemberId(), teamId, found.Set, basis, changed);
+        return result.Outcome.RedirectOrNotFound($"/teams/{teamId}/sets/{found.Set}");
     }
 
     private static async Task<IResult> UndoCorrection(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         [FromForm] string? text,
         [FromForm] string? number,
@@ -84,17 +84,17 @@ internal static class AssessmentReportEndpoints
         }
 
         var outcome = await corrections.Undo(
-            context.GetMemberId(), organization, assessment, text ?? "", correctionNumber);
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}/questions#{text}");
+            context.GetMemberId(), teamId, assessment, text ?? "", correctionNumber);
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}/questions#{text}");
     }
 
     private static async Task<IResult> WithdrawLink(
-        Guid organization, Guid assessment, Guid link, [FromForm] string? _, ReportLinks links, HttpContext context)
+        Guid teamId, Guid assessment, Guid link, [FromForm] string? _, ReportLinks links, HttpContext context)
     {
-        var outcome = await links.Withdraw(context.GetMemberId(), organization, link);
-        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(organization, assessment)}#share");
+        var outcome = await links.Withdraw(context.GetMemberId(), teamId, link);
+        return outcome.RedirectOrNotFound($"{GetAssessmentUrl(teamId, assessment)}#share");
     }
 
-    private static string GetAssessmentUrl(Guid organization, Guid assessment) =>
-        $"/teams/{organization}/assessments/{assessment}";
+    private static string GetAssessmentUrl(Guid teamId, Guid assessment) =>
+        $"/teams/{teamId}/assessments/{assessment}";
 }

@@ -15,7 +15,7 @@ public sealed partial class DecisionCard
     private string? _problem;
 
     /// <summary>The team, with the member's role.</summary>
-    [Parameter, EditorRequired] public required Organization Team { get; set; }
+    [Parameter, EditorRequired] public required Team Team { get; set; }
 
     /// <summary>The test or the interview.</summary>
     [Parameter, EditorRequired] public required DecisionSubject Subject { get; set; }

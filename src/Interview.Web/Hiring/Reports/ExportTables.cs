@@ -21,28 +21,28 @@ internal sealed class ExportTables(
 {
     /// <summary>Loads the tables, candidates first. Returns null if the member can't see the assessment.</summary>
     public async Task<ImmutableArray<ExportTable>?> Load(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel)
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel)
     {
-        if (await reports.GetRanking(user, organization, assessment, cancel) is not { } ranking
-            || await attempts.ListForAssessment(user, organization, assessment, cancel) is not { } times)
+        if (await reports.GetRanking(user, teamId, assessment, cancel) is not { } ranking
+            || await attempts.ListForAssessment(user, teamId, assessment, cancel) is not { } times)
         {
             return null;
         }
 
-        if (await reports.GetStatistics(user, organization, assessment, cancel) is not { } statistics
-            || await interviews.ListForAssessment(user, organization, assessment, cancel) is not { } allInterviews)
+        if (await reports.GetStatistics(user, teamId, assessment, cancel) is not { } statistics
+            || await interviews.ListForAssessment(user, teamId, assessment, cancel) is not { } allInterviews)
         {
             return null;
         }
 
-        var teamProfiles = await profiles.ListForTeam(user, organization, cancel) ?? [];
+        var teamProfiles = await profiles.ListForTeam(user, teamId, cancel) ?? [];
         var assessedProfiles = teamProfiles
             .Where(profile => profile.Records.Any(record => record.Assessment == assessment));
         var interviewedIds = assessedProfiles
             .SelectMany(profile => profile.Records)
             .Where(record => record.InterviewCount > 0)
             .Select(record => record.Id);
-        var liveInterviews = await scorecards.List(user, organization, new(Candidates: [.. interviewedIds]), cancel);
+        var liveInterviews = await scorecards.List(user, teamId, new(Candidates: [.. interviewedIds]), cancel);
         return
         [
             BuildCandidatesTable(ranking, times),

@@ -11,7 +11,7 @@ internal static class PartMapping
     public static IEnumerable<SelectOption> ListOptions(QuestionPart before, IEnumerable<QuestionPart> choices) =>
     [
         new("", "Choose…"),
-        .. choices.Select(after => new SelectOption($"{before.Place}-{after.Place}", $"Yes: {after.Text}")),
+        .. choices.Select(after => new SelectOption($"{before.Index}-{after.Index}", $"Yes: {after.Text}")),
         new("no", "No"),
     ];
 
@@ -32,5 +32,5 @@ internal static class PartMapping
     }
 
     private static int? ParseIndex(string text) =>
-        byte.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
+        byte.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : null;
 }

@@ -12,7 +12,7 @@ internal static class ResultExportEndpoints
 
     /// <summary>A CSV file holds only one table: the candidates, unless the URL specifies another.</summary>
     private static async Task<IResult> Export(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         string format,
         string? table,
@@ -21,7 +21,7 @@ internal static class ResultExportEndpoints
         HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
-        var tables = await exports.Load(context.GetMemberId(), organization, assessment, context.RequestAborted);
+        var tables = await exports.Load(context.GetMemberId(), teamId, assessment, context.RequestAborted);
         if (tables is null)
         {
             return TypedResults.NotFound();
@@ -33,7 +33,7 @@ internal static class ResultExportEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(context.GetMemberId(), organization, assessment, Download.Results);
+        var outcome = await log.RecordDownload(context.GetMemberId(), teamId, assessment, Download.Results);
         return outcome == TeamOutcome.Succeeded
             ? TypedResults.File(file.Bytes, file.Type, $"{table ?? "results"}.{format}")
             : TypedResults.NotFound();

@@ -9,7 +9,7 @@ internal static class TeamReportEndpoints
     public static void MapTeamReports(this IEndpointRouteBuilder routes)
     {
         var assessment = routes
-            .MapGroup("/teams/{organization:guid}/assessments/{assessment:guid}").RequireAuthorization();
+            .MapGroup("/teams/{teamId:guid}/assessments/{assessment:guid}").RequireAuthorization();
         assessment.MapAssessmentReports();
         assessment.MapGrading();
         assessment.MapEstimates();

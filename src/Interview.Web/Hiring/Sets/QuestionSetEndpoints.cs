@@ -1,8 +1,6 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Sets;
 using Interview.Web.Hiring.Sets.Files;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Sets;
 
@@ -13,16 +11,16 @@ internal static class QuestionSetEndpoints
         team.MapGet("/sets/{set:guid}/folder.zip", Export);
 
     private static async Task<IResult> Export(
-        Guid organization, Guid set, SetFolders folders, AuditLog log, HttpContext context)
+        Guid teamId, Guid set, SetFolders folders, AuditLog log, HttpContext context)
     {
         context.Response.Headers.CacheControl = "no-store";
-        var zip = await folders.Export(context.GetMemberId(), organization, set, context.RequestAborted);
+        var zip = await folders.Export(context.GetMemberId(), teamId, set, context.RequestAborted);
         if (zip is null)
         {
             return TypedResults.NotFound();
         }
 
-        var outcome = await log.RecordDownload(context.GetMemberId(), organization, set, Download.Set);
+        var outcome = await log.RecordDownload(context.GetMemberId(), teamId, set, Download.Set);
         return outcome == TeamOutcome.Succeeded
             ? TypedResults.File(zip, "application/zip", "question-set.zip")
             : TypedResults.NotFound();

@@ -9,7 +9,7 @@ namespace Interview.Web.Hiring.Sets;
 /// <param name="Reload">Loads the set, its questions, and its results again, and renders the page.</param>
 public sealed record SetContext(
     Guid User,
-    Organization Team,
+    Team Team,
     QuestionSet Set,
     SetCheck Check,
     SetPartLabels Labels,

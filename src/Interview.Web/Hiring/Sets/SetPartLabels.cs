@@ -12,7 +12,7 @@ namespace Interview.Web.Hiring.Sets;
 /// <param name="bank">Supplies the topics and the built-in questions.</param>
 /// <param name="items">The team's own questions.</param>
 /// <param name="team">The team. Without it, no reserved question is found.</param>
-public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamItem> items, Organization? team = null)
+public sealed class SetPartLabels(QuestionBank bank, IEnumerable<TeamItem> items, Team? team = null)
 {
     private readonly FrozenDictionary<string, Question> _own =
         items.ToFrozenDictionary(item => item.Question.Id, item => item.Question, StringComparer.Ordinal);

@@ -33,7 +33,7 @@ internal sealed class SetTrial(QuestionSets sets, QuizSessions sessions)
             new RichText("", ""),
             TimeSpan.FromMinutes(found.Draft.Minutes),
             [.. sections]);
-        var session = await sessions.Start(user, quiz, QuizMode.Exam, asksCertainty: false);
+        var session = await sessions.Start(user, quiz, QuizMode.Exam, asksConfidence: false);
         return $"/quiz/{quiz.Slug}/{session}";
     }
 }

@@ -9,7 +9,7 @@ namespace Interview.Web.Hiring.TeamQuestions;
 internal static class ItemButtons
 {
     /// <summary>The steps that a member can take under their team's rules.</summary>
-    public static ImmutableArray<ItemStep> ListSteps(TeamItem item, Organization team, Guid user)
+    public static ImmutableArray<ItemStep> ListSteps(TeamItem item, Team team, Guid user)
     {
         var email = team.Members.FirstOrDefault(member => member.Id == user)?.Email;
         return team.ReviewsQuestions ? ListSteps(item, team.Role, email) : ListStepsWithoutApproval(item, team.Role);

@@ -7,7 +7,7 @@ namespace Interview.Web.Hiring.TeamQuestions;
 internal static class ItemLabels
 {
     /// <summary>What a state means for the team.</summary>
-    public static string Explain(TeamItem item, Organization team) => item.State switch
+    public static string Explain(TeamItem item, Team team) => item.State switch
     {
         ItemState.Draft or ItemState.InReview when !team.ReviewsQuestions => "Your sets can't ask this question yet.",
         ItemState.Draft => "Your question sets can use it once a second person approves it.",
@@ -27,7 +27,7 @@ internal static class ItemLabels
     };
 
     /// <summary>The label of a question's button. Without approval, there's nothing to approve.</summary>
-    public static string GetButtonLabel(ItemStep step, Organization team) =>
+    public static string GetButtonLabel(ItemStep step, Team team) =>
         step == ItemStep.Published && !team.ReviewsQuestions ? "Make it available" : GetButtonLabel(step);
 
     /// <summary>The label of the button that performs the step.</summary>

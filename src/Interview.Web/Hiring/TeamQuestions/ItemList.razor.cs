@@ -15,14 +15,14 @@ namespace Interview.Web.Hiring.TeamQuestions;
 /// <summary>Lists a team's questions in the order in which they were added, and saves each change.</summary>
 /// <remarks>Those in review come first, and retired ones last.</remarks>
 public sealed partial class ItemList(
-    TeamItems items, ItemBatches batches, Organizations teams, NavigationManager navigation, TimeProvider time)
+    TeamItems items, ItemBatches batches, TeamStore teams, NavigationManager navigation, TimeProvider time)
 {
     private const int MaxApprovalNotes = 100;
 
     private readonly Dictionary<GridRow, string?> _approvalNotes = [];
     private readonly AddDraft _adding = new();
     private List<GridRow> _rows = [];
-    private Organization? _team;
+    private Team? _team;
     private QuestionGrid _grid = null!;
 
     /// <summary>The team's ID.</summary>

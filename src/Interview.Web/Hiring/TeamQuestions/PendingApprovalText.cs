@@ -12,7 +12,7 @@ internal static class PendingApprovalText
     /// <summary>
     /// Describes a question's pending approval. Returns null if there is none, or if its history wasn't loaded.
     /// </summary>
-    public static string? Describe(TeamItem item, Organization team)
+    public static string? Describe(TeamItem item, Team team)
     {
         if (!team.ReviewsQuestions || item.State != ItemState.InReview)
         {

@@ -14,7 +14,7 @@ internal static class TeamQuestionEndpoints
         team.MapPost("/items/{slug}/fix-key", FixKey);
 
     private static async Task<IResult> FixKey(
-        Guid organization,
+        Guid teamId,
         string slug,
         [FromForm] string? basis,
         OutdatedKeys keys,
@@ -24,8 +24,8 @@ internal static class TeamQuestionEndpoints
     {
         var user = context.GetMemberId();
         var id = ItemIds.ToId(slug);
-        var url = $"/teams/{organization}/items/{Uri.EscapeDataString(slug)}";
-        var outdated = await keys.List(user, organization, context.RequestAborted);
+        var url = $"/teams/{teamId}/items/{Uri.EscapeDataString(slug)}";
+        var outdated = await keys.List(user, teamId, context.RequestAborted);
         if (outdated is null)
         {
             return TypedResults.NotFound();
@@ -44,7 +44,7 @@ internal static class TeamQuestionEndpoints
             return TypedResults.LocalRedirect($"{url}/edit");
         }
 
-        var outcome = await items.Replace(user, organization, basis ?? "", question);
+        var outcome = await items.Replace(user, teamId, basis ?? "", question);
         if (outcome != TeamOutcome.Succeeded)
         {
             return TypedResults.LocalRedirect($"{url}/edit");
@@ -52,7 +52,7 @@ internal static class TeamQuestionEndpoints
 
         // This applies only to a draft, so it does nothing in a team without approval.
         await items.ApplyStep(
-            user, organization, id, question.ContentHash, ItemStep.SentToReview, "Fixed the answer key.");
+            user, teamId, id, question.ContentHash, ItemStep.SentToReview, "Fixed the answer key.");
         return TypedResults.LocalRedirect(url);
     }
 

@@ -15,7 +15,7 @@ internal static class TeamWebhookEndpoints
 
     /// <summary>Sends immediately, without retries. The next page shows the response.</summary>
     private static async Task<IResult> SendTest(
-        Guid organization,
+        Guid teamId,
         [FromForm] string? webhook,
         WebhookEndpoints webhooks,
         WebhookClient client,
@@ -27,7 +27,7 @@ internal static class TeamWebhookEndpoints
             return TypedResults.NotFound();
         }
 
-        var test = await webhooks.Test(context.GetMemberId(), organization, id);
+        var test = await webhooks.Test(context.GetMemberId(), teamId, id);
         if (test is null)
         {
             return TypedResults.NotFound();
@@ -37,30 +37,30 @@ internal static class TeamWebhookEndpoints
 
         // IsGone keeps the queue from retrying a failed test.
         await queue.RecordOutcome(test.Id, outcome with { IsGone = true });
-        return TypedResults.LocalRedirect($"/teams/{organization}/integrations?test={test.Id}#webhooks");
+        return TypedResults.LocalRedirect($"/teams/{teamId}/integrations?test={test.Id}#webhooks");
     }
 
     private static async Task<IResult> Remove(
-        Guid organization, [FromForm] string? webhook, WebhookEndpoints webhooks, HttpContext context)
+        Guid teamId, [FromForm] string? webhook, WebhookEndpoints webhooks, HttpContext context)
     {
         if (!Guid.TryParse(webhook, out var id))
         {
             return TypedResults.NotFound();
         }
 
-        await webhooks.Remove(context.GetMemberId(), organization, id);
-        return TypedResults.LocalRedirect($"/teams/{organization}/integrations#webhooks");
+        await webhooks.Remove(context.GetMemberId(), teamId, id);
+        return TypedResults.LocalRedirect($"/teams/{teamId}/integrations#webhooks");
     }
 
     private static async Task<IResult> Redeliver(
-        Guid organization, [FromForm] string? delivery, WebhookEndpoints webhooks, HttpContext context)
+        Guid teamId, [FromForm] string? delivery, WebhookEndpoints webhooks, HttpContext context)
     {
         if (!Guid.TryParse(delivery, out var id))
         {
             return TypedResults.NotFound();
         }
 
-        await webhooks.SendAgain(context.GetMemberId(), organization, id);
-        return TypedResults.LocalRedirect($"/teams/{organization}/integrations#webhooks");
+        await webhooks.SendAgain(context.GetMemberId(), teamId, id);
+        return TypedResults.LocalRedirect($"/teams/{teamId}/integrations#webhooks");
     }
 }

@@ -18,7 +18,7 @@ internal static class MockRelatedContent
         .OfType<Question>()
         .Take(MaxQuestions);
 
-    /// <summary>Lists the distinct scenarios in a mock's curveballs, each with the settings of its first use.</summary>
+    /// <summary>Lists the distinct scenarios in a mock's drills, each with the settings of its first use.</summary>
     public static IEnumerable<(string Title, string Address)> ListScenarios(MockInterview mock)
     {
         var runs = mock.Stages.SelectMany(stage => stage.Prompts).Select(prompt => prompt.Run).OfType<string>();

@@ -63,8 +63,8 @@ internal sealed class MockReportBuilder(
             session.Events.FirstOrDefault(mockEvent => mockEvent.Stage == number)?.At,
             times.Stages.GetValueOrDefault(number),
             StageDurations.GetPlanned(mock, session, stage),
-            [.. stage.Rubric.Select((text, place) => BuildPoint(new MockPlace(number, place), text))],
-            [.. ListCurveballs(round, number)],
+            [.. stage.Rubric.Select((text, index) => BuildPoint(new MockPlace(number, index), text))],
+            [.. ListDrills(round, number)],
             [.. ListBrokenClaims(eventsByStage[number])]);
 
         ReportedPoint BuildPoint(MockPlace place, RichText text) => new(
@@ -93,8 +93,8 @@ internal sealed class MockReportBuilder(
         return eventsWithStage.ToLookup(entry => entry.Stage, entry => entry.Event);
     }
 
-    /// <summary>A curveball belongs to its own stage even if it's thrown during another.</summary>
-    private IEnumerable<ThrownCurveball> ListCurveballs(Round round, int stage)
+    /// <summary>A drill belongs to its own stage even if it's thrown during another.</summary>
+    private IEnumerable<ThrownDrill> ListDrills(Round round, int stage)
     {
         if (stage != round.LastStage)
         {
@@ -112,26 +112,26 @@ internal sealed class MockReportBuilder(
             }
 
             var isRepaired = round.IsLegacy ? runs.IsFixed(round.Mock, round.Session, place) : null;
-            yield return new ThrownCurveball(prompt, prediction, isRepaired)
+            yield return new ThrownDrill(prompt, prediction, isRepaired)
             {
-                Fix = FixChoice.ListForCurveball(round, index).FirstOrDefault(),
+                Fix = FixChoice.ListForDrill(round, index).FirstOrDefault(),
             };
         }
     }
 
-    private static IEnumerable<string> ListPredictions(Round round, int curveball)
+    private static IEnumerable<string> ListPredictions(Round round, int drill)
     {
         return round.Lines
             .Where(line => !line.IsRemark && (IsReply(line) || IsPrediction(line)))
             .Select(line => line.Words);
 
         bool IsReply(TranscriptLine line) =>
-            line.IsCandidates && line.RepliesTo?.Cue == new Cue(CueKind.Curveball, curveball);
+            line.IsCandidates && line.RepliesTo?.Cue == new Cue(CueKind.Curveball, drill);
 
-        // A prediction's text starts with its curveball's place and a space.
+        // A prediction's text starts with its drill's place and a space.
         bool IsPrediction(TranscriptLine line) =>
             line.Event.Kind == MockEventKind.Predicted
-            && MockPlace.Read(line.Event.Text.Split(' ')[0]) == new MockPlace(round.LastStage, curveball);
+            && MockPlace.Read(line.Event.Text.Split(' ')[0]) == new MockPlace(round.LastStage, drill);
     }
 
     private IEnumerable<BrokenClaim> ListBrokenClaims(IEnumerable<MockEvent> events)

@@ -13,7 +13,6 @@ using Interview.Web.Interviews.Report;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Interviews.Room;
 
@@ -161,7 +160,7 @@ internal static class RoomCommandEndpoints
                 CreateCandidateHandler(
                     MockEventKind.Claimed,
                     DesignClaimResult.Search(claim, command.ToSettings(claim.Scenario), time, cancel)),
-            "repair" when CurveballFixAttempt.Of(mock, place) is { } repair => CreateCandidateHandler(
+            "repair" when DrillFixAttempt.Of(mock, place) is { } repair => CreateCandidateHandler(
                 MockEventKind.Repaired,
                 repair with { Settings = repair.Broken.With(command.GetValues(repair.Choices)).Settings }),
             _ => null,

@@ -1,10 +1,6 @@
 using Interview.Data.Mocks;
-using Interview.Mocks.Rounds;
-using Interview.Questions;
-using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Interviews.Speech;
 

@@ -63,17 +63,17 @@ public sealed partial class AnswerInput
 
     private static string GetNumberLabel(string unit) => unit.Length > 0 ? $"A number ({unit})" : "A number";
 
-    private bool IsChecked(MarkedOption marked, int place)
+    private bool IsChecked(MarkedOption marked, int index)
     {
         if (IsRevealed)
         {
             return marked.IsDefault;
         }
 
-        return HasCheckboxes ? OptionPositions.IsPicked(Value, place) : Value == marked.Option.Value;
+        return HasCheckboxes ? OptionPositions.IsPicked(Value, index) : Value == marked.Option.Value;
     }
 
-    private EventCallback CreateHandler(MarkedOption marked, int place)
+    private EventCallback CreateHandler(MarkedOption marked, int index)
     {
         // Only an exam saves each selection. In practice, the form brings it.
         if (!State.IsExam)
@@ -84,7 +84,7 @@ public sealed partial class AnswerInput
         // These have no receiver, since the parent's handler renders this component anyway.
         if (HasCheckboxes)
         {
-            return new EventCallback(receiver: null, () => Toggled.InvokeAsync(place));
+            return new EventCallback(receiver: null, () => Toggled.InvokeAsync(index));
         }
 
         return new EventCallback(receiver: null, () => ValueChanged.InvokeAsync(marked.Option.Value));

@@ -27,13 +27,13 @@ internal sealed record MarkedOption(QuestionOption Option)
     public static List<MarkedOption> ListAll(QuestionCardState card)
     {
         var options = OptionPositions.ListOptions(card.Item)
-            .Select((option, place) => Mark(card, option, place))
+            .Select((option, index) => Mark(card, option, index))
             .ToList();
         var defaultOption = FindDefault(card, options);
         return options.ConvertAll(option => option == defaultOption ? option with { IsDefault = true } : option);
     }
 
-    private static MarkedOption Mark(QuestionCardState card, QuestionOption option, int place)
+    private static MarkedOption Mark(QuestionCardState card, QuestionOption option, int index)
     {
         var tryIndex = FindTry(card, option);
         var marked = new MarkedOption(option) { Try = tryIndex, Tab = card.IsRevealed ? option.Index : null };
@@ -59,7 +59,7 @@ internal sealed record MarkedOption(QuestionOption Option)
             return marked with { State = AnswerOption.ResultState.Other };
         }
 
-        if (place == card.RuledOut)
+        if (index == card.RuledOut)
         {
             return marked with { State = AnswerOption.ResultState.Out, Tag = AnswerVerdict.RuledOutTag };
         }

@@ -32,17 +32,17 @@ internal static class OptionPositions
         QuestionKinds.Get(question).FromResponse(question, response, order);
 
     /// <summary>Adds a position to a comma-separated selection, or removes it.</summary>
-    public static string Toggle(string shown, int place)
+    public static string Toggle(string shown, int index)
     {
-        var places = Positions.Parse(shown).OfType<int>().ToHashSet();
-        if (!places.Remove(place))
+        var indexes = Positions.Parse(shown).OfType<int>().ToHashSet();
+        if (!indexes.Remove(index))
         {
-            places.Add(place);
+            indexes.Add(index);
         }
 
-        return string.Join(',', places.Order().Select(Positions.Format));
+        return string.Join(',', indexes.Order().Select(Positions.Format));
     }
 
     /// <summary>Determines whether a comma-separated selection contains a position.</summary>
-    public static bool IsPicked(string shown, int place) => Positions.Parse(shown).Contains(place);
+    public static bool IsPicked(string shown, int index) => Positions.Parse(shown).Contains(index);
 }

@@ -125,9 +125,9 @@ public sealed record QuestionCardState(SessionItem Item, bool IsExam = false, bo
 
     public string DeselectRuledOut(string draft)
     {
-        if (RuledOut is { } place && OptionPositions.IsPicked(draft, place))
+        if (RuledOut is { } index && OptionPositions.IsPicked(draft, index))
         {
-            return OptionPositions.Toggle(draft, place);
+            return OptionPositions.Toggle(draft, index);
         }
 
         return draft;

@@ -38,14 +38,14 @@ internal static class QuizHints
             return null;
         }
 
-        var wrongPlaces = ListWrongOptions(item);
-        if (wrongPlaces.Length < MinWrongOptions)
+        var wrongIndexes = ListWrongOptions(item);
+        if (wrongIndexes.Length < MinWrongOptions)
         {
             return null;
         }
 
         // Choose by the file's order, so that the option's place on the screen gives nothing away.
-        return wrongPlaces.MaxBy(place => item.OptionOrder[place]);
+        return wrongIndexes.MaxBy(index => item.OptionOrder[index]);
     }
 
     private static int[] ListWrongOptions(SessionItem item)
@@ -55,7 +55,7 @@ internal static class QuizHints
             return [];
         }
 
-        var places = Enumerable.Range(0, item.OptionOrder.Length);
-        return [.. places.Where(place => !choice.Options[item.OptionOrder[place]].IsRight)];
+        var indexes = Enumerable.Range(0, item.OptionOrder.Length);
+        return [.. indexes.Where(index => !choice.Options[item.OptionOrder[index]].IsRight)];
     }
 }

@@ -33,7 +33,7 @@ internal static class DraftEndpoints
     public static void MapDrafts(this IEndpointRouteBuilder routes)
     {
         routes.MapPut("/drafts/form", WriteForm).WithMetadata(FormSizeLimit);
-        routes.MapPut("/drafts/answers/{session:guid}/{place:int}", WriteAnswer).WithMetadata(SizeLimit);
+        routes.MapPut("/drafts/answers/{session:guid}/{index:int}", WriteAnswer).WithMetadata(SizeLimit);
     }
 
     /// <summary>Gets the URL of a form's draft.</summary>
@@ -43,7 +43,7 @@ internal static class DraftEndpoints
     public static string GetAnswerUrlPrefix(Guid session) => $"/drafts/answers/{session}/";
 
     /// <summary>Gets the URL of a typed answer.</summary>
-    public static string GetAnswerUrl(Guid session, int place) => $"{GetAnswerUrlPrefix(session)}{place}";
+    public static string GetAnswerUrl(Guid session, int index) => $"{GetAnswerUrlPrefix(session)}{index}";
 
     /// <summary>Serializes a form's fields for its draft.</summary>
     public static string SerializeFields(Dictionary<string, string[]> fields) =>
@@ -90,7 +90,7 @@ internal static class DraftEndpoints
 
     [DefersCookieCheck]
     private static async Task<IResult> WriteAnswer(
-        Guid session, int place, DraftChange change, TypedAnswers answers, PendingAnswers pending, HttpContext context)
+        Guid session, int index, DraftChange change, TypedAnswers answers, PendingAnswers pending, HttpContext context)
     {
         var gaps = change.GetValues("answer");
         var text = gaps.Length == 1 ? gaps[0] : JoinGaps(gaps);
@@ -107,14 +107,14 @@ internal static class DraftEndpoints
         var draft = new Draft(text, change.Number);
         var reader = CreateReader(text);
         var isTooLong = false;
-        var stored = await pending.Save((user, session, place), text, async receivedAt =>
+        var stored = await pending.Save((user, session, index), text, async receivedAt =>
         {
             if (!await check.IsValid())
             {
                 return null;
             }
 
-            var result = await answers.Write(user, session, place, draft, reader, receivedAt);
+            var result = await answers.Write(user, session, index, draft, reader, receivedAt);
             isTooLong = result.Outcome == SessionOutcome.TextTooLong;
             return result.Value;
         });

@@ -13,14 +13,14 @@ internal sealed partial class PendingAnswers(SaveMonitor saves, TimeProvider tim
     /// <summary>Limits memory use. Any further answers are retried only by the browser.</summary>
     private const int MaxCount = 2000;
 
-    private readonly ConcurrentDictionary<(Guid User, Guid Session, int Place), Entry> _entries = new();
+    private readonly ConcurrentDictionary<(Guid User, Guid Session, int Index), Entry> _entries = new();
 
     /// <summary>Saves an answer. In an outage, it throws, and keeps the answer for later.</summary>
     /// <param name="item">The user, session, and question index.</param>
     /// <param name="text">The answer's text.</param>
     /// <param name="write">Writes the answer, given its time of arrival. It may run after the request ends.</param>
     public async Task<Draft?> Save(
-        (Guid User, Guid Session, int Place) item, string text, Func<DateTimeOffset, Task<Draft?>> write)
+        (Guid User, Guid Session, int Index) item, string text, Func<DateTimeOffset, Task<Draft?>> write)
     {
         var earlier = _entries.GetValueOrDefault(item);
         var receivedAt = earlier?.Text == text ? earlier.ReceivedAt : Time.GetUtcNow();
@@ -67,7 +67,7 @@ internal sealed partial class PendingAnswers(SaveMonitor saves, TimeProvider tim
     [LoggerMessage(LogLevel.Warning, "A typed answer couldn't be saved after an outage. Its browser will retry.")]
     protected override partial void LogFailure(Exception reason);
 
-    private async Task Flush(KeyValuePair<(Guid User, Guid Session, int Place), Entry> pending)
+    private async Task Flush(KeyValuePair<(Guid User, Guid Session, int Index), Entry> pending)
     {
         try
         {

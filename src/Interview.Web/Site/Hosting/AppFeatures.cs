@@ -51,7 +51,7 @@ internal static class AppFeatures
     public static IServiceCollection AddFeatures(this IServiceCollection services, IConfiguration configuration) =>
         services
             .AddToday()
-            .AddPerBank<CurveballPicker>()
+            .AddPerBank<DrillPicker>()
             .AddPerBank<ShortInterviewLoader>()
             .AddScenarios()
             .AddPractice()

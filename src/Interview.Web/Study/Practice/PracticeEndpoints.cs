@@ -40,7 +40,7 @@ internal static class PracticeEndpoints
         }
 
         var user = await context.EnsureVisitor(visitors);
-        var session = await picker.Start(user, options, asksCertainty: certainty == "on");
+        var session = await picker.Start(user, options, asksConfidence: certainty == "on");
         if (session is null)
         {
             return RedirectToNoQuestions(options);

@@ -87,7 +87,7 @@ internal sealed class QuestionPicker(
     }
 
     /// <summary>Starts a session and returns its ID, or null if no question matches the options.</summary>
-    public async Task<Guid?> Start(Guid user, PracticeOptions options, bool asksCertainty)
+    public async Task<Guid?> Start(Guid user, PracticeOptions options, bool asksConfidence)
     {
         if (!options.Questions.IsEmpty)
         {
@@ -97,7 +97,7 @@ internal sealed class QuestionPicker(
                 return null;
             }
 
-            return await practice.Start(user, options, asksCertainty, listed);
+            return await practice.Start(user, options, asksConfidence, listed);
         }
 
         var day = await days.Load(user);
@@ -115,7 +115,7 @@ internal sealed class QuestionPicker(
         var matching = await ListMatching(user, options, day, NoSession);
         var available = matching.Count(question =>
             options.Wish != Wish.OnlyDue || day.Reviews.Contains(question.Id, StringComparer.Ordinal));
-        return await practice.Start(user, options.LimitTo(available), asksCertainty, first);
+        return await practice.Start(user, options.LimitTo(available), asksConfidence, first);
     }
 
     /// <summary>Asks a session's next question, or else its next retry. Returns false if neither is left.</summary>

@@ -50,7 +50,7 @@ internal sealed class StudyDayReader(QuestionBank bank, QuizSessions sessions, S
         return new StudyDays([.. days], hasEarlier);
     }
 
-    private static StudyDay CreateDay(DayScore? score, DateOnly date, List<StudyDayEntry> entries, int guideCount)
+    private static DayActivity CreateDay(DayScore? score, DateOnly date, List<StudyDayEntry> entries, int guideCount)
     {
         var highlights = entries.Select(entry => entry.Highlight).OfType<string>().TakeLast(MaxHighlights).ToList();
         if (guideCount > 0)
@@ -58,7 +58,7 @@ internal sealed class StudyDayReader(QuestionBank bank, QuizSessions sessions, S
             highlights.Add(Numbers.Pluralize(guideCount, "guide"));
         }
 
-        return new StudyDay(date, FormatScore(score), string.Join(" · ", highlights), entries);
+        return new DayActivity(date, FormatScore(score), string.Join(" · ", highlights), entries);
     }
 
     private static string FormatScore(DayScore? score) => score is null

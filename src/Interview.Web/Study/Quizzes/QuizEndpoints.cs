@@ -42,8 +42,8 @@ internal static class QuizEndpoints
 
         // Only forms from earlier releases have a confidence option.
         var hasConfidenceOption = asked is not null;
-        var asksCertainty = hasConfidenceOption ? certainty == "on" : (await settings.Get(user)).AsksCertainty;
-        var session = await sessions.Start(user, quiz, quizMode, asksCertainty);
+        var asksConfidence = hasConfidenceOption ? certainty == "on" : (await settings.Get(user)).AsksCertainty;
+        var session = await sessions.Start(user, quiz, quizMode, asksConfidence);
         return TypedResults.LocalRedirect($"/quiz/{slug}/{session}");
     }
 

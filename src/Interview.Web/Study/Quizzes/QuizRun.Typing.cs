@@ -61,7 +61,7 @@ public sealed partial class QuizRun
         {
             var took = time.GetElapsedTime(_shownAt);
             var now = time.GetTimestamp();
-            var outcome = await _retries.Run(() => typed.Annotate(user, Session.Id, Index, Certainty, took));
+            var outcome = await _retries.Run(() => typed.Annotate(user, Session.Id, Index, Confidence, took));
             if (outcome == SessionOutcome.Succeeded)
             {
                 _shownAt = now;

@@ -25,7 +25,7 @@ public sealed partial class QuizRun(
     public string Draft { get; private set; } = GetDraft(session.Mode, session.Items[session.Position]);
 
     /// <summary>How sure the learner is of the draft, or null.</summary>
-    public Certainty? Certainty { get; private set; } = session.Items[session.Position].Answer?.Certainty;
+    public Certainty? Confidence { get; private set; } = session.Items[session.Position].Answer?.Confidence;
 
     /// <summary>The status message for the last action, if any.</summary>
     public QuizNotice? Notice
@@ -108,9 +108,9 @@ public sealed partial class QuizRun(
     });
 
     /// <summary>Sets the learner's confidence. An exam saves it with the answer.</summary>
-    public Task SetConfidence(int index, Certainty certainty) => EnqueueAnswer(index, async () =>
+    public Task SetConfidence(int index, Certainty confidence) => EnqueueAnswer(index, async () =>
     {
-        Certainty = certainty;
+        Confidence = confidence;
         if (IsTypingExam)
         {
             await SaveConfidenceAndTime();
@@ -289,8 +289,8 @@ public sealed partial class QuizRun(
     {
         Item.Question.Prepare();
         var tryNumber = (Item.Answer?.Try ?? 0) + 1;
-        var certainty = Session.AsksCertainty ? Certainty : null;
-        var submission = new Submission(user, Session.Id, Index, tryNumber, Try.Submission, certainty)
+        var confidence = Session.AsksConfidence ? Confidence : null;
+        var submission = new Submission(user, Session.Id, Index, tryNumber, Try.Submission, confidence)
         {
             Took = time.GetElapsedTime(_shownAt),
             ReceivedAt = _receivedAt,
@@ -338,7 +338,7 @@ public sealed partial class QuizRun(
         DraftNumber = Item.Draft?.Number ?? 0;
         CheckedPoints = Card.CheckedPoints;
         _isComparing = false;
-        Certainty = Item.Answer?.Certainty;
+        Confidence = Item.Answer?.Confidence;
         Notice = GetNotice(Session.Mode, Item);
         IsOverviewOpen = false;
     }

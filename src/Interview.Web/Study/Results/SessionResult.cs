@@ -29,11 +29,11 @@ public sealed class SessionResult(Session session)
     public ILookup<string, SessionItem> Sections => _items.ToLookup(item => item.SectionTitle, StringComparer.Ordinal);
 
     /// <summary>The confidence statistics, or null if confidence wasn't asked or nothing was answered.</summary>
-    public CertaintySummary? Certainty => CertaintyMarking.Summarize(
+    public CertaintySummary? Confidence => CertaintyMarking.Summarize(
         from item in _items
-        let certainty = item.CountedAnswer?.Certainty
-        where certainty is not null
-        select (item.IsCorrect ? 1.0 : 0, certainty.Value));
+        let confidence = item.CountedAnswer?.Confidence
+        where confidence is not null
+        select (item.IsCorrect ? 1.0 : 0, confidence.Value));
 
     private bool IsMistake(SessionItem item)
     {

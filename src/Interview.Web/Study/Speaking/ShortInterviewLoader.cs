@@ -12,7 +12,7 @@ namespace Interview.Web.Study.Speaking;
 
 /// <summary>Loads a learner's current interview on a topic, and picks the questions that are still to come.</summary>
 internal sealed class ShortInterviewLoader(
-    QuestionBank bank, CurveballPicker picker, ShortInterviews interviews, PlanLogWriter log)
+    QuestionBank bank, DrillPicker picker, ShortInterviews interviews, PlanLogWriter log)
 {
     /// <summary>Returns null if the topic has no guide. Ends an interview that has no question left.</summary>
     /// <param name="number">A finished interview to show instead of the current one, if any.</param>
@@ -32,18 +32,18 @@ internal sealed class ShortInterviewLoader(
             Opening = opening,
             Check = await PickCheck(guide, opening, saved, day),
             FollowUp = PickFollowUp(guide, opening, saved),
-            Curveball = saved.Curveball is null ? null : picker.Find(saved.Curveball),
+            Drill = saved.Curveball is null ? null : picker.Find(saved.Curveball),
             Others = [.. history.Where(item => item.Topic == slug && item.FinishedOn is not null && item != saved)],
         };
 
-        // The curveball is picked last, because the learner's plan can change until then.
+        // The drill is picked last, because the learner's plan can change until then.
         if (IsOutOfQuestions(state) && saved.Curveball is null)
         {
-            var seen = history.Select(item => item.Curveball).OfType<SeenCurveball>().ToList();
-            state = state with { Curveball = await picker.Pick(guide, day!, seen) };
+            var seen = history.Select(item => item.Curveball).OfType<SeenDrill>().ToList();
+            state = state with { Drill = await picker.Pick(guide, day!, seen) };
         }
 
-        // A curveball that was just picked adds questions, so check again.
+        // A drill that was just picked adds questions, so check again.
         if (IsOutOfQuestions(state))
         {
             await Finish(day!, saved);

@@ -20,7 +20,7 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
 
     public GuidePassage? FollowUp { get; init; }
 
-    public ShortInterviewCurveball? Curveball { get; init; }
+    public ShortInterviewDrill? Drill { get; init; }
 
     /// <summary>The learner's other finished interviews on the topic, oldest first.</summary>
     public ImmutableArray<ShortInterview> Others { get; init; } = [];
@@ -34,8 +34,8 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
     {
         ShortInterviewStep.OpeningRating when Opening is null => ["I covered the main idea", MissedLabel],
         ShortInterviewStep.FollowUpRating => ["Mid-level", "Senior", "Staff", MissedLabel],
-        ShortInterviewStep.Prediction => Shuffle(Curveball!.Prediction.Options).Add(UnsureLabel),
-        ShortInterviewStep.Fix => Shuffle(Curveball!.Script.Options.Select(fix => fix.Text)),
+        ShortInterviewStep.Prediction => Shuffle(Drill!.Prediction.Options).Add(UnsureLabel),
+        ShortInterviewStep.Fix => Shuffle(Drill!.Script.Options.Select(fix => fix.Text)),
         _ => [],
     };
 
@@ -44,15 +44,15 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
     public bool IsMiss(string option) => Step switch
     {
         // A prediction lists its correct option first.
-        ShortInterviewStep.Prediction => option != Curveball!.Prediction.Options[0],
-        ShortInterviewStep.Fix => Curveball!.GetFix(option).Option is not { Holds: true },
+        ShortInterviewStep.Prediction => option != Drill!.Prediction.Options[0],
+        ShortInterviewStep.Fix => Drill!.GetFix(option).Option is not { Holds: true },
         _ => option == MissedLabel,
     };
 
     public ShortInterview WithAnswer(string text, bool isMissed) => Saved with
     {
         Answers = Saved.Answers.Add(new ShortInterviewAnswer(Step, FindSubject(Step)!, text, isMissed)),
-        Curveball = Step == ShortInterviewStep.Prediction ? Curveball!.Key : Saved.Curveball,
+        Curveball = Step == ShortInterviewStep.Prediction ? Drill!.Key : Saved.Curveball,
     };
 
     /// <summary>Finds the first step that has something to ask and no answer yet.</summary>
@@ -63,7 +63,7 @@ internal sealed record ShortInterviewState(Topic Topic, Guide Guide, DailyPlan? 
     {
         ShortInterviewStep.Check => Check?.ContentHash,
         ShortInterviewStep.FollowUp or ShortInterviewStep.FollowUpRating => FollowUp?.Heading,
-        ShortInterviewStep.Prediction or ShortInterviewStep.Fix => Curveball?.Prediction.Ask,
+        ShortInterviewStep.Prediction or ShortInterviewStep.Fix => Drill?.Prediction.Ask,
         _ => Opening?.Id ?? Topic.Slug,
     };
 

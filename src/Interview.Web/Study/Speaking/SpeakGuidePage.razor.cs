@@ -109,7 +109,7 @@ public sealed partial class SpeakGuidePage(
         var submission = OpenQuestion.Submission(string.Join(',', Points ?? []), text);
         if (question.Read(submission).Response is { } response)
         {
-            await cards.Answer(_state.Day!.User, question, submission, certainty: null);
+            await cards.Answer(_state.Day!.User, question, submission, confidence: null);
             var pointsMade = question.Found(response).Length;
             var rating = FormattableString.Invariant($"I made {pointsMade} of {question.Rubric.Length} points");
             var isUnderHalf = pointsMade * 2 < question.Rubric.Length;

@@ -20,11 +20,11 @@ internal sealed class BankSyllabus(QuestionBank bank)
 
     private readonly ConcurrentDictionary<(RoundKind, string?), Syllabus> _byPlan = new();
 
-    private readonly Lazy<ImmutableArray<Design>> _designs = new(() =>
+    private readonly Lazy<ImmutableArray<SyllabusDesign>> _designs = new(() =>
     [
         .. bank.Mocks.Where(mock => mock.IsDesign)
             .OrderBy(mock => mock.Rank ?? int.MaxValue)
-            .Select(mock => new Design(mock.Slug, mock.Topics)
+            .Select(mock => new SyllabusDesign(mock.Slug, mock.Topics)
             {
                 Stages = [.. mock.Stages.Select(stage => StageIds.GetQuestionId(mock, stage))],
             }),
@@ -85,7 +85,7 @@ internal sealed class BankSyllabus(QuestionBank bank)
     }
 
     /// <summary>Outside the design round, the designs that use most of the round's topics come first.</summary>
-    private ImmutableArray<Design> SortDesigns(RoundKind round, ImmutableArray<SyllabusTopic> topics)
+    private ImmutableArray<SyllabusDesign> SortDesigns(RoundKind round, ImmutableArray<SyllabusTopic> topics)
     {
         if (round == RoundKind.Design)
         {

@@ -74,7 +74,7 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
             GuessChance = question is null ? null : QuestionKinds.Get(question).ComputeGuessChance(question),
             IsHinted = answer.IsHinted,
             Misconception = FindMisconception(answer),
-            Certainty = answer.Certainty,
+            Confidence = answer.Certainty,
             Took = answer.Took,
         };
     }

@@ -19,7 +19,7 @@ public sealed partial class DayCompleteSummary(ShortInterviews interviews)
     private int MistakeCount => _result?.Score?.Missed ?? 0;
 
     private string? MistakesUrl =>
-        _result?.MissedQuestions.Count > 0 ? $"{DayItemUrls.MistakesUrl}/1" : _result?.MissedCurveballUrl;
+        _result?.MissedQuestions.Count > 0 ? $"{DayItemUrls.MistakesUrl}/1" : _result?.MissedDrillUrl;
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync() =>

@@ -98,7 +98,7 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
     }
 
     /// <summary>Gets the page of an interview's question or a design's stage. Returns null for other gaps.</summary>
-    private string? FindGapUrl(Gap gap)
+    private string? FindGapUrl(StudyGap gap)
     {
         if (gap.Kind == GapKind.Asked)
         {

@@ -9,7 +9,6 @@ using Interview.Data.Questions;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 using Interview.Practice.Coaching;
-using Interview.Practice.Planning;
 using Interview.Questions;
 using Interview.Web.Interviews.Report;
 using Interview.Web.Library.Questions;
@@ -149,14 +148,14 @@ internal sealed class DayReader(
             .Select(summary => new StudyAction(dayOf(summary.CreatedAt), StudyActionKind.ReadDesign, summary.Mock)),
     ];
 
-    private static IEnumerable<Gap> ListGaps(
+    private static IEnumerable<StudyGap> ListGaps(
         PlanLog planLog, ImmutableArray<TimedDesign> timed, ImmutableArray<Question> own) =>
     [
         .. timed.SelectMany(
-            design => design.Weakest, (design, weak) => new Gap(design.Day, GapKind.Stage, weak.Question)),
+            design => design.Weakest, (design, weak) => new StudyGap(design.Day, GapKind.Stage, weak.Question)),
         .. planLog[PlanLog.QuestionAsked]
             .Where(entry => own.Any(question => question.Id == entry.Words[0]))
-            .Select(entry => new Gap(entry.Date, GapKind.Asked, entry.Words[0])),
+            .Select(entry => new StudyGap(entry.Date, GapKind.Asked, entry.Words[0])),
     ];
 
     private async Task<FinishedRounds> LoadFinishedRounds(

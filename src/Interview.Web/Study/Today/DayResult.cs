@@ -8,8 +8,8 @@ namespace Interview.Web.Study.Today;
 /// <summary>A learner's daily scores, and what they gained and missed today.</summary>
 internal sealed class DayResult(DailyPlan day, ImmutableArray<ShortInterview> interviews)
 {
-    /// <summary>Each day's first tries at closed questions and at the curveballs of ten-minute interviews.</summary>
-    public ImmutableSortedDictionary<DateOnly, DayScore> Scores => field ??= CurveballAnswers
+    /// <summary>Each day's first tries at closed questions and at the drills of ten-minute interviews.</summary>
+    public ImmutableSortedDictionary<DateOnly, DayScore> Scores => field ??= DrillAnswers
         .Aggregate(Progress.Scores, (scores, answer) => scores.Add(answer.Day, !answer.IsMissed))
         .ByDay;
 
@@ -17,8 +17,8 @@ internal sealed class DayResult(DailyPlan day, ImmutableArray<ShortInterview> in
 
     public List<DayAnswer> MissedQuestions => [.. Progress.Scores.LatestMisses.Where(miss => miss.Day == day.Date)];
 
-    /// <summary>The transcript of today's first missed curveball, or null.</summary>
-    public string? MissedCurveballUrl => CurveballAnswers
+    /// <summary>The transcript of today's first missed drill, or null.</summary>
+    public string? MissedDrillUrl => DrillAnswers
         .Where(answer => answer.Day == day.Date && answer.IsMissed)
         .Select(answer => $"/speak/guide/{answer.Interview.Topic}?number={answer.Interview.Number}#curveball")
         .FirstOrDefault();
@@ -40,7 +40,7 @@ internal sealed class DayResult(DailyPlan day, ImmutableArray<ShortInterview> in
     private TopicEstimates Morning => day.Coached.MorningEstimates;
 
     /// <summary>An interview's short question isn't listed, because it's already among the learner's answers.</summary>
-    private IEnumerable<(ShortInterview Interview, DateOnly Day, bool IsMissed)> CurveballAnswers =>
+    private IEnumerable<(ShortInterview Interview, DateOnly Day, bool IsMissed)> DrillAnswers =>
         from interview in interviews
         from answer in interview.Answers
         where answer.Step is ShortInterviewStep.Prediction or ShortInterviewStep.Fix

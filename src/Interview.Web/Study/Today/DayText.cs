@@ -28,7 +28,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         bank.FindTopic(slug)?.Title ?? day.Own.FirstOrDefault(question => question.Id == slug)?.Title ?? slug;
 
     /// <summary>Gets the title of an open gap.</summary>
-    public string GetTitle(DailyPlan day, Gap gap)
+    public string GetTitle(DailyPlan day, StudyGap gap)
     {
         if (spoken.FindStage(gap.Subject) is not { } found)
         {
@@ -144,7 +144,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
     public static string GetDesignSubject(MockInterview mock) =>
         mock.Title.StartsWith("Design ", StringComparison.Ordinal) ? mock.Title["Design ".Length..] : mock.Title;
 
-    private static string GetReason(DailyPlan day, Gap gap)
+    private static string GetReason(DailyPlan day, StudyGap gap)
     {
         if (gap.Kind == GapKind.Asked)
         {

@@ -88,7 +88,7 @@ public sealed partial class MistakePage(AnswerLog log, ShortInterviews interview
 
         _position = number;
         _count = result.Score!.Missed;
-        (_nextText, _nextUrl) = result.MissedCurveballUrl switch
+        (_nextText, _nextUrl) = result.MissedDrillUrl switch
         {
             _ when number < questions.Count => ("Next", GetUrl(number + 1)),
             { } url => ("Next: your interview", url),

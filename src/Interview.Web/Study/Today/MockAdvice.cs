@@ -10,7 +10,7 @@ namespace Interview.Web.Study.Today;
 /// <param name="Rank">The zero-based position in the report. A partner's advice comes first.</param>
 internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
 {
-    public Gap Gap =>
+    public StudyGap Gap =>
         new(Day, Step.Kind == RoundNextStepKind.Read ? GapKind.Advice : GapKind.Stage, Step.Subject) { Rank = Rank };
 
     /// <summary>What a partner said, as a sentence; null for the app's own advice.</summary>

@@ -124,7 +124,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
     {
         await database.Webhooks.Add(_team.Owner, _team.Id, "https://hooks.example.org/", Cancel);
         var arrival = database.Clock.Now;
-        var choice = new Submission(_attempt.Seat.Learner, _attempt.Seat.Session, 0, 1, Correct, Certainty: null);
+        var choice = new Submission(_attempt.Seat.Learner, _attempt.Seat.Session, 0, 1, Correct, Confidence: null);
         await StayUp(minutes);
         await database.TimedEvents.PublishDue(Cancel);
         Assert.Equal(0, (await Report()).Candidate.Points);
@@ -178,7 +178,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
         database.Services.GetRequiredService<TypedAnswers>().Write(
             _attempt.Browser,
             _attempt.Seat.Session,
-            place: 1,
+            index: 1,
             new Draft(text, number),
             (_, typed) => OpenQuestion.Submission(found: "", typed),
             receivedAt,

@@ -55,7 +55,8 @@ public abstract class ManyStartsTests(Database database)
         var assessment = await team.Assesses(await team.Publishes([.. parts]));
         var people = Enumerable.Range(1, People)
             .Select(number => new NewCandidate($"Candidate {number}", $"{number}@example.org")).ToList();
-        var links = (await database.Repeatable.InviteAll(team.Curator, team.Id, assessment, people, Learner.Cancel)).Value;
+        var links =
+            (await database.Repeatable.InviteAll(team.Curator, team.Id, assessment, people, Learner.Cancel)).Value;
         return (assessment, links!);
     }
 }

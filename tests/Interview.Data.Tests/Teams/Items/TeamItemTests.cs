@@ -15,7 +15,7 @@ public abstract class TeamItemTests(Database database)
     public async Task A_new_team_can_use_a_question_as_soon_as_it_is_saved()
     {
         var owner = await Team.Account(database);
-        var team = (await database.Organizations.Create(owner, "Payments", Learner.Cancel)).Value;
+        var team = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Value;
         var id = database.Own.NewIds().First();
 
         await Items.Save(owner, team, database.Own.Parse(id, $"{id}: Why?").Question!, Learner.Cancel);
@@ -30,9 +30,9 @@ public abstract class TeamItemTests(Database database)
     {
         var team = await Team.Create(database);
 
-        await database.Organizations.RequireApproval(team.Owner, team.Id, isOn, Learner.Cancel);
+        await database.TeamStore.RequireApproval(team.Owner, team.Id, isOn, Learner.Cancel);
 
-        var found = (await database.Organizations.Find(team.Owner, team.Id, Learner.Cancel))!;
+        var found = (await database.TeamStore.Find(team.Owner, team.Id, Learner.Cancel))!;
         Assert.Equal((isOn, isOn), (found.ReviewsQuestions, found.ReviewsSets));
     }
 
@@ -46,7 +46,7 @@ public abstract class TeamItemTests(Database database)
         Assert.Equal(
             TeamOutcome.ApprovalRequired, (await Items.PublishWaiting(team.Curator, team.Id, Learner.Cancel)).Outcome);
 
-        await database.Organizations.RequireApproval(team.Owner, team.Id, isWanted: false, Learner.Cancel);
+        await database.TeamStore.RequireApproval(team.Owner, team.Id, isWanted: false, Learner.Cancel);
 
         Assert.Equal(TeamOutcome.StepNotAllowed, await Take(team, team.Reviewer, first, ItemStep.Published));
         Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, first, ItemStep.Published));
@@ -111,7 +111,7 @@ public abstract class TeamItemTests(Database database)
     }
 
     [Fact]
-    public async Task Learners_and_other_organizations_do_not_meet_the_questions()
+    public async Task Learners_and_other_teams_do_not_meet_the_questions()
     {
         var (team, other) = (await Team.Create(database), await Team.Create(database));
         var question = await Written(team);
@@ -130,7 +130,7 @@ public abstract class TeamItemTests(Database database)
         await Take(team, team.Curator, question, ItemStep.SentToReview);
         var quiz = new Quiz(
             "set", "Senior", new RichText("", ""), TimeSpan.FromMinutes(5), [new QuizSection("1", "Core", [question])]);
-        await database.Sessions.Start(team.Reviewer, quiz, QuizMode.Exam, asksCertainty: false, Learner.Cancel);
+        await database.Sessions.Start(team.Reviewer, quiz, QuizMode.Exam, asksConfidence: false, Learner.Cancel);
 
         await database.Data.Delete(team.Reviewer, Learner.Cancel);
 

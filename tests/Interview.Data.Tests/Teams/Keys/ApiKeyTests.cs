@@ -22,7 +22,7 @@ public abstract class ApiKeyTests(Database database)
             team.Owner, team.Id, " Careers page ", ApiScopes.ReadSets, Learner.Cancel)).Value!;
         var caller = (await database.Keys.Find(key, Learner.Cancel))!;
 
-        Assert.Equal((team.Id, ApiScopes.ReadSets), (caller.Organization, caller.Scopes));
+        Assert.Equal((team.Id, ApiScopes.ReadSets), (caller.TeamId, caller.Scopes));
         var shown = Assert.Single((await database.Keys.ListForTeam(team.Owner, team.Id, Learner.Cancel))!);
         Assert.Equal("Careers page", shown.Name);
         await using var db = database.Context();

@@ -71,13 +71,13 @@ internal sealed class ScriptedRound
         await db.Candidates.Where(row => row.Id == link.Candidate)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsColleague, isColleague), Later);
         var attempt = await Attempt.Start(Team.Database, link.Key);
-        foreach (var (place, answer) in answers.Index())
+        foreach (var (index, answer) in answers.Index())
         {
             var text = answer.Length == 1 ? answer : OpenQuestion.Submission("", answer);
             var took = TimeSpan.FromSeconds(secondsEach);
             Team.Database.Clock.Advance(took);
             await Team.Database.Sessions.Answer(
-                new Submission(attempt.Seat.Learner, attempt.Seat.Session, place, 1, text, null) { Took = took },
+                new Submission(attempt.Seat.Learner, attempt.Seat.Session, index, 1, text, null) { Took = took },
                 Later);
         }
 
@@ -86,9 +86,9 @@ internal sealed class ScriptedRound
         return attempt;
     }
 
-    public Task<TeamOutcome> Marks(Guid member, Attempt attempt, int place, params int[] found) =>
+    public Task<TeamOutcome> Marks(Guid member, Attempt attempt, int index, params int[] found) =>
         Service<BlindGrading>()
-            .SaveGrade(member, Team.Id, Id, attempt.Seat.Session, new RubricGrade(place, [.. found]), Later);
+            .SaveGrade(member, Team.Id, Id, attempt.Seat.Session, new RubricGrade(index, [.. found]), Later);
 
     public async Task Estimates(Guid member, params int[] estimates)
     {

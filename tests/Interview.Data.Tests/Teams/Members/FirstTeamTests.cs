@@ -25,10 +25,10 @@ public abstract class FirstTeamTests(Database database) : IAsyncLifetime
     public async Task Only_the_first_creators_teams_get_them_even_if_someone_else_owns_the_first_team()
     {
         var first = await Team.Create(database);
-        await database.Organizations.ChangeRole(first.Owner, first.Id, first.Curator, TeamRole.Owner, Cancel);
-        await database.Organizations.Remove(first.Curator, first.Id, first.Owner, Cancel);
+        await database.TeamStore.ChangeRole(first.Owner, first.Id, first.Curator, TeamRole.Owner, Cancel);
+        await database.TeamStore.Remove(first.Curator, first.Id, first.Owner, Cancel);
 
-        Assert.True((await database.Organizations.Find(first.Curator, first.Id, Cancel))!.HasReservedQuestions);
+        Assert.True((await database.TeamStore.Find(first.Curator, first.Id, Cancel))!.HasReservedQuestions);
         Assert.False(await NewTeamGetsThem(first.Curator));
         Assert.True(await NewTeamGetsThem(first.Owner));
     }
@@ -84,8 +84,8 @@ public abstract class FirstTeamTests(Database database) : IAsyncLifetime
 
     private async Task<bool> NewTeamGetsThem(Guid user)
     {
-        var team = (await database.Organizations.Create(user, "Payments", Cancel)).Value;
-        return (await database.Organizations.Find(user, team, Cancel))!.HasReservedQuestions;
+        var team = (await database.TeamStore.Create(user, "Payments", Cancel)).Value;
+        return (await database.TeamStore.Find(user, team, Cancel))!.HasReservedQuestions;
     }
 }
 

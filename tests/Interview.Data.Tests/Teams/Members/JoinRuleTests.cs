@@ -21,7 +21,7 @@ public abstract class JoinRuleTests(Database database)
 
         Assert.Equal(
             [new Membership(team.Id, "Payments", TeamRole.Reviewer)],
-            await database.Organizations.ListForUser(user, Learner.Cancel));
+            await database.TeamStore.ListForUser(user, Learner.Cancel));
         var entry = (await database.Audit.ListPage(team.Owner, team.Id, 1, 100, Learner.Cancel))!
             .Single(entry => entry.Act == TeamAction.Joined && entry.Subject == user);
         Assert.Equal(company.Domain, entry.Detail);
@@ -39,7 +39,7 @@ public abstract class JoinRuleTests(Database database)
         Assert.Equal(0, await Team.SignsIn(database, user, $"user@{company.Domain}@example.org"));
         Assert.Equal(0, await Team.SignsIn(database, user, $"user@{company.Domain}", provider: "Other"));
         Assert.Equal(0, await Team.SignsIn(database, user, email: null));
-        Assert.Empty(await database.Organizations.ListForUser(user, Learner.Cancel));
+        Assert.Empty(await database.TeamStore.ListForUser(user, Learner.Cancel));
     }
 
     [Fact]
@@ -62,12 +62,12 @@ public abstract class JoinRuleTests(Database database)
         var user = await Team.Account(database);
         await Team.SignsIn(database, user, $"user@{company.Domain}");
         Assert.Equal(
-            TeamOutcome.Succeeded, await database.Organizations.Remove(team.Owner, team.Id, user, Learner.Cancel));
+            TeamOutcome.Succeeded, await database.TeamStore.Remove(team.Owner, team.Id, user, Learner.Cancel));
 
         Assert.Equal(0, await Team.SignsIn(database, user, $"user@{company.Domain}"));
 
-        var key = await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel);
-        Assert.Equal(team.Id, await database.Organizations.Join(user, key!, Learner.Cancel));
+        var key = await database.TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel);
+        Assert.Equal(team.Id, await database.TeamStore.Join(user, key!, Learner.Cancel));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public abstract class JoinRuleTests(Database database)
         Assert.Equal(TeamOutcome.Succeeded, await Rules.Remove(team.Owner, team.Id, rule.Id, Learner.Cancel));
 
         Assert.Equal(0, await Team.SignsIn(database, after, $"after@{company.Domain}"));
-        Assert.NotNull(await database.Organizations.Find(before, team.Id, Learner.Cancel));
+        Assert.NotNull(await database.TeamStore.Find(before, team.Id, Learner.Cancel));
     }
 
     [Fact]

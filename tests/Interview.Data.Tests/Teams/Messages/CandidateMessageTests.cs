@@ -8,7 +8,6 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
-using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Messages;
@@ -45,7 +44,7 @@ public abstract class CandidateMessageTests(Database database)
     public async Task A_first_invitation_that_is_refused_leaves_nothing(string reason, TeamOutcome expected)
     {
         var team = await Team.Create(database);
-        await database.Organizations.RequireSetApproval(
+        await database.TeamStore.RequireSetApproval(
             team.Owner, team.Id, reason == "a team that approves its sets", Cancel);
         var good = First(team);
         var first = reason switch

@@ -108,7 +108,7 @@ public abstract class NewsTests(Database database)
     {
         var team = await Team.Create(database);
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask("news/a")).Id));
-        await database.Organizations.RequireSetApproval(team.Owner, team.Id, isWanted: true, Cancel);
+        await database.TeamStore.RequireSetApproval(team.Owner, team.Id, isWanted: true, Cancel);
 
         await database.Sets.Publish(team.Curator, team.Id, set, Cancel);
         var asked = await Waiting(team);
@@ -146,7 +146,7 @@ public abstract class NewsTests(Database database)
         return [.. (await database.Delivers()).Select(email => email.Text).Order(StringComparer.Ordinal)];
 
         Task<Email?> Write(Digest digest) => Task.FromResult(
-            digest.Organization == team.Id
+            digest.TeamId == team.Id
             && digest.Notices.SingleOrDefault(notice => notice.Kind == kind) is { } notice
                 ? new Email(digest.Address, "News", $"{RoleOf(digest.User)} {notice.Count}")
                 : null);

@@ -170,7 +170,8 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
     private async Task<Guid> Invite(string name, string email)
     {
         database.Clock.Advance(TimeSpan.FromSeconds(1));
-        var links = await database.Repeatable.InviteAll(_team.Curator, _team.Id, _assessment, [new(name, email)], Cancel);
+        var links =
+            await database.Repeatable.InviteAll(_team.Curator, _team.Id, _assessment, [new(name, email)], Cancel);
         return links.Value![0].Candidate;
     }
 

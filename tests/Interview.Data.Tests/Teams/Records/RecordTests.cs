@@ -242,16 +242,16 @@ public abstract class RecordTests(Database database)
         var other = await team.Assesses(await team.Publishes(new FixedPart(round.Question.Id)));
         var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadResults, Cancel)).Value;
         var viewer = await Team.Account(database);
-        await database.Organizations.Join(
-            viewer, (await database.Organizations.Invite(team.Owner, team.Id, TeamRole.Viewer, Cancel))!, Cancel);
+        await database.TeamStore.Join(
+            viewer, (await database.TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Cancel))!, Cancel);
         Assert.Equal((0, 0, 0), await Sees(viewer));
 
         Assert.Equal(
             TeamOutcome.Succeeded,
             await given.SetAssessments(team.Owner, team.Id, viewer, [other, Guid.NewGuid()], round.Later));
-        await database.Organizations.ChangeRole(team.Owner, team.Id, viewer, TeamRole.Viewer, Cancel);
-        await database.Organizations.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Viewer, Cancel);
-        await database.Organizations.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Viewer, Cancel);
+        await database.TeamStore.ChangeRole(team.Owner, team.Id, viewer, TeamRole.Viewer, Cancel);
+        await database.TeamStore.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Viewer, Cancel);
+        await database.TeamStore.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Viewer, Cancel);
 
         Assert.Equal((1, 0, 0), await Sees(viewer));
         Assert.Equal((0, 0, 0), await Sees(team.Reviewer));

@@ -122,7 +122,7 @@ public abstract class CandidateMockTests(Database database)
 
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await database.Organizations.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel));
+            await database.TeamStore.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel));
 
         Assert.Equal(
             rehearsal.Id, Assert.Single(await database.MockSummaries.ListForUser(team.Reviewer, Learner.Cancel)).Id);
@@ -164,7 +164,7 @@ public abstract class CandidateMockTests(Database database)
     }
 
     [Fact]
-    public async Task Another_organization_has_no_such_candidate()
+    public async Task Another_team_has_no_such_candidate()
     {
         var (team, attempt) = await CreateFinishedAttempt();
         var (session, _) = await HoldInterview(team, attempt.Candidate);

@@ -129,7 +129,7 @@ public sealed class SetDrawTests
         Assert.Equal(problem, faults.LastOrDefault()?.Problem);
     }
 
-    private static List<string> Draw(FrozenSet set, ulong seed) =>
+    private static List<string> Draw(SetSnapshot set, ulong seed) =>
         [.. SetSampler.Pick(set, seed).SelectMany(items => items).Select(item => item.Question)];
 
     /// <summary>A bank with eight questions on replication, two of a team's own, and two others.</summary>

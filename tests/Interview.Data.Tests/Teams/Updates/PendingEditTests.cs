@@ -104,7 +104,7 @@ public abstract class PendingEditTests(Database database)
     {
         var test = await OpenTest.Create(database);
         await test.Edit(OpenTest.Fixed);
-        await database.Organizations.RequireApproval(test.Team.Owner, test.Team.Id, isWanted: false, Cancel);
+        await database.TeamStore.RequireApproval(test.Team.Owner, test.Team.Id, isWanted: false, Cancel);
         var basis = (await test.FindPending()).Basis;
 
         var copy = await test.Get<SetDiscards>().SaveAsNewSet(test.Team.Curator, test.Team.Id, test.Set, basis, Cancel);
@@ -163,7 +163,7 @@ public abstract class PendingEditTests(Database database)
 
     private async Task<SetUpdateRequest> RequestApproval(OpenTest test)
     {
-        await database.Organizations.RequireApproval(test.Team.Owner, test.Team.Id, isWanted: true, Cancel);
+        await database.TeamStore.RequireApproval(test.Team.Owner, test.Team.Id, isWanted: true, Cancel);
         await test.Edit(OpenTest.Fixed);
         var request = new SetUpdateRequest((await test.FindPending()).Basis, ChangesMeaning: true);
         await test.Get<SetUpdates>().RequestApproval(test.Team.Curator, test.Team.Id, test.Set, request, Cancel);

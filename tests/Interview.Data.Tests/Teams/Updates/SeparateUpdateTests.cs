@@ -80,7 +80,8 @@ public abstract class SeparateUpdateTests(Database database)
     {
         var test = await OpenTest.Create(database);
         NewCandidate[] people = [.. Enumerable.Repeat(new NewCandidate("Ann", ""), 12)];
-        var links = (await database.Repeatable.InviteAll(test.Team.Curator, test.Team.Id, test.Id, people, Cancel)).Value!;
+        var links =
+            (await database.Repeatable.InviteAll(test.Team.Curator, test.Team.Id, test.Id, people, Cancel)).Value!;
         await test.Edit(OpenTest.Fixed);
 
         var updating = Task.Run(() => test.Update(changesMeaning: true), Cancel);

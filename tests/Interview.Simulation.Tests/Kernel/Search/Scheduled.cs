@@ -27,7 +27,7 @@ internal sealed class Scheduled(TableSystem table) : ISystem<int, int>, IProcess
         int[] unmet = [.. Reached(owing.Where(state => !property.Holds(state)), state => !property.Holds(state))];
         return Array.Exists(unmet, state => IsEnd(state, property.Fairness))
             || Enumerable.Range(1, (1 << unmet.Length) - 1)
-                .Select(bits => unmet.Where((_, place) => (bits >> place & 1) != 0).ToHashSet())
+                .Select(bits => unmet.Where((_, index) => (bits >> index & 1) != 0).ToHashSet())
                 .Where(set =>
                     set.All(state => Reached(table.After(state).Where(set.Contains), set.Contains).SetEquals(set)))
                 .Any(set => IsFair(

@@ -95,7 +95,7 @@ public sealed class QuorumInversionTests
                 "reader 2 receive from S2: 2 old",
                 "reader 2 receive from S3: 2 new",
             ],
-            new[] { 18, 24, 27, 35, 38 }.Select(place => told[place]));
+            new[] { 18, 24, 27, 35, 38 }.Select(index => told[index]));
         Assert.Equal(42, told.Length);
     }
 

@@ -249,8 +249,8 @@ public sealed class ApiTests(SmallApp app) : IClassFixture<SmallApp>
     private static IEnumerable<string?> Emails(JsonElement page) =>
         page.GetProperty("items").EnumerateArray().Select(element => element.GetProperty("email").GetString());
 
-    private static string Text(JsonElement json, string list, int place, string field) =>
-        json.GetProperty(list)[place].GetProperty(field).GetString()!;
+    private static string Text(JsonElement json, string list, int index, string field) =>
+        json.GetProperty(list)[index].GetProperty(field).GetString()!;
 
     /// <summary>Creates a team with an assessment and an API client.</summary>
     private async Task<(ApiClient Client, string Assessment)> Assessment(string scope)

@@ -59,7 +59,7 @@ internal sealed class HiringTeam
         IServiceProvider services, AssessmentTerms terms, params string[] questions)
     {
         var owner = await Register(services);
-        var id = (await services.GetRequiredService<Organizations>().Create(owner, Name, Cancel)).Value;
+        var id = (await services.GetRequiredService<TeamStore>().Create(owner, Name, Cancel)).Value;
         var sets = services.GetRequiredService<QuestionSets>();
         var set = (await sets.Create(owner, id, "Senior", Cancel)).Value;
         SetPart[] parts = [.. questions.Select(question => new FixedPart(question))];

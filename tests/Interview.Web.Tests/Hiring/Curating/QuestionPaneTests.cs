@@ -99,7 +99,7 @@ public sealed class QuestionPaneTests(SmallApp app)
     public async Task With_approval_an_edit_needs_a_second_person()
     {
         await using var before = await Workspace.Open(app, Own);
-        await app.Services.GetRequiredService<Organizations>()
+        await app.Services.GetRequiredService<TeamStore>()
             .RequireApproval(before.Member.Id, before.Team, isWanted: true, Cancel);
         await using var author = before.OpenAgain();
 

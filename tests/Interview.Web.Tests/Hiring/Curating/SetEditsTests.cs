@@ -24,7 +24,7 @@ public sealed class SetEditsTests(SmallApp app)
         """);
 
     private SetRowBuilder Builder => new(
-        app.Services.GetRequiredService<QuestionBank>(), new Organization(Guid.Empty, "", TeamRole.Owner, []), []);
+        app.Services.GetRequiredService<QuestionBank>(), new Team(Guid.Empty, "", TeamRole.Owner, []), []);
 
     [Fact]
     public void Rearranging_a_released_set_keeps_its_time_limit_and_each_rows_points()

@@ -36,7 +36,7 @@ internal sealed class HiringTeam
     public static async Task<HiringTeam> Create(TeamApp app)
     {
         var (browser, owner) = await app.Register();
-        var id = await app.Services.GetRequiredService<Organizations>().Create(owner, "Payments", Cancel);
+        var id = await app.Services.GetRequiredService<TeamStore>().Create(owner, "Payments", Cancel);
         return new HiringTeam(app, browser, owner, id.Value);
     }
 
@@ -112,10 +112,10 @@ internal sealed class HiringTeam
         var sessions = _app.Services.GetRequiredService<QuizSessions>();
         var candidate = (await seats.Start(key, browser, Cancel))!.Value;
         var (learner, session) = (await seats.Find(browser, candidate, Cancel))!;
-        foreach (var (place, answer) in answers.Index())
+        foreach (var (index, answer) in answers.Index())
         {
             var saved = await sessions.Answer(
-                new Submission(learner, session, place, 1, answer, Certainty: null), Cancel);
+                new Submission(learner, session, index, 1, answer, Confidence: null), Cancel);
             Assert.Equal(AnswerOutcome.Saved, saved.Outcome);
         }
 
@@ -135,9 +135,9 @@ internal sealed class HiringTeam
     public async Task<(HttpClient Browser, Guid User)> Joins(TeamRole role)
     {
         var member = await _app.Register();
-        var organizations = _app.Services.GetRequiredService<Organizations>();
-        var key = await organizations.Invite(_owner, Id, role, Cancel);
-        Assert.Equal(Id, await organizations.Join(member.User, key!, Cancel));
+        var teams = _app.Services.GetRequiredService<TeamStore>();
+        var key = await teams.Invite(_owner, Id, role, Cancel);
+        Assert.Equal(Id, await teams.Join(member.User, key!, Cancel));
         await _app.Services.GetRequiredService<ViewerAccess>().SetAssessments(_owner, Id, member.User, null, Cancel);
         return member;
     }

@@ -111,7 +111,7 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
     [Fact]
     public async Task Lists_name_the_maker_and_what_an_owner_keeps_goes_on_working()
     {
-        var email = (await app.Services.GetRequiredService<Organizations>().Find(_user, _team.Id, Cancel))!
+        var email = (await app.Services.GetRequiredService<TeamStore>().Find(_user, _team.Id, Cancel))!
             .Members.Single(member => member.Id == _user).Email;
         var key = await Makes(_leaver, Keys, "create", ("name", "Theirs"), ("scope", "ReadSets"));
         await Makes(_leaver, _assessment, "share", ("days", "7"));

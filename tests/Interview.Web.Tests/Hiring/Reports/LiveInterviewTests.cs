@@ -57,7 +57,7 @@ public sealed class LiveInterviewTests(TeamApp app)
     }
 
     [Fact]
-    public async Task The_candidate_sees_the_run_of_a_curveball_without_its_model_answer()
+    public async Task The_candidate_sees_the_run_of_a_drill_without_its_model_answer()
     {
         var (interviewer, interview) = await Open();
         await interview.Start(interviewer);

@@ -100,7 +100,7 @@ public sealed class RecordPageTests(TeamApp app)
             await Get(viewer, address, HttpStatusCode.NotFound);
         }
 
-        var members = await app.Services.GetRequiredService<Organizations>().Find(team.Owner, team.Id, Cancel);
+        var members = await app.Services.GetRequiredService<TeamStore>().Find(team.Owner, team.Id, Cancel);
         Assert.Equal([Guid.Parse(Last(given))], members!.Members.Single(member => member.Id == id).Assessments);
     }
 

@@ -118,7 +118,7 @@ public sealed class SetActionTests(TeamApp app)
     private async Task<Guid> RequireApproval(HiringTeam team)
     {
         var reviewer = await team.Joins(TeamRole.Reviewer);
-        await app.Services.GetRequiredService<Organizations>().RequireApproval(team.Owner, team.Id, true, Cancel);
+        await app.Services.GetRequiredService<TeamStore>().RequireApproval(team.Owner, team.Id, true, Cancel);
         return reviewer.User;
     }
 

@@ -3,7 +3,7 @@ using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>Choosing a fix for a curveball: two nodes read a counter, and one increment is lost.</summary>
+/// <summary>Choosing a fix for a drill: two nodes read a counter, and one increment is lost.</summary>
 [Collection(nameof(SharedApp))]
 public sealed class FixChoiceTests(App app)
 {

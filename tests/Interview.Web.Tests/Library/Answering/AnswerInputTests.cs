@@ -70,10 +70,10 @@ public sealed class AnswerInputTests : ReadPage
     [Fact]
     public void In_an_exam_a_pick_replaces_the_last_one_and_a_box_says_only_which_it_is()
     {
-        Assert.Equal("2", Picked(Single, [2, 0, 1], value: "0", place: 2));
-        Assert.Equal("box 0", Picked(Several, [0, 1, 2, 3], value: "2", place: 0));
-        Assert.Equal("box 3", Picked(Several, [0, 1, 2, 3], value: "0,3", place: 3));
-        Assert.Equal("false", Picked(Claim, [], value: "true", place: 1));
+        Assert.Equal("2", Picked(Single, [2, 0, 1], value: "0", index: 2));
+        Assert.Equal("box 0", Picked(Several, [0, 1, 2, 3], value: "2", index: 0));
+        Assert.Equal("box 3", Picked(Several, [0, 1, 2, 3], value: "0,3", index: 3));
+        Assert.Equal("false", Picked(Claim, [], value: "true", index: 1));
     }
 
     [Fact]
@@ -81,11 +81,11 @@ public sealed class AnswerInputTests : ReadPage
     {
         foreach (var (question, order) in new[] { (Single, new[] { 0, 1, 2 }), (Several, [0, 1, 2, 3]), (Claim, []) })
         {
-            Assert.Throws<MissingEventHandlerException>(() => Picked(question, order, "", place: 0, isExam: false));
+            Assert.Throws<MissingEventHandlerException>(() => Picked(question, order, "", index: 0, isExam: false));
         }
     }
 
-    private string? Picked(Question question, int[] order, string value, int place, bool isExam = true)
+    private string? Picked(Question question, int[] order, string value, int index, bool isExam = true)
     {
         string? picked = null;
         var input = Render<AnswerInput>(answer => answer
@@ -93,7 +93,7 @@ public sealed class AnswerInputTests : ReadPage
             .Add(it => it.Value, value)
             .Add(it => it.ValueChanged, now => picked = now)
             .Add(it => it.Toggled, box => picked = $"box {box}"));
-        input.FindAll("input")[place].Change(true);
+        input.FindAll("input")[index].Change(true);
         return picked;
     }
 

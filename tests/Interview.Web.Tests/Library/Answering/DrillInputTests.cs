@@ -165,7 +165,7 @@ public sealed class DrillInputTests : BunitContext
             .Add(it => it.State, Answers.CreateState(Read(keys, prompt)) with { IsExam = isExam })
             .Add(it => it.Value, value)
             .Add(it => it.ValueChanged, now => _value = now)
-            .Add(it => it.Toggled, place => _toggled = place));
+            .Add(it => it.Toggled, index => _toggled = index));
 
     private static void Press(IRenderedComponent<AnswerInput> input, string button) =>
         input.FindAll(".actions button").Single(element => element.TextContent.Trim() == button).Click();

@@ -99,7 +99,7 @@ public sealed class FeedbackTests : ReadPage
     }
 
     [Fact]
-    public void Certainty_has_three_levels_and_tells_which_one_is_picked()
+    public void Confidence_has_three_levels_and_tells_which_one_is_picked()
     {
         Certainty? said = null;
         var input = Render<ConfidenceInput>(it => it

@@ -16,16 +16,16 @@ public sealed class ShownOptionsTests
         Prop.ForAll<ulong, int>((seed, some) =>
         {
             var order = OptionOrder.Shuffled(seed, Several.Options.Length);
-            var places = Enumerable.Range(0, order.Length).Where(place => (some >> place & 1) != 0).ToList();
-            var shown = string.Join(',', places);
-            if (places.Count == 0)
+            var indexes = Enumerable.Range(0, order.Length).Where(position => (some >> position & 1) != 0).ToList();
+            var shown = string.Join(',', indexes);
+            if (indexes.Count == 0)
             {
                 return true;
             }
 
             var response = Several.Read(OptionPositions.ToSubmission(Several, order, shown)).Response!;
             var picked = response.Split(',').Select(index => Several.Options[int.Parse(index, null)]);
-            return picked.ToHashSet().SetEquals(places.Select(place => Several.Options[order[place]]))
+            return picked.ToHashSet().SetEquals(indexes.Select(position => Several.Options[order[position]]))
                 && OptionPositions.FromResponse(Several, order, response) == shown;
         }).Check(Config.QuickThrowOnFailure.WithReplay(2026, 1));
 
@@ -65,6 +65,6 @@ public sealed class ShownOptionsTests
     [InlineData("2", 0, "0,2")]
     [InlineData("0,2", 0, "2")]
     [InlineData("0", 0, "")]
-    public void A_box_changes_only_itself(string before, int place, string after) =>
-        Assert.Equal(after, OptionPositions.Toggle(before, place));
+    public void A_box_changes_only_itself(string before, int index, string after) =>
+        Assert.Equal(after, OptionPositions.Toggle(before, index));
 }

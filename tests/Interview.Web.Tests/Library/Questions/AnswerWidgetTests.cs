@@ -158,7 +158,7 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
         var user = await FindOwner(Guid.Parse((await _browser.StartQuiz()).Split('/')[^1]));
         var wishes = new PracticeOptions(Wish.Best, 1, [], []) { Questions = [ReadQuorum] };
         var picker = app.Services.GetRequiredService<QuestionPicker>();
-        var session = (await picker.Start(user, wishes, asksCertainty: false))!.Value;
+        var session = (await picker.Start(user, wishes, asksConfidence: false))!.Value;
         var url = $"/quiz/{(await Sessions.Find(user, session, Cancel))!.Quiz}/{session}";
 
         await Answer(session, attempt: 1, "3");
@@ -202,7 +202,7 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
 
     private async Task Answer(Guid session, int attempt, string response)
     {
-        var submission = new Submission(await FindOwner(session), session, 0, attempt, response, Certainty: null);
+        var submission = new Submission(await FindOwner(session), session, 0, attempt, response, Confidence: null);
         Assert.NotNull((await Sessions.Answer(submission, Cancel)).Answer);
     }
 

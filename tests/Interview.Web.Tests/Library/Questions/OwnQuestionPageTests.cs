@@ -149,7 +149,7 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
     {
         var user = Guid.Parse((string)(await app.Query(
             "SELECT user_id FROM sessions WHERE upper(id) = $id", ("$id", session.ToString().ToUpperInvariant())))!);
-        var answer = new Submission(user, session, 0, 1, "1", Certainty: null);
+        var answer = new Submission(user, session, 0, 1, "1", Confidence: null);
         await app.Services.GetRequiredService<QuizSessions>().Answer(answer, TestContext.Current.CancellationToken);
     }
 }

@@ -47,7 +47,11 @@ public sealed class VirusScanTests : IAsyncDisposable
         var team = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
 
         var read = await _app.Services.GetRequiredService<SetFolders>().Import(
-            member.Id, team, Encoding.UTF8.GetBytes(ScanningServer.Virus), openSet: null, TestContext.Current.CancellationToken);
+            member.Id,
+            team,
+            Encoding.UTF8.GetBytes(ScanningServer.Virus),
+            openSet: null,
+            TestContext.Current.CancellationToken);
 
         Assert.Equal(
             "Our virus scanner found a problem in this file, so you can't import it.", Assert.Single(read.Problems));

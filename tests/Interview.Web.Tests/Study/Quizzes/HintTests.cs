@@ -27,7 +27,7 @@ public sealed class HintTests(App app)
 
         Assert.Equal(run.Item.Question.Hints.Take(hints), QuizHints.ListRevealed(run.Item));
         Assert.Equal(hints == 1, run.Card.HasHint);
-        await run.SetDraft(0, $"{RightPlace(run)}");
+        await run.SetDraft(0, $"{RightIndex(run)}");
         await run.Proceed(0, revealed: false);
         Assert.Equal(score, run.Item.Answer!.Score, 9);
         Assert.True(run.Item.IsCorrect);
@@ -41,7 +41,7 @@ public sealed class HintTests(App app)
         await run.TakeHint(0);
 
         var struck = Assert.NotNull(run.Card.RuledOut);
-        Assert.NotEqual(RightPlace(run), struck);
+        Assert.NotEqual(RightIndex(run), struck);
         await run.Reload();
         Assert.Equal((struck, false), (run.Card.RuledOut!.Value, run.Card.HasHint));
     }
@@ -50,21 +50,21 @@ public sealed class HintTests(App app)
     public async Task A_fix_takes_three_different_tries_and_stays_a_miss()
     {
         var run = await Ask(question => question.Id == "concurrency/oversell-one-update");
-        var wrong = Enumerable.Range(0, 4).Where(place => place != RightPlace(run)).ToList();
-        foreach (var place in new[] { wrong[0], wrong[1], wrong[0] })
+        var wrong = Enumerable.Range(0, 4).Where(index => index != RightIndex(run)).ToList();
+        foreach (var index in new[] { wrong[0], wrong[1], wrong[0] })
         {
-            await run.SetDraft(0, $"{place}");
+            await run.SetDraft(0, $"{index}");
             await run.Proceed(0, revealed: false);
         }
 
         Assert.Equal(("Choose another option first.", false), (run.Notice?.Text, run.IsRevealed));
-        await run.SetDraft(0, $"{RightPlace(run)}");
+        await run.SetDraft(0, $"{RightIndex(run)}");
         await run.Proceed(0, revealed: false);
 
         Assert.Equal((3, true, true), (run.Item.Answer!.Try, run.IsRevealed, run.Item.WasMissed));
     }
 
-    private static int RightPlace(QuizRun run) => run.Item.OptionOrder.Index()
+    private static int RightIndex(QuizRun run) => run.Item.OptionOrder.Index()
         .Single(shown => ((SingleChoiceQuestion)run.Item.Question).Options[shown.Item].IsRight).Index;
 
     private async Task<QuizRun> Ask(Func<Question, bool> fits)
@@ -73,7 +73,7 @@ public sealed class HintTests(App app)
         var question = Of<QuestionBank>().Questions.OfType<SingleChoiceQuestion>().First(question => fits(question));
         var user = await Of<VisitorAccounts>().Create(cancel);
         var wishes = new PracticeOptions(Wish.Best, 1, [], []) { Questions = [question.Id] };
-        var id = await Of<QuestionPicker>().Start(user, wishes, asksCertainty: false);
+        var id = await Of<QuestionPicker>().Start(user, wishes, asksConfidence: false);
         var session = await Of<QuizSessions>().Find(user, id!.Value, cancel);
         return new QuizRun(
             Of<QuizSessions>(), Of<TypedAnswers>(), Of<PracticeSessions>(), TimeProvider.System, user, session!);

@@ -175,7 +175,7 @@ public sealed class OneScoreTests(App app)
     {
         var options = ((ChoiceQuestion)session.Items[index].Question).Options.ToList();
         var response = options.FindIndex(option => option.IsRight == isRight).ToString(CultureInfo.InvariantCulture);
-        var submission = new Submission(user, session.Id, index, tryNumber, response, Certainty: null);
+        var submission = new Submission(user, session.Id, index, tryNumber, response, Confidence: null);
         Assert.Equal(AnswerOutcome.Saved, (await Sessions.Answer(submission, Cancel)).Outcome);
     }
 

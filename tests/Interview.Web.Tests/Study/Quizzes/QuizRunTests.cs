@@ -197,7 +197,7 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
         var session = await app.Services.GetRequiredService<PracticeSessions>().Start(
             user,
             new PracticeOptions(Wish.Best, Length: 1, [], []),
-            asksCertainty: false,
+            asksConfidence: false,
             new ChosenQuestion(
                 app.Services.GetRequiredService<QuestionBank>().Find(question)!,
                 new Module("replication", "Replication"),
@@ -211,7 +211,7 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
         var sessions = app.Services.GetRequiredService<QuizSessions>();
         var quiz = app.Services.GetRequiredService<QuestionBank>().FindQuiz("first")!;
         var user = await app.Services.GetRequiredService<VisitorAccounts>().Create(Cancel);
-        return await Open(user, await sessions.Start(user, quiz, mode, asksCertainty: false, Cancel), time);
+        return await Open(user, await sessions.Start(user, quiz, mode, asksConfidence: false, Cancel), time);
     }
 
     private async Task<QuizRun> Open(Guid user, Guid session, TimeProvider? time = null)

@@ -28,7 +28,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
     {
         var user = await Get<VisitorAccounts>().Create(Cancel);
         var wishes = CreateWishes(kind, length);
-        var run = await Open(user, (await Get<QuestionPicker>().Start(user, wishes, asksCertainty: false))!.Value);
+        var run = await Open(user, (await Get<QuestionPicker>().Start(user, wishes, asksConfidence: false))!.Value);
         var random = new Random(length);
         var labels = new List<string>();
 
@@ -55,7 +55,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
     public async Task A_session_whose_repeats_were_stored_as_questions_keeps_them_and_ends()
     {
         var user = await Get<VisitorAccounts>().Create(Cancel);
-        var id = (await Get<QuestionPicker>().Start(user, CreateWishes("list", 2), asksCertainty: false))!.Value;
+        var id = (await Get<QuestionPicker>().Start(user, CreateWishes("list", 2), asksConfidence: false))!.Value;
         await Reveal(await Open(user, id), count: 2);
         await app.Query(
             $"UPDATE session_items SET reason = 'You missed this one.' WHERE lower(session_id) = '{id}' AND place = 2");
@@ -79,7 +79,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
 
         app.Pass(20);
         var due = (await Get<DayReader>().Load(user, Cancel))!.Reviews;
-        var id = await Get<QuestionPicker>().Start(user, new(Wish.OnlyDue, 100, [], []), asksCertainty: false);
+        var id = await Get<QuestionPicker>().Start(user, new(Wish.OnlyDue, 100, [], []), asksConfidence: false);
         var run = await Open(user, id!.Value);
         Assert.InRange(due.Length, 1, 89);
         Assert.Equal(due.Length, run.Length);
@@ -108,9 +108,9 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
         for (var tries = 0; tries < question.MostTries && !run.IsRevealed; tries++)
         {
             var move = chooseMove();
-            var place = Enumerable.Range(0, question.OptionCount).Where(shown => !run.Card.IsTriedOption($"{shown}"))
+            var index = Enumerable.Range(0, question.OptionCount).Where(shown => !run.Card.IsTriedOption($"{shown}"))
                 .First(shown => question.Options[run.Item.OptionOrder[shown]].IsRight == (move == 'c'));
-            await run.SetDraft(run.Index, $"{place}");
+            await run.SetDraft(run.Index, $"{index}");
             await (move == 'r' ? run.ShowAnswer(run.Index) : run.Proceed(run.Index, revealed: false));
         }
     }

@@ -17,21 +17,21 @@ internal static class Sessions
         "first",
         "A first quiz",
         mode,
-        AsksCertainty: false,
+        AsksConfidence: false,
         Start,
         mode == QuizMode.Exam ? Start.AddMinutes(10) : null,
         FinishedAt: null,
         Position: 0,
         [.. scores.Index().Select(item => Item(item.Index, item.Item))]);
 
-    public static SessionItem Item(int index, double? score, Certainty? certainty = null) => new(
+    public static SessionItem Item(int index, double? score, Certainty? confidence = null) => new(
         index,
         "A",
         "Quorums",
         Question,
         [0, 1, 2, 3],
         IsFlagged: false,
-        score is { } given ? new GivenAnswer(1, ResponseOf(given), given, certainty, Start.AddMinutes(1)) : null,
+        score is { } given ? new GivenAnswer(1, ResponseOf(given), given, confidence, Start.AddMinutes(1)) : null,
         IsSettled: score is not null);
 
     /// <summary>Creates a history entry for the given day offset.</summary>

@@ -21,7 +21,7 @@ public sealed class SingleTryQuizTests(App app)
         var item = session!.Items.First(
             item => item.Question.Mark("1").Score == 0 && TryRules.AllowsRetry(item.Question, "1", tryNumber: 1));
 
-        var missed = item.WithAnswer(new GivenAnswer(1, "1", Score: 0, Certainty: null, default), isSettled: true);
+        var missed = item.WithAnswer(new GivenAnswer(1, "1", Score: 0, Confidence: null, default), isSettled: true);
 
         Assert.False(new QuestionCardState(missed).OpensOnAnswer);
     }

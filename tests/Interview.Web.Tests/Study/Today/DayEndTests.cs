@@ -12,7 +12,7 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
     private QuestionBank Bank => App.Services.GetRequiredService<QuestionBank>();
 
     [Fact]
-    public async Task The_score_counts_the_curveball_and_no_self_rating()
+    public async Task The_score_counts_the_drill_and_no_self_rating()
     {
         var student = await Start(10, ("minutes", "120"));
         student.Misses = _ => false;

@@ -47,7 +47,7 @@ internal static class ShortInterviewDriver
     {
         var options = GetValues(page, "option");
         var ask = page.QuerySelector("#curveball .prompt")?.TextContent;
-        var curveball = bank.Mocks.SelectMany(mock => bank.Scripts.GetScript(mock).Curveballs)
+        var drill = bank.Mocks.SelectMany(mock => bank.Scripts.GetScript(mock).Drills)
             .FirstOrDefault(script => script.Predictions.Any(prediction => prediction.Ask == ask));
         return page.GetStep() switch
         {
@@ -55,8 +55,8 @@ internal static class ShortInterviewDriver
             "Check" when isCorrect => Solve(GetQuestion(page, bank)),
             "Check" => [("help", "reveal")],
             "Prediction" =>
-                [("option", curveball!.Predictions.First(item => item.Ask == ask).Options[isCorrect ? 0 : 1])],
-            "Fix" => [("option", curveball!.Options.First(fix => fix.Holds == isCorrect).Text)],
+                [("option", drill!.Predictions.First(item => item.Ask == ask).Options[isCorrect ? 0 : 1])],
+            "Fix" => [("option", drill!.Options.First(fix => fix.Holds == isCorrect).Text)],
             _ when options.Length > 0 => [("option", isCorrect ? options[0] : options[^1])],
             _ => isCorrect ? [.. GetValues(page, "points").Select(point => ("points", point))] : [],
         };

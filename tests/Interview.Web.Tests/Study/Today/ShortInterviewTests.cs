@@ -35,7 +35,7 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
         var user = (await Start(10)).User;
         var current = Bank.Find("replication/quorum-two-down")!;
         var old = Bank.Restore(current.Id, current.Source.Replace("A key", "An old key", StringComparison.Ordinal));
-        await Get<PracticeCards>().Answer(user, old, "1", certainty: null, Cancel);
+        await Get<PracticeCards>().Answer(user, old, "1", confidence: null, Cancel);
         var answer = new ShortInterviewAnswer(ShortInterviewStep.Check, old.ContentHash, "1", IsMissed: true);
 
         await Get<ShortInterviews>().TrySave(user, new(Topic, 0) { Answers = [answer], FinishedOn = App.Today });
@@ -84,7 +84,7 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
         Assert.Equal(named.Opening, saved.Find(ShortInterviewStep.Opening)!.Subject);
         Assert.Contains(
             named.Checks, id => Bank.Find(id)!.ContentHash == saved.Find(ShortInterviewStep.Check)!.Subject);
-        Assert.Contains(Get<CurveballPicker>().Find(saved.Curveball!)!.Title, named.Curveballs);
+        Assert.Contains(Get<DrillPicker>().Find(saved.Curveball!)!.Title, named.Drills);
     }
 
     [Theory]
@@ -183,11 +183,11 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task No_topic_uses_a_curveball_of_a_planned_or_running_mock()
+    public async Task No_topic_uses_a_drill_of_a_planned_or_running_mock()
     {
         var student = await Start(10);
         var day = (await Get<DayReader>().Load(student.User, Cancel))!;
-        var picker = Get<CurveballPicker>();
+        var picker = Get<DrillPicker>();
         var running = (await picker.Pick(Guide, day, []))!.Mock.Slug;
         await Get<MockSessions>().Create(student.User, running, InterviewLevel.Senior, 45, partner: null, Cancel);
         var planned = day.Days.SelectMany(list => list.Items)
@@ -204,7 +204,7 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task A_later_mock_treats_the_curveball_as_a_repeat()
+    public async Task A_later_mock_treats_the_drill_as_a_repeat()
     {
         var user = (await Start(10)).User;
         await Browser.CompleteInterview(Url, Bank, isCorrect: true);
@@ -214,7 +214,7 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
 
         var round = Round.Of(Bank, (await Get<MockSessions>().Find(user, id, Cancel))!)!;
         var repeats = SoloPlan.Create(round, SoloMode.Drills).Steps.Where(step => step.TimesSeen > 0);
-        Assert.Equal([Get<CurveballPicker>().Find(seen)!.Index], repeats.Select(step => step.Index).Distinct());
+        Assert.Equal([Get<DrillPicker>().Find(seen)!.Index], repeats.Select(step => step.Index).Distinct());
     }
 
     [Fact]

@@ -45,7 +45,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
         TrueFalseQuestion claim => claim.Answer == isRight ? "true" : "false",
         NumericQuestion number => isRight ? number.Answer.Value.ToString(CultureInfo.InvariantCulture) : "987654321",
         OrderQuestion order => string.Join(
-            ',', Enumerable.Range(1, order.Steps.Length).OrderBy(place => isRight ? place : -place)),
+            ',', Enumerable.Range(1, order.Steps.Length).OrderBy(index => isRight ? index : -index)),
         MatchQuestion match => string.Join(
             ',', match.Rows.Select(row => (row.Partner + (isRight ? 0 : 1)) % match.Partners.Length)),
         ClozeQuestion cloze => string.Join('|', cloze.Gaps.Select(gap =>
@@ -116,11 +116,12 @@ internal sealed class Student(IServiceProvider services, Guid user)
 
     private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);
 
-    private async Task Answer(Session session, SessionItem item, bool isRight, Certainty? certainty = null)
+    private async Task Answer(Session session, SessionItem item, bool isRight, Certainty? confidence = null)
     {
         var attempt = (item.Answer?.Try ?? 0) + 1;
         var result = await _sessions.Answer(
-            new Submission(user, session.Id, item.Index, attempt, Response(item.Question, isRight), certainty), Cancel);
+            new Submission(user, session.Id, item.Index, attempt, Response(item.Question, isRight), confidence),
+            Cancel);
         Assert.True(result.Answer?.Score > (isRight ? 0 : -1), $"{item.Question.Id}: {result.Problem}");
     }
 }

@@ -30,14 +30,14 @@ public sealed class CandidateMocks
     /// <returns>The id of the interview in the mock room.</returns>
     public Task<Guid?> Create(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid candidate,
         string mock,
         InterviewLevel level,
         int minutes,
         DateTimeOffset? scheduledFor,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             if (!await work.QueryCandidate(candidate).AnyAsync())
             {
@@ -66,8 +66,8 @@ public sealed class CandidateMocks
     /// <param name="session">The id of the interview in the mock room.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> Attach(
-        Guid user, Guid organization, Guid candidate, Guid session, CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        Guid user, Guid teamId, Guid candidate, Guid session, CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             var db = work.Db;
             var candidateQuery = work.QueryCandidate(candidate);
@@ -100,12 +100,12 @@ public sealed class CandidateMocks
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> Annotate(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid candidate,
         Guid session,
         string notes,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             if (notes.Length > Scorecards.MaxNotesLength)
             {
@@ -127,8 +127,8 @@ public sealed class CandidateMocks
     /// Lists a candidate's interviews, oldest first. Others' are hidden while the member has grading to do.
     /// </summary>
     public Task<IReadOnlyList<CandidateMock>?> ListForCandidate(
-        Guid user, Guid organization, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateMock>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<CandidateMock>?>(user, teamId, TeamRight.Read, async work =>
         {
             var candidateQuery = work.QueryCandidate(candidate);
             if (!await candidateQuery.AnyAsync(cancel))
@@ -144,8 +144,8 @@ public sealed class CandidateMocks
     /// member still has to grade.
     /// </summary>
     public Task<IReadOnlyList<CandidateMock>?> ListForAssessment(
-        Guid user, Guid organization, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateMock>?>(user, organization, TeamRight.Read, async work =>
+        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<CandidateMock>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {

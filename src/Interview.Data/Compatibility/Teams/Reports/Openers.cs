@@ -26,7 +26,7 @@ public sealed class Openers
     }
 
     /// <summary>Returns an interview's team and candidate, or null unless the user is its interviewer.</summary>
-    public async Task<(Guid Organization, Guid Candidate)?> FindInterview(
+    public async Task<(Guid TeamId, Guid Candidate)?> FindInterview(
         Guid interviewer, Guid session, CancellationToken cancel = default)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
@@ -43,25 +43,25 @@ public sealed class Openers
     /// <summary>Records the interviewer's grade for how well the candidate explained one answer.</summary>
     /// <param name="user">The interviewer.</param>
     /// <param name="session">The id of the interview in the mock room.</param>
-    /// <param name="place">The answer's position in the attempt.</param>
+    /// <param name="index">The answer's position in the attempt.</param>
     /// <param name="mark">The grade, or null to clear it.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> SaveGrade(
         Guid user,
-        Guid organization,
+        Guid teamId,
         Guid candidate,
         Guid session,
-        int place,
+        int index,
         OpenerGrade? mark,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, organization, TeamRight.Review, async work =>
+        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             if (mark is not null && !Enum.IsDefined(mark.Value))
             {
                 return TeamOutcome.InvalidChoice;
             }
 
-            if (!await HasAnswer(work, candidate, place, CancellationToken.None))
+            if (!await HasAnswer(work, candidate, index, CancellationToken.None))
             {
                 return TeamOutcome.NotFound;
             }
@@ -78,7 +78,7 @@ public sealed class Openers
             }
 
             var marks = ParseGrades(await interviewQuery.Select(row => row.OpenerMarks).SingleAsync());
-            var changed = mark is { } given ? marks.SetItem(place, given) : marks.Remove(place);
+            var changed = mark is { } given ? marks.SetItem(index, given) : marks.Remove(index);
             var json = JsonSerializer.Serialize(changed, Json);
             await interviewQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenerMarks, json));
             return TeamOutcome.Succeeded;
@@ -88,7 +88,7 @@ public sealed class Openers
     internal static ImmutableDictionary<int, OpenerGrade> ParseGrades(string? json) =>
         JsonSerializer.Deserialize<ImmutableDictionary<int, OpenerGrade>>(json ?? "{}", Json)!;
 
-    private async Task<bool> HasAnswer(TeamContext work, Guid candidate, int place, CancellationToken cancel)
+    private async Task<bool> HasAnswer(TeamContext work, Guid candidate, int index, CancellationToken cancel)
     {
         var row = await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel);
         if (row?.SessionId is not { } session)
@@ -103,6 +103,6 @@ public sealed class Openers
         }
 
         var finished = await _attempts.Load(work.Db, assessment, session, work.Now, cancel);
-        return finished is [var attempt] && attempt.Items.Any(item => item.Place == place && item.Response is not null);
+        return finished is [var attempt] && attempt.Items.Any(item => item.Index == index && item.Response is not null);
     }
 }

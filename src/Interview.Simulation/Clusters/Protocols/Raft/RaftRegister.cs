@@ -43,14 +43,14 @@ public sealed record RaftRegister(long Value, Sequence<RaftSession> Sessions)
 
     private Sequence<RaftSession> With(RaftSession session)
     {
-        var place = 0;
-        while (place < Sessions.Count && Sessions[place].Client < session.Client)
+        var index = 0;
+        while (index < Sessions.Count && Sessions[index].Client < session.Client)
         {
-            place++;
+            index++;
         }
 
-        var hasSession = place < Sessions.Count && Sessions[place].Client == session.Client;
-        return hasSession ? Sessions.With(place, session) : Sequence.Over(Sessions.Items.Insert(place, session));
+        var hasSession = index < Sessions.Count && Sessions[index].Client == session.Client;
+        return hasSession ? Sessions.With(index, session) : Sequence.Over(Sessions.Items.Insert(index, session));
     }
 }
 

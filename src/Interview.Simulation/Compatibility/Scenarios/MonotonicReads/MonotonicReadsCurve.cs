@@ -22,14 +22,3 @@ public sealed record MonotonicReadsCurve(ImmutableArray<CountRead> Reads, int La
         return new(model.Shown, model.LagOf(0), model.LagOf(1));
     }
 }
-
-/// <summary>
-/// A client's read of a growing counter from one of two replicas. Superseded by the facts and the trace of
-/// <see cref="IScenario.Run"/>.
-/// </summary>
-/// <param name="Second">The time of the read, which also equals the counter's true value.</param>
-/// <param name="Asked">The replica asked: 0 for A, 1 for B.</param>
-/// <param name="Answers">The replica that responds, which differs if the read was forwarded.</param>
-/// <param name="Value">The count that the read returns.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record CountRead(int Second, int Asked, int Answers, int Value);

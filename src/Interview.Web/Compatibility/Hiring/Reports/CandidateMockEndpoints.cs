@@ -29,7 +29,7 @@ internal static class CandidateMockEndpoints
     }
 
     private static async Task<IResult> Create(
-        Guid organization,
+        Guid teamId,
         Guid candidate,
         [FromForm] string? mock,
         [FromForm] string? level,
@@ -53,7 +53,7 @@ internal static class CandidateMockEndpoints
 
         var session = await interviews.Create(
             context.GetMemberId(),
-            organization,
+            teamId,
             candidate,
             mock!,
             interviewLevel,
@@ -64,7 +64,7 @@ internal static class CandidateMockEndpoints
 
     /// <summary>Adds a finished round to a candidate's page.</summary>
     private static async Task<IResult> Attach(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         Guid candidate,
         [FromForm] string? link,
@@ -76,12 +76,12 @@ internal static class CandidateMockEndpoints
             return TypedResults.NotFound();
         }
 
-        var outcome = await interviews.Attach(context.GetMemberId(), organization, candidate, session);
-        return outcome.RedirectOrNotFound(GetReportUrl(organization, assessment, candidate));
+        var outcome = await interviews.Attach(context.GetMemberId(), teamId, candidate, session);
+        return outcome.RedirectOrNotFound(GetReportUrl(teamId, assessment, candidate));
     }
 
     private static async Task<IResult> Annotate(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         Guid candidate,
         Guid session,
@@ -90,8 +90,8 @@ internal static class CandidateMockEndpoints
         HttpContext context)
     {
         var outcome = await interviews.Annotate(
-            context.GetMemberId(), organization, candidate, session, FormText.NormalizeLines(notes));
-        return outcome.RedirectOrNotFound(GetReportUrl(organization, assessment, candidate), notes);
+            context.GetMemberId(), teamId, candidate, session, FormText.NormalizeLines(notes));
+        return outcome.RedirectOrNotFound(GetReportUrl(teamId, assessment, candidate), notes);
     }
 
     /// <summary>
@@ -107,10 +107,10 @@ internal static class CandidateMockEndpoints
         }
 
         var grade = FormText.ParseEnum<OpenerGrade>(mark);
-        var outcome = await openers.SaveGrade(user, room.Organization, room.Candidate, session, number, grade);
+        var outcome = await openers.SaveGrade(user, room.TeamId, room.Candidate, session, number, grade);
         return outcome.RedirectOrNotFound(RoomEndpoints.GetUrl(session));
     }
 
-    private static string GetReportUrl(Guid organization, Guid assessment, Guid candidate) =>
-        $"/teams/{organization}/assessments/{assessment}/candidates/{candidate}/report#interviews";
+    private static string GetReportUrl(Guid teamId, Guid assessment, Guid candidate) =>
+        $"/teams/{teamId}/assessments/{assessment}/candidates/{candidate}/report#interviews";
 }

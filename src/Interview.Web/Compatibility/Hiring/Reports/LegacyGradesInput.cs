@@ -30,12 +30,12 @@ internal sealed class LegacyGradesInput
         foreach (var text in Places.Select(formValue => formValue.Text))
         {
             var found = Form[$"found-{text}"].Select(FormText.ParseInt).ToList();
-            if (FormText.ParseInt(text) is not { } place || found.Contains(null))
+            if (FormText.ParseInt(text) is not { } index || found.Contains(null))
             {
                 return null;
             }
 
-            grades.Add(new RubricGrade(place, [.. found.OfType<int>()]));
+            grades.Add(new RubricGrade(index, [.. found.OfType<int>()]));
         }
 
         return grades;

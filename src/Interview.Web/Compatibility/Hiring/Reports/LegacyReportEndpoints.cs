@@ -1,6 +1,4 @@
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Sets;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Mvc;
 
@@ -17,7 +15,7 @@ internal static class LegacyReportEndpoints
 
     /// <summary>Saves all of a candidate's grades.</summary>
     private static async Task<IResult> SaveGrades(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         Guid candidate,
         [AsParameters] LegacyGradesInput input,
@@ -31,14 +29,14 @@ internal static class LegacyReportEndpoints
         }
 
         var outcome = await reviews.Submit(
-            context.GetMemberId(), organization, candidate, marks, FormText.NormalizeLines(comment));
+            context.GetMemberId(), teamId, candidate, marks, FormText.NormalizeLines(comment));
         return outcome.RedirectOrNotFound(
-            $"/teams/{organization}/assessments/{assessment}/candidates/{candidate}/report", comment);
+            $"/teams/{teamId}/assessments/{assessment}/candidates/{candidate}/report", comment);
     }
 
     /// <summary><see cref="DecisionCard"/> now handles its own posts.</summary>
     private static async Task<IResult> Decide(
-        Guid organization,
+        Guid teamId,
         Guid assessment,
         Guid candidate,
         [FromForm] string? decision,
@@ -52,8 +50,8 @@ internal static class LegacyReportEndpoints
         }
 
         var outcome = await decisions.Decide(
-            context.GetMemberId(), organization, candidate, chosen, FormText.NormalizeLines(reason));
+            context.GetMemberId(), teamId, candidate, chosen, FormText.NormalizeLines(reason));
         return outcome.RedirectOrNotFound(
-            $"/teams/{organization}/assessments/{assessment}/candidates/{candidate}/report", reason);
+            $"/teams/{teamId}/assessments/{assessment}/candidates/{candidate}/report", reason);
     }
 }

@@ -1,7 +1,5 @@
-using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
-using Interview.Web.Hiring.Sets.Files;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Hiring.Sets;
@@ -17,16 +15,16 @@ internal static class LegacySetEndpoints
 
     /// <summary><see cref="NewSetForm"/> now handles its own posts.</summary>
     private static async Task<IResult> Create(
-        Guid organization, [FromForm] string? title, QuestionSets sets, HttpContext context)
+        Guid teamId, [FromForm] string? title, QuestionSets sets, HttpContext context)
     {
-        var set = await sets.Create(context.GetMemberId(), organization, title ?? "");
-        return set.Outcome.RedirectOrNotFound($"/teams/{organization}/sets/{set.Value}");
+        var set = await sets.Create(context.GetMemberId(), teamId, title ?? "");
+        return set.Outcome.RedirectOrNotFound($"/teams/{teamId}/sets/{set.Value}");
     }
 
     private static async Task<IResult> SetReviewPolicy(
-        Guid organization, [FromForm] string? reviews, Organizations organizations, HttpContext context)
+        Guid teamId, [FromForm] string? reviews, TeamStore teams, HttpContext context)
     {
-        var outcome = await organizations.RequireSetApproval(context.GetMemberId(), organization, reviews == "on");
-        return outcome.RedirectOrNotFound($"/teams/{organization}/members");
+        var outcome = await teams.RequireSetApproval(context.GetMemberId(), teamId, reviews == "on");
+        return outcome.RedirectOrNotFound($"/teams/{teamId}/members");
     }
 }

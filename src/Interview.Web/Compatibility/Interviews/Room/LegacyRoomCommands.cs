@@ -1,17 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
-using Interview.Mocks.Designs;
-using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
-using Interview.Mocks.Runs;
-using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
-using Interview.Questions;
-using Interview.Web.Interviews.Coding;
-using Interview.Web.Interviews.Partners.Meeting;
-using Interview.Web.Interviews.Report;
-using Interview.Web.Shared;
-using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;
 

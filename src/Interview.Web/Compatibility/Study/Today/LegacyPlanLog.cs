@@ -1,4 +1,3 @@
-using System.Globalization;
 using Interview.Data.Plans;
 using Interview.Practice.Coaching;
 using Interview.Questions;

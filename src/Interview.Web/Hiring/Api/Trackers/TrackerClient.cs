@@ -41,7 +41,7 @@ internal sealed class TrackerClient(
 
     private async Task<DeliveryOutcome> NotifyAshby(TrackerCall call, Uri siteUrl, CancellationToken cancel)
     {
-        var caller = new CallerIdentity(call.Caller.Key, call.Caller.Organization);
+        var caller = new CallerIdentity(call.Caller.Key, call.Caller.TeamId);
         var now = time.GetUtcNow();
         if (await results.Find(caller, call.Candidate, cancel) is not { } result)
         {

@@ -11,7 +11,7 @@ namespace Interview.Web.Hiring.Api.Trackers;
 /// Invites the candidates that an applicant tracking system sends. A duplicate request creates only one invitation.
 /// </summary>
 internal sealed class TrackerInvitationHandler(
-    Organizations teams,
+    TeamStore teams,
     Assessments assessments,
     Candidates candidates,
     TrackedCandidates tracked,

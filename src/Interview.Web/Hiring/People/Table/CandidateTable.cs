@@ -6,7 +6,7 @@ using Interview.Web.Shared.Controls;
 namespace Interview.Web.Hiring.People.Table;
 
 /// <summary>What the parts of the candidates page show, and where they link.</summary>
-public sealed record CandidateTable(Organization Team, CandidateQuery Query, CandidateList List)
+public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateList List)
 {
     /// <summary>What's ranked, or null if everyone is listed.</summary>
     public RoundSource? Source { get; init; }

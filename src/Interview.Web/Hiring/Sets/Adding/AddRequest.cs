@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.Sets.Adding;
 /// <param name="Own">The team's questions, and the reserved ones if it gets them.</param>
 /// <param name="Apply">Uses the questions, once the new ones are saved.</param>
 public sealed record AddRequest(
-    string Title, Organization Team, Guid User, ImmutableArray<Question> Own, Func<AddedQuestions, Task> Apply)
+    string Title, Team Team, Guid User, ImmutableArray<Question> Own, Func<AddedQuestions, Task> Apply)
 {
     /// <summary>Whether Bank offers a question. Without it, there's no such tab.</summary>
     public Func<Question, bool>? CanPick { get; init; }

@@ -17,7 +17,7 @@ public sealed partial class ImportPanel
 
     [Parameter, EditorRequired] public required ImportDraft Draft { get; set; }
 
-    [Parameter, EditorRequired] public required Organization Team { get; set; }
+    [Parameter, EditorRequired] public required Team Team { get; set; }
 
     [Parameter, EditorRequired] public Guid User { get; set; }
 

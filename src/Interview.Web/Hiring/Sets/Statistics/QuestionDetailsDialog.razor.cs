@@ -37,7 +37,7 @@ public sealed partial class QuestionDetailsDialog
     private Guid TestId => Results.Test!.Id;
 
     private bool IsMapped =>
-        _preview!.Reworded.All(reworded => !string.IsNullOrEmpty(_pairs.GetValueOrDefault(reworded.Part.Place)));
+        _preview!.Reworded.All(reworded => !string.IsNullOrEmpty(_pairs.GetValueOrDefault(reworded.Part.Index)));
 
     private string ActionLabel => _request switch
     {
@@ -111,7 +111,7 @@ public sealed partial class QuestionDetailsDialog
 
     private Task Map(QuestionPart part, string pair)
     {
-        _pairs[part.Place] = pair;
+        _pairs[part.Index] = pair;
         return Preview(_request! with { Same = PartMapping.Parse(_pairs.Values) });
     }
 

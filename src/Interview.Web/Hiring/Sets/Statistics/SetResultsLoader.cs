@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.Sets.Statistics;
 internal sealed class SetResultsLoader(Assessments assessments, AssessmentReports reports, Exposures exposures)
 {
     /// <summary>Loads the given test's results, or else those of the newest test that someone has started.</summary>
-    public async Task<SetResults> Load(Guid user, Organization team, Guid set, Guid? test)
+    public async Task<SetResults> Load(Guid user, Team team, Guid set, Guid? test)
     {
         ImmutableArray<Assessment> tests = [.. await assessments.ListForSet(user, team.Id, set) ?? []];
         var selected = tests.FirstOrDefault(other => other.Id == test)

@@ -7,7 +7,7 @@ using Interview.Questions;
 namespace Interview.Web.Hiring.Sets.Workspace;
 
 /// <summary>Describes a set's rows, given the questions that its team can use.</summary>
-internal sealed class SetRowBuilder(QuestionBank bank, Organization team, IReadOnlyList<TeamItem> items)
+internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<TeamItem> items)
 {
     public SetPartLabels Labels { get; } = new(bank, items, team);
 

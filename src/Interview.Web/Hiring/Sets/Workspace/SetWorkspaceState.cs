@@ -15,7 +15,7 @@ internal sealed class SetWorkspaceState(
     QuestionSets sets,
     SetOverviews overviews,
     TeamItems items,
-    Organizations teams,
+    TeamStore teams,
     SetResultsLoader results,
     QuestionBank bank,
     TimeProvider time)
@@ -30,7 +30,7 @@ internal sealed class SetWorkspaceState(
 
     public Guid User { get; private set; }
 
-    public Organization Team { get; private set; } = null!;
+    public Team Team { get; private set; } = null!;
 
     public SetContext Context { get; private set; } = null!;
 

@@ -13,7 +13,7 @@ public sealed partial class ItemHistoryDialog(TeamItems items)
     private string? _problem;
     private string _comment = "";
 
-    [Parameter, EditorRequired] public required Organization Team { get; set; }
+    [Parameter, EditorRequired] public required Team Team { get; set; }
 
     [Parameter, EditorRequired] public Guid User { get; set; }
 
@@ -22,7 +22,7 @@ public sealed partial class ItemHistoryDialog(TeamItems items)
     [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
 
     /// <summary>Opens the dialog, and waits until it's closed.</summary>
-    internal static async Task Show(IDialogService dialogs, Organization team, Guid user, TeamItem item)
+    internal static async Task Show(IDialogService dialogs, Team team, Guid user, TeamItem item)
     {
         var parameters = new DialogParameters { [nameof(Team)] = team, [nameof(User)] = user, [nameof(Item)] = item };
         var options = new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true };

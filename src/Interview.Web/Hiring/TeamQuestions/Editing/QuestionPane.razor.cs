@@ -18,7 +18,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     private bool _isOwn;
     private TeamItem _opened = null!;
 
-    [Parameter, EditorRequired] public required Organization Team { get; set; }
+    [Parameter, EditorRequired] public required Team Team { get; set; }
 
     [Parameter, EditorRequired] public Guid User { get; set; }
 

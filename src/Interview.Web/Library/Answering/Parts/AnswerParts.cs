@@ -11,7 +11,7 @@ internal static class AnswerParts
     public static ImmutableArray<string> Split(Question question, string text, int count)
     {
         var parts = text.Split(GetSeparator(question));
-        return [.. Enumerable.Range(0, count).Select(place => place < parts.Length ? parts[place] : "")];
+        return [.. Enumerable.Range(0, count).Select(index => index < parts.Length ? parts[index] : "")];
     }
 
     /// <summary>Combines parts into one text, which is empty if all parts are.</summary>
@@ -35,13 +35,13 @@ internal static class AnswerParts
 
     /// <summary>Returns the text with one part replaced.</summary>
     public static string WithPart(Question question, string text, AnswerPart part) =>
-        Combine(question, Split(question, text, part.Count).SetItem(part.Place, part.Text));
+        Combine(question, Split(question, text, part.Count).SetItem(part.Index, part.Text));
 
     private static char GetSeparator(Question question) => question is ClozeQuestion ? ClozeQuestion.Separator : ',';
 }
 
 /// <summary>The value of one input in a multipart answer.</summary>
-/// <param name="Place">The input's zero-based index.</param>
+/// <param name="Index">The input's zero-based index.</param>
 /// <param name="Count">How many inputs there are.</param>
 /// <param name="Text">The input's current value.</param>
-public sealed record AnswerPart(int Place, int Count, string Text);
+public sealed record AnswerPart(int Index, int Count, string Text);

@@ -14,8 +14,8 @@ internal sealed record CorrectedStep(OrderStep Step, string? Mistake)
             return [.. question.Steps.Select(step => new CorrectedStep(step, Mistake: null))];
         }
 
-        var places = question.ParsePlaces(response);
-        var remaining = Enumerable.Range(0, places.Length).OrderBy(step => places[step]).ToList();
+        var indexes = question.ParseIndexes(response);
+        var remaining = Enumerable.Range(0, indexes.Length).OrderBy(step => indexes[step]).ToList();
         var order = new List<int>();
         while (remaining.Count > 0)
         {
@@ -25,7 +25,7 @@ internal sealed record CorrectedStep(OrderStep Step, string? Mistake)
         }
 
         var misplaced = question.Misplaced(response);
-        var violations = question.Pairs.FindViolations(places);
+        var violations = question.Pairs.FindViolations(indexes);
         return order.ConvertAll(step =>
             new CorrectedStep(question.Steps[step], misplaced.Contains(step) ? DescribeMistake(step) : null));
 

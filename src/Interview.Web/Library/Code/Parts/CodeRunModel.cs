@@ -110,10 +110,10 @@ internal sealed record CodeRunModel(
     }
 
     /// <summary>If a step is one of two or more consecutive irrelevant steps, finds the first of them.</summary>
-    private static int? FindCollapsedStart(List<RunStep> steps, int place)
+    private static int? FindCollapsedStart(List<RunStep> steps, int index)
     {
-        var first = steps.FindLastIndex(place, step => step.Matters) + 1;
-        var isCollapsed = first <= place && !steps[first + 1].Matters;
+        var first = steps.FindLastIndex(index, step => step.Matters) + 1;
+        var isCollapsed = first <= index && !steps[first + 1].Matters;
         return isCollapsed ? first : null;
     }
 

@@ -19,9 +19,9 @@ internal static partial class PythonHighlighter
         OpenLine();
         foreach (var (text, kind) in Tokenize(code.TrimEnd()))
         {
-            foreach (var (place, part) in text.Split('\n').Index())
+            foreach (var (index, part) in text.Split('\n').Index())
             {
-                if (place > 0)
+                if (index > 0)
                 {
                     html.Append("\n</span>");
                     OpenLine();

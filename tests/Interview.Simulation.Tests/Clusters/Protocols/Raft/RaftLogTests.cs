@@ -38,9 +38,9 @@ public sealed class RaftLogTests
         Prop.ForAll(
             Gen.Choose(1, 4).ListOf().Select(terms => terms.Order().ToArray()).ToArbitrary(),
             Gen.Choose(0, 12).ToArbitrary(),
-            (terms, place) =>
+            (terms, position) =>
             {
-                var index = Math.Min(place, terms.Length);
+                var index = Math.Min(position, terms.Length);
                 var log = RaftLog.OfTerms(terms);
                 return log.LastIndex == terms.Length
                     && log.LastTerm == terms.LastOrDefault()

@@ -117,7 +117,7 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
     private async Task<double> Submit(Session session, SessionItem item, int attempt, string response)
     {
         var result = await _sessions.Answer(
-            new Submission(user, session.Id, item.Index, attempt, response, Certainty: null), Cancel);
+            new Submission(user, session.Id, item.Index, attempt, response, Confidence: null), Cancel);
         Assert.True(result.Outcome == AnswerOutcome.Saved, $"{item.Question.Id}: {result.Outcome}. {result.Problem}");
         return item.Question.Mark(result.Answer!.Response).Score;
     }

@@ -14,14 +14,14 @@ internal static class LegacyImportRoutes
         }
     }
 
-    private static async Task<IResult> Redirect(Guid organization, Organizations teams, HttpContext context)
+    private static async Task<IResult> Redirect(Guid teamId, TeamStore teams, HttpContext context)
     {
-        var team = await teams.Find(context.GetMemberId(), organization, context.RequestAborted);
+        var team = await teams.Find(context.GetMemberId(), teamId, context.RequestAborted);
         if (team is null || !team.Role.Allows(TeamRight.Curate))
         {
             return TypedResults.NotFound();
         }
 
-        return TypedResults.LocalRedirect($"/teams/{organization}/items?add=paste");
+        return TypedResults.LocalRedirect($"/teams/{teamId}/items?add=paste");
     }
 }

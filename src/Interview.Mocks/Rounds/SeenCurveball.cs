@@ -1,8 +1,0 @@
-namespace Interview.Mocks.Rounds;
-
-/// <summary>A curveball that a learner answered in a ten-minute interview.</summary>
-/// <param name="Mock">The slug of its mock.</param>
-/// <param name="Question">The curveball's title.</param>
-/// <param name="Run">The curveball's scenario and settings.</param>
-/// <param name="Variant">The index of the prediction that was asked.</param>
-public sealed record SeenCurveball(string Mock, string Question, string? Run, int Variant);

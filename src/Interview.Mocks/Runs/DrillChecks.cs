@@ -1,0 +1,47 @@
+using Interview.Playback.Narrators;
+using Interview.Questions;
+using Interview.Questions.Mocks;
+using Interview.Questions.Scripts;
+
+namespace Interview.Mocks.Runs;
+
+/// <summary>Proves each drill's prediction and the outcome of each fix, as its widget shows it.</summary>
+internal static class DrillChecks
+{
+    public static IEnumerable<Fault> FindFaults(QuestionBank bank) =>
+        from mock in bank.Mocks
+        from drill in bank.Scripts.GetScript(mock).Drills
+        from claim in drill.Claims
+        from problem in CheckFacts(claim).Append(CheckOutcome(bank, drill, claim))
+        where problem is not null
+        select new Fault(MockSource.ScriptPath(mock.Slug), claim.Line, problem, "Correct the script or its settings.");
+
+    private static IEnumerable<string> CheckFacts(RunClaim claim) =>
+        string.IsNullOrEmpty(claim.Facts) ? [] : MockChecks.CheckFacts(claim.Run, claim.Facts);
+
+    private static string? CheckOutcome(QuestionBank bank, MockDrill drill, RunClaim claim)
+    {
+        if (claim.Holds is null || RunUrlParser.Parse(claim.Run) is not (var scenario, var settings))
+        {
+            return null;
+        }
+
+        var story = bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id);
+        var narrator = Narrator.Create(story, settings, scenario.Run(settings, seed: 1), selection: "");
+        var outcome = narrator.Verdict.Holds ? narrator.Summarize().Outcome : DesignOutcome.Breaks;
+        if (RunComparer.LookTheSame(claim.Run, drill.Run))
+        {
+            return "This fix's run looks the same as the drill's. Omit settings that don't model the fix.";
+        }
+
+        var holds = claim.Holds.Value;
+        return outcome switch
+        {
+            DesignOutcome.Holds when !holds => $"The script says that this fix fails, but {claim.Run} holds.",
+            DesignOutcome.Breaks when holds => $"The script says that this fix holds, but {claim.Run} fails.",
+            DesignOutcome.Unavailable when claim.Facts is null =>
+                $"{claim.Run} is safe but degraded, so the outcome needs a fact that supports it.",
+            _ => null,
+        };
+    }
+}
