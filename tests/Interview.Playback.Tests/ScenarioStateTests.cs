@@ -1,6 +1,7 @@
 using FsCheck;
 using FsCheck.Fluent;
 using Interview.Playback.Runs;
+using Interview.Questions.Checking;
 using Interview.Simulation.Scenarios;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -98,14 +99,14 @@ public sealed class ScenarioStateTests
     }
 
     [Theory]
-    [InlineData("w_2", "n=3&w=2&r=1&down=0&sloppy=off&holders-down=0")]
-    [InlineData("sloppy_on", "n=3&w=1&r=1&down=0&sloppy=on&holders-down=0")]
-    public void Another_run_can_stand_beside_with_one_setting_changed(string beside, string settings)
+    [InlineData("w_2", "quorum?w=2")]
+    [InlineData("sloppy_on", "quorum?sloppy=on")]
+    public void Another_run_can_stand_beside_with_one_setting_changed(string beside, string link)
     {
         var state = Read($"n=3&w=1&r=1&run=yes&beside={beside}");
 
         Assert.Empty(state.Notices);
-        Assert.Equal(settings, state.ComparisonSettings!.Query);
+        Assert.Equal(ScenarioLink.Read(link).Settings.Query, state.ComparisonSettings!.Query);
         Assert.Contains($"beside={beside}", state.Address, StringComparison.Ordinal);
         Assert.Null(state.WithoutRun().Comparison);
         Assert.Null(state.WithComparison(null, "").Comparison);

@@ -49,14 +49,15 @@ internal sealed class HistoryReader(
         var skip = (int)Math.Min((page - 1L) * size, int.MaxValue);
 
         // Only sorting by score needs the scores of other pages.
-        var scored = filter.Order == HistoryOrder.Score ? runs : SelectPage(db.Attempts);
-        var correct = await db.QueryCorrectAttempts(scored, questions, cancel);
-        var entries = await LoadEntries(db, SelectPage(correct), correct, cancel);
-        var total = await runs.CountAsync(cancel);
-        return new HistoryPage(entries, total);
+        var isByScore = filter.Order == HistoryOrder.Score;
+        var shown = Sort(runs, filter).Skip(skip).Take(size);
+        var correct = await db.QueryCorrectAttempts(isByScore ? runs : shown, questions, cancel);
+        if (isByScore)
+        {
+            shown = SortByScore(db, runs, correct, filter.IsAscending).Skip(skip).Take(size);
+        }
 
-        IQueryable<SessionRow> SelectPage(IQueryable<AttemptRow> counted) =>
-            Sort(db, runs, filter, counted).Skip(skip).Take(size);
+        return new HistoryPage(await LoadEntries(db, shown, correct, cancel), await runs.CountAsync(cancel));
     }
 
     /// <summary>Lists the quizzes that the learner has taken, by slug, each with the title of its latest run.</summary>
@@ -99,9 +100,21 @@ internal sealed class HistoryReader(
         return latest.Count == 0 ? null : latest[0];
     }
 
-    /// <summary>Sorts runs. Ties are listed newest first, in a stable order.</summary>
-    private IQueryable<SessionRow> Sort(
-        InterviewDb db, IQueryable<SessionRow> runs, HistoryFilter filter, IQueryable<AttemptRow> correct)
+    private static IQueryable<SessionRow> Sort(IQueryable<SessionRow> runs, HistoryFilter filter) =>
+        ThenByNewest((filter.Order, filter.IsAscending) switch
+        {
+            (HistoryOrder.Title, true) => runs.OrderBy(run => run.Title),
+            (HistoryOrder.Title, false) => runs.OrderByDescending(run => run.Title),
+            (_, true) => runs.OrderBy(run => run.StartedAt).ThenBy(run => run.Id),
+            _ => runs.OrderByDescending(run => run.StartedAt),
+        });
+
+    /// <summary>Lists ties newest first, in a stable order.</summary>
+    private static IQueryable<SessionRow> ThenByNewest(IOrderedQueryable<SessionRow> runs) =>
+        runs.ThenByDescending(run => run.StartedAt).ThenByDescending(run => run.Id);
+
+    private IQueryable<SessionRow> SortByScore(
+        InterviewDb db, IQueryable<SessionRow> runs, IQueryable<AttemptRow> correct, bool isAscending)
     {
         var now = time.GetNow();
         var items = db.QueryScoredItems();
@@ -110,16 +123,7 @@ internal sealed class HistoryReader(
             ? UnfinishedScore
             : (double)correct.Count(attempt => attempt.SessionId == run.Id)
                 / items.Count(item => item.SessionId == run.Id);
-        var sorted = (filter.Order, filter.IsAscending) switch
-        {
-            (HistoryOrder.Title, true) => runs.OrderBy(run => run.Title),
-            (HistoryOrder.Title, false) => runs.OrderByDescending(run => run.Title),
-            (HistoryOrder.Score, true) => runs.OrderBy(scoreFraction),
-            (HistoryOrder.Score, false) => runs.OrderByDescending(scoreFraction),
-            (_, true) => runs.OrderBy(run => run.StartedAt).ThenBy(run => run.Id),
-            _ => runs.OrderByDescending(run => run.StartedAt),
-        };
-        return sorted.ThenByDescending(run => run.StartedAt).ThenByDescending(run => run.Id);
+        return ThenByNewest(isAscending ? runs.OrderBy(scoreFraction) : runs.OrderByDescending(scoreFraction));
     }
 
     private async Task<List<HistoryEntry>> LoadEntries(

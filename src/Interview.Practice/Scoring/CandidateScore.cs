@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Interview.Practice.Hiring;
 
 namespace Interview.Practice.Scoring;
@@ -5,6 +6,7 @@ namespace Interview.Practice.Scoring;
 /// <summary>A candidate's total in a hiring test or a live interview.</summary>
 /// <param name="Points">The points earned on graded answers.</param>
 /// <param name="MaxPoints">The points that those answers could have earned.</param>
+[StructLayout(LayoutKind.Auto)]
 internal readonly record struct CandidateScore(double Points, double MaxPoints)
 {
     /// <summary>Shares that are equal to this many decimal places tie in a ranking.</summary>

@@ -21,7 +21,6 @@ public abstract class LeakTests(Database database)
         AssessmentReports.GetRanking: Viewer
         AssessmentReports.GetReport: Viewer
         AssessmentReports.GetStatistics: Viewer
-        Assessments.Create: Curator
         Assessments.CreatePublicLink: Curator
         Assessments.Find: Viewer
         Assessments.FindCurrent: Viewer
@@ -66,7 +65,6 @@ public abstract class LeakTests(Database database)
         CandidateScreens.ShowBoard: Reviewer
         Candidates.Extend: Curator
         Candidates.Find: Curator
-        Candidates.Invite: Curator
         Candidates.ListForAssessment: Curator
         Candidates.ListPage: Curator
         Candidates.Renew: Curator
@@ -128,15 +126,6 @@ public abstract class LeakTests(Database database)
         NotificationPreferences.Save: Viewer
         OpenReviews.ListForMember: Reviewer
         Openers.SaveGrade: Reviewer
-        Organizations.ChangeRole: Owner
-        Organizations.Find: Viewer
-        Organizations.Invite: Owner
-        Organizations.ListInvitations: Owner
-        Organizations.Remove: Viewer
-        Organizations.Rename: Owner
-        Organizations.RequireApproval: Owner
-        Organizations.RequireSetApproval: Owner
-        Organizations.Withdraw: Owner
         OrphanedGrants.Keep: Owner
         OrphanedGrants.ListForTeam: Owner
         OrphanedGrants.Withdraw: Owner
@@ -152,7 +141,6 @@ public abstract class LeakTests(Database database)
         QuestionSets.ListPage: Viewer
         QuestionSets.Merge: Curator
         QuestionSets.Publish: Curator
-        QuestionSets.Save: Curator
         ReportLinks.ListForAssessment: Curator
         ReportLinks.Share: Curator
         ReportLinks.Withdraw: Curator
@@ -181,6 +169,15 @@ public abstract class LeakTests(Database database)
         TeamItems.PublishWaiting: Curator
         TeamItems.Replace: Curator
         TeamItems.Save: Curator
+        TeamStore.ChangeRole: Owner
+        TeamStore.Find: Viewer
+        TeamStore.Invite: Owner
+        TeamStore.ListInvitations: Owner
+        TeamStore.Remove: Viewer
+        TeamStore.Rename: Owner
+        TeamStore.RequireApproval: Owner
+        TeamStore.RequireSetApproval: Owner
+        TeamStore.Withdraw: Owner
         TrackedCandidates.FindAssessment: Curator
         TrackedCandidates.Link: Curator
         TrackedCandidates.Unlink: Curator

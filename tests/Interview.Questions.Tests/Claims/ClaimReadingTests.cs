@@ -61,15 +61,16 @@ public sealed class ClaimReadingTests : IDisposable
     }
 
     [Theory]
-    [InlineData(
-        "w: 2", "w: 1", "quorum: quorum?n=3&w=1&r=2&down=0&sloppy=off&holders-down=0 breaks the example that holds.")]
+    [InlineData("w: 2", "w: 1", "quorum: quorum?w=1&r=2 breaks the example that holds.")]
     [InlineData("w: 1, r: 1", "w: 2, r: 2", "quorum: no run breaks the example that breaks.")]
     public void An_example_that_ends_otherwise_is_a_fault(string good, string bad, string problem)
     {
         var bank = Load(Good.Replace(good, bad, StringComparison.Ordinal));
 
         Assert.Empty(bank.Faults);
-        Assert.Equal(problem, Assert.Single(AnswerProof.Lint(bank)).Problem);
+        Assert.Equal(
+            problem.Replace("w=1&r=2", ScenarioLink.Read("quorum?w=1&r=2").Settings.Query, StringComparison.Ordinal),
+            Assert.Single(AnswerProof.Lint(bank)).Problem);
     }
 
     private QuestionBank Load(string claims) => _folder.Write("claims.yaml", claims).Load();

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Questions.Checking;
 using Interview.Questions.Claims;
 using Interview.Questions.Reading;
 
@@ -11,8 +12,7 @@ public sealed class ClaimSearchTests
         ClaimsReader.Read(BankFile.Read(OwnBank.Content, ClaimsReader.FileName));
 
     [Theory]
-    [InlineData(
-        "quorum", 1, "quorum?n=3&w=1&r=1&down=0&sloppy=off&holders-down=0", "W + R = 1 + 1 = 2, not more than N = 3")]
+    [InlineData("quorum", 1, "quorum?n=3&w=1&r=1", "W + R = 1 + 1 = 2, not more than N = 3")]
     [InlineData(
         "lock", 32, "lease-and-fence?ttl=30&pause-start=2&pause=31&renewal=on&fencing=off&announce=off&precaution=none",
         "A writes at 33 s with token 33 over the write of B at 32 s")]
@@ -52,7 +52,8 @@ public sealed class ClaimSearchTests
         var search = ClaimSearch.Break(
             claim, claim.Breaks, Claim.MostRuns, TestContext.Current.CancellationToken);
 
-        Assert.Equal((address, tried), (search.Counterexample?.Address, search.Tried));
+        var (scenario, settings) = ScenarioLink.Read(address);
+        Assert.Equal(($"{scenario.Id}?{settings.Query}", tried), (search.Counterexample?.Address, search.Tried));
         Assert.Contains(reason, search.Counterexample!.Verdict.Reason, StringComparison.Ordinal);
     }
 

@@ -1,5 +1,6 @@
 using Interview.Playback.Runs;
 using Interview.Questions;
+using Interview.Questions.Checking;
 using Interview.Simulation.Scenarios;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -74,7 +75,7 @@ public sealed class OnePageTests(App app)
         var page = await _browser.Page("/scenarios/quorum?run=yes&beside=r_3");
 
         Assert.Equal(
-            ["n=3&w=1&r=1&down=0&sloppy=off&holders-down=0", "n=3&w=1&r=3&down=0&sloppy=off&holders-down=0"],
+            [ScenarioLink.Read("quorum?r=1").Settings.Query, ScenarioLink.Read("quorum?r=3").Settings.Query],
             page.QuerySelectorAll("[data-preset]").Select(preset => preset.GetAttribute("data-preset")));
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Interview.Questions.Checking;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Simulations;
@@ -25,7 +26,7 @@ public sealed class WidgetEndpointTests(App app)
     {
         var frames = await GetFrames("/scenarios/quorum/frames?settings=w=3%26r=x%26selected=x&with=n=2");
 
-        Assert.Equal("n=2&w=2&r=1&down=0&sloppy=off&holders-down=0", (string?)Assert.Single(frames)!["query"]);
+        Assert.Equal(ScenarioLink.Read("quorum?n=2&w=2").Settings.Query, (string?)Assert.Single(frames)!["query"]);
     }
 
     [Theory]

@@ -147,8 +147,8 @@ internal sealed partial class Compiler(Compilation compilation, Routine routine,
         if (_code.Author != Author.Library)
         {
             compilation.Jitter.Record(node, routine.Name);
-            compilation.ReadsHandledError |= node is Name("exc_info") or MemberAccess(_, "exc_info") or Literal(
-                "exc_info");
+            compilation.ReadsHandledError |=
+                node is Name("exc_info") or MemberAccess(_, "exc_info") or Literal("exc_info");
         }
 
         var previousSite = _site;

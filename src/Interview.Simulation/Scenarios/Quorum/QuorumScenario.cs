@@ -32,25 +32,19 @@ public sealed class QuorumScenario : IPlayableScenario
             "W, write quorum",
             "How many replicas must store a write before it is acknowledged.",
             "replicas",
-            1,
-            7,
-            1, Replicas),
+            Min: 1, Max: 7, Default: 1, AtMost: Replicas),
         new WholeNumber(
             ReadQuorum,
             "R, read quorum",
             "How many replicas must respond to a read. The latest version wins.",
             "replicas",
-            1,
-            7,
-            1, Replicas),
+            Min: 1, Max: 7, Default: 1, AtMost: Replicas),
         new WholeNumber(
             Down,
             "Replicas down",
             "How many replicas are unreachable, starting with the highest-numbered one.",
             "replicas",
-            0,
-            7,
-            0, Replicas),
+            Min: 0, Max: 7, Default: 0, AtMost: Replicas),
         new Switch(
             Sloppy, "Sloppy quorum", "Nodes outside the N acknowledge a write on behalf of replicas that are down.",
             false),
@@ -59,9 +53,7 @@ public sealed class QuorumScenario : IPlayableScenario
             "Down after the write",
             "How many replicas go down between storing the write and the read. The others are all up by then.",
             "replicas",
-            0,
-            7,
-            0, WriteQuorum),
+            Min: 0, Max: 7, Default: 0, AtMost: WriteQuorum),
     ];
 
     /// <inheritdoc/>

@@ -114,8 +114,8 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         return
         [
             new(QuorumLanes.Writer, "client"),
-            .. Enumerable.Range(1, settings.Whole(QuorumScenario.Replicas)).Select(
-                i => new Lane($"S{i}", QuorumLanes.ReplicaRole)),
+            .. Enumerable.Range(1, settings.Whole(QuorumScenario.Replicas))
+                .Select(i => new Lane($"S{i}", QuorumLanes.ReplicaRole)),
             .. Enumerable.Range(1, standIns).Select(i => new Lane($"H{i}", QuorumLanes.StandInRole)),
             new(QuorumLanes.Reader, "client"),
         ];

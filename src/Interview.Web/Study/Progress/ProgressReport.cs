@@ -31,8 +31,8 @@ public sealed class ProgressReport
     /// <summary>How often the first try was right at each level of certainty, the highest first.</summary>
     public ImmutableArray<(Certainty Level, Tally Right)> Confidence =>
     [
-        .. _learner.Answers.ByConfidence.OrderByDescending(level => level.Key).Select(
-            level => (level.Key, level.Value)),
+        .. _learner.Answers.ByConfidence.OrderByDescending(level => level.Key)
+            .Select(level => (level.Key, level.Value)),
     ];
 
     /// <summary>The number of drills whose latest answer is correct.</summary>

@@ -16,8 +16,8 @@ internal sealed record TimedDesign(MockInterview Mock, DateOnly Day, ImmutableAr
 {
     /// <summary>The weakest stages, to practice aloud again, by question ID.</summary>
     public IEnumerable<(string Question, Tally Points)> Weakest =>
-        StudyGap.ChooseStages(Stages).Select(
-            index => (StageIds.GetQuestionId(Mock, Mock.Stages[index]), Stages[index]));
+        StudyGap.ChooseStages(Stages)
+            .Select(index => (StageIds.GetQuestionId(Mock, Mock.Stages[index]), Stages[index]));
 
     /// <summary>Builds the result from a round's review or grades, or returns null if it has neither.</summary>
     public static TimedDesign? Of(
