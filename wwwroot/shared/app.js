@@ -421,6 +421,15 @@ window.Blazor.addEventListener("enhancedload", () => {
   }
 });
 
+// The framework reuses the last page's radio buttons without checking them, so a new page could lose its defaults.
+let radiosPath = location.pathname;
+window.Blazor.addEventListener("enhancedload", () => {
+  if (radiosPath !== location.pathname) {
+    radiosPath = location.pathname;
+    document.querySelectorAll("[type=radio][checked]").forEach((radio) => { radio.checked = true; });
+  }
+});
+
 // [data-loads="file"]: an element with a script of its own, which comes with the first page that has one.
 function loadScripts() {
   document.querySelectorAll("[data-loads]").forEach((element) => import(new URL(element.dataset.loads, document.baseURI)));

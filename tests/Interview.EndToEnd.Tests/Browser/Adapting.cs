@@ -12,6 +12,7 @@ internal static class Adapting
           .filter((bar) => bar.offsetHeight > 0 && bar.offsetWidth > innerWidth / 2)
           .filter((bar) => !bar.closest("[role=img], [role=region]")) // the heads of a diagram that scrolls by itself
           .filter((bar) => !bar.matches(":popover-open, :modal")) // it was asked for, and closes again
+          .filter((bar) => !bar.matches(".mud-dialog-container, .mud-overlay-dialog")) // MudBlazor's modal
           .map((bar) => `${bar.localName}.${bar.classList} covers ${bar.offsetHeight} px`)
           .concat(document.scrollingElement.scrollWidth > innerWidth ? ["it scrolls sideways"] : [])
         """;

@@ -12,8 +12,9 @@ internal static class PageLayout
           const getText = (element) => element?.innerText.trim() ?? "";
           const headings = findVisible("h1");
 
-          // A stylesheet can demote a primary button, which removes its background.
-          const primaryButtons = findVisible(".primary")
+          // A stylesheet can demote a primary button, which removes its background. A modal dialog covers the page's.
+          const primaryButtons =
+            findVisible(document.querySelector(".mud-dialog") ? ".mud-dialog .primary" : ".primary")
             .filter((button) => getComputedStyle(button).backgroundColor !== "rgba(0, 0, 0, 0)");
           const emptyCards = findVisible(".card").filter((card) =>
             getText(card) === getText(card.querySelector("h2, h3"))
