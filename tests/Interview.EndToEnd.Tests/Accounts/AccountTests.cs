@@ -56,6 +56,7 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
         other.ExpectNotFound();
         await account.Press("Sign out everywhere");
         await quiz.Pick(1);
+        await quiz.Primary.ClickAsync();
 
         await Expect(other.Page.GetByText("Page not found")).ToBeVisibleAsync();
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Sign in" })).ToBeVisibleAsync();
