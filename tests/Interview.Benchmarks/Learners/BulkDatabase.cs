@@ -28,10 +28,16 @@ internal abstract class BulkDatabase : IAsyncDisposable
     }
 
     /// <summary>Gives every learner a new revision, as the app's own writes do, so that no cache hides a row.</summary>
-    public Task ChangeRevisions(CancellationToken cancel) => ChangeUserColumn("revision", cancel);
-
-    /// <summary>Makes a running app read every learner's old answers again.</summary>
-    public Task ChangeAnswerRevisions(CancellationToken cancel) => ChangeUserColumn("answer_revision", cancel);
+    public async Task ChangeRevisions(CancellationToken cancel)
+    {
+        await using var command = Connection.CreateCommand();
+        command.CommandText = "UPDATE users SET revision = @revision";
+        var revision = command.CreateParameter();
+        revision.ParameterName = "revision";
+        revision.Value = Guid.NewGuid();
+        command.Parameters.Add(revision);
+        await command.ExecuteNonQueryAsync(cancel);
+    }
 
     /// <summary>Runs the maintenance that the database would eventually run on its own.</summary>
     public async Task Analyze(CancellationToken cancel)
@@ -48,17 +54,6 @@ internal abstract class BulkDatabase : IAsyncDisposable
     protected abstract DbConnection Connection { get; }
 
     protected abstract string AnalyzeStatement { get; }
-
-    private async Task ChangeUserColumn(string column, CancellationToken cancel)
-    {
-        await using var command = Connection.CreateCommand();
-        command.CommandText = $"UPDATE users SET {column} = @revision";
-        var revision = command.CreateParameter();
-        revision.ParameterName = "revision";
-        revision.Value = Guid.NewGuid();
-        command.Parameters.Add(revision);
-        await command.ExecuteNonQueryAsync(cancel);
-    }
 }
 
 /// <inheritdoc/>

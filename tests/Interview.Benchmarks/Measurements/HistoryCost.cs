@@ -60,7 +60,6 @@ internal static class HistoryCost
         var few = await CreateGroup(app, database, practice, 1000, cancel);
         var many = await CreateGroup(app, database, practice, 100_000, cancel);
         await database.ChangeRevisions(cancel);
-        await database.ChangeAnswerRevisions(cancel);
         await database.Analyze(cancel);
         using var client = new HttpClient(new SocketsHttpHandler { UseCookies = false }) { BaseAddress = app.Address };
         await Time(client, "/", few, cancel);
