@@ -30,18 +30,18 @@ internal static class TextFields
         foreach (var option in await page.Locator(".write-panel [name^=option-]").AllAsync())
         {
             await option.FillAsync("Option");
-            await Expect(page.Locator(Unsaved)).ToHaveCountAsync(0);
+            await ExpectSaved(page);
         }
 
         await Append(page, "first");
-        await Expect(page.Locator(Unsaved)).ToHaveCountAsync(0);
+        await ExpectSaved(page);
         network.Cut();
         await Append(page, "second");
         await page.GotoAsync("about:blank");
         network.Restore();
 
         await ExpectBothWords(page, url);
-        await Expect(page.Locator(Unsaved)).ToHaveCountAsync(0);
+        await ExpectSaved(page);
     }
 
     public static async Task ExpectBothWords(IPage page, string url)
@@ -62,6 +62,10 @@ internal static class TextFields
             .And(page.Locator(":enabled:not([readonly], [name=basis], :is(.autosave, .mud-dialog) [hidden] *)"))
             .And(page.Locator(":not(dialog:not([open]) *, .mud-tab-panel:not(.mud-tab-panel-active) *)"))
             .And(page.Locator(".mud-dialog *, body:not(:has(.mud-dialog)) *"));
+
+    /// <summary>A failure names the page, and quotes what each unsaved draft says.</summary>
+    private static Task ExpectSaved(IPage page) =>
+        Expect(page.Locator(Unsaved), $"Unsaved drafts on {page.Url}").ToHaveTextAsync(Array.Empty<string>());
 
     private static async Task Expand(IPage page) =>
         await page.EvaluateAsync("document.querySelectorAll('details:has(textarea)').forEach(one => one.open = true)");
