@@ -45,9 +45,17 @@ document.addEventListener("input", (event) => {
 }, true);
 
 // Blazor doesn't let a change bubble, so an AutosaveRegion gets its own, after those of its fields.
+// Each has a number, which the server's confirmation repeats, so that an earlier save can't confirm a later change.
+let changeCount = 0;
 document.addEventListener("change", (event) => {
   const region = findTarget(event, ".autosave");
-  queueMicrotask(() => region?.dispatchEvent(new Event("change")));
+  if (region) {
+    queueMicrotask(() => {
+      const value = String(++changeCount);
+      region.setAttribute("data-last-change", value);
+      Object.assign(region, { value }).dispatchEvent(new Event("change"));
+    });
+  }
 });
 
 // A run or a row can appear outside its pane's view. The stylesheet reports that with an animation.

@@ -195,7 +195,11 @@ class SavedDraft extends HTMLElement {
   // The fields may come into the page right after this element.
   connectedCallback() { queueMicrotask(() => this.isConnected && this.begin()); }
   disconnectedCallback() { this.#left.abort(); }
-  attributeChangedCallback() { this.#heard({ number: 0 }); }
+  attributeChangedCallback(name, before, confirmed) {
+    if (confirmed === (this.form?.dataset.lastChange ?? confirmed)) {
+      this.#heard({ number: 0 });
+    }
+  }
 
   begin() {
     this.#left.abort();
