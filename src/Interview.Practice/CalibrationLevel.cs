@@ -1,7 +1,7 @@
 namespace Interview.Practice;
 
-/// <summary>A learner's accuracy at one certainty level, compared with that level's expected range.</summary>
-/// <param name="Level">The level of certainty.</param>
+/// <summary>A learner's accuracy at one confidence level, compared with that level's expected range.</summary>
+/// <param name="Level">The level of confidence.</param>
 /// <param name="Count">How many answers were given at this level; at least 1.</param>
 /// <param name="Share">Their average plain score, from -1 to 1.</param>
 /// <param name="Verdict">How the accuracy compares with the level's expected range.</param>
@@ -13,8 +13,8 @@ public sealed record CalibrationLevel(Certainty Level, int Count, double Share, 
     /// <summary>The rounding tolerance for accuracies at a range boundary, such as 0.8.</summary>
     private const double RoundingTolerance = 0.0000005;
 
-    /// <summary>Evaluates the calibration of the answers at one certainty level.</summary>
-    /// <param name="level">The level of certainty.</param>
+    /// <summary>Evaluates the calibration of the answers at one confidence level.</summary>
+    /// <param name="level">The level of confidence.</param>
     /// <param name="count">How many answers were given at this level; at least 1.</param>
     /// <param name="share">Their average plain score, from -1 to 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is outside its range.</exception>

@@ -1,6 +1,6 @@
 namespace Interview.Practice;
 
-/// <summary>How a learner's accuracy compares with their stated certainty.</summary>
+/// <summary>How a learner's accuracy compares with their stated confidence.</summary>
 public enum CalibrationVerdict
 {
     /// <summary>Accuracy is within the level's expected range.</summary>

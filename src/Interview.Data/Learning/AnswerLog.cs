@@ -191,7 +191,7 @@ public sealed class AnswerLog
 
     /// <summary>Runs the query for attempts on an open connection.</summary>
     /// <remarks>
-    /// A missing certainty is read as 0, and a missing duration as -1. The first CASE expression builds
+    /// A missing confidence is read as 0, and a missing duration as -1. The first CASE expression builds
     /// <see cref="PastAnswer.Miss"/>: the content hash and the response, if it's short and not fully correct.
     /// </remarks>
     private static async IAsyncEnumerable<LoggedAttempt> ExecuteAttemptsQuery(

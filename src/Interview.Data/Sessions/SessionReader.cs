@@ -61,14 +61,14 @@ internal sealed class SessionReader(
             .FirstOrDefaultAsync(cancel);
     }
 
-    private static SessionItem ToSessionItem(QuizMode mode, SessionItemRow item, Question frozen, AttemptRow[] tries)
+    private static SessionItem ToSessionItem(QuizMode mode, SessionItemRow item, Question snapshot, AttemptRow[] tries)
     {
         var current = tries.LastOrDefault()?.ToGivenAnswer();
         var earlier = mode == QuizMode.Exam ? [] : tries.SkipLast(1).ToList();
         var counted = tries.SkipLast(1)
             .FirstOrDefault(attempt => FirstTry.Counts(attempt.Try, isLatest: false, mode == QuizMode.Exam));
         var seed = unchecked((ulong)item.Seed);
-        var question = frozen.Draw(seed);
+        var question = snapshot.Draw(seed);
         return new SessionItem(
             item.Place,
             item.Section,

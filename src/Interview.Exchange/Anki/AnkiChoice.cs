@@ -70,14 +70,14 @@ internal static partial class AnkiChoice
         }
 
         var indexes = FindOptions(symbols, options);
-        var placeByText = key.Length == 0 ? -1 : options.FindIndex(option => Markdown.WithoutTags(option.Html) == key);
-        if (placeByText < 0)
+        var indexByText = key.Length == 0 ? -1 : options.FindIndex(option => Markdown.WithoutTags(option.Html) == key);
+        if (indexByText < 0)
         {
             return indexes;
         }
 
-        var isUnambiguous = indexes.Count == 0 || indexes.SetEquals([placeByText]);
-        return isUnambiguous ? [placeByText] : [];
+        var isUnambiguous = indexes.Count == 0 || indexes.SetEquals([indexByText]);
+        return isUnambiguous ? [indexByText] : [];
     }
 
     // A symbol is either the last character of a field's name or the letter of an option's position.

@@ -16,7 +16,7 @@ internal static class RoundHistory
         round.Session.OtherRounds,
         round.Session.SeenDrills);
 
-    /// <summary>Curveballs are matched by title or run, because the mock may have been edited in between.</summary>
+    /// <summary>Drills are matched by title or run, because the mock may have been edited in between.</summary>
     public static int CountTimesSeen(
         QuestionBank bank,
         string slug,

@@ -4,7 +4,7 @@ namespace Interview.Questions.Scripts;
 
 /// <summary>A rubric point, and the rules for detecting it in a candidate's answers.</summary>
 /// <param name="Stage">Its stage, from 0.</param>
-/// <param name="Number">Its place in the stage, from 0.</param>
+/// <param name="Number">Its index in the stage, from 0.</param>
 /// <param name="Text">What a good candidate does.</param>
 internal sealed record RubricPoint(int Stage, int Number, string Text)
 {

@@ -88,7 +88,7 @@ internal static class ShiVizOrder
                 .Select((events, lane) => events.ElementAtOrDefault(sortedCounts[lane]))
                 .OfType<Stamped>()
                 .Where(stamped => IsReady(stamped, sortedCounts))
-                .MinBy(stamped => stamped.Place);
+                .MinBy(stamped => stamped.Index);
             if (next is null)
             {
                 var firstUnsorted = logged.First(stamped => stamped.Stamp[stamped.Lane] > sortedCounts[stamped.Lane]);
@@ -127,5 +127,5 @@ internal static class ShiVizOrder
             .Max(lane => (int?)indexesByLane[lane][entry.Stamp[lane] - 1]);
     }
 
-    private sealed record Stamped(LoggedEvent Logged, int Place, int Lane, ImmutableArray<int> Stamp);
+    private sealed record Stamped(LoggedEvent Logged, int Index, int Lane, ImmutableArray<int> Stamp);
 }

@@ -34,7 +34,7 @@ public abstract class AccountMergeTests(Database database)
     [Fact]
     public async Task Every_column_that_can_name_a_person_moves_to_the_kept_account()
     {
-        var (kept, other) = (await Team.Account(database), await UseEverything());
+        var (kept, other) = (await TestTeam.Account(database), await UseEverything());
         await using var db = database.Context();
         var before = await PersonColumns.Count(db, other);
         Assert.DoesNotContain(before, column => column.Value == 0);
@@ -50,7 +50,7 @@ public abstract class AccountMergeTests(Database database)
     [Fact]
     public async Task The_kept_account_keeps_its_address_and_password_and_gains_the_rest()
     {
-        var (kept, other) = (await Team.Account(database), await Team.Account(database));
+        var (kept, other) = (await TestTeam.Account(database), await TestTeam.Account(database));
         await Acts.Perform(UserAct.MakeOperator, other, by: null, Cancel);
         await database.Change(kept, (accounts, account) => accounts.ResetAuthenticatorKeyAsync(account));
         var key = await TurnOnApp(other);
@@ -67,7 +67,7 @@ public abstract class AccountMergeTests(Database database)
     [Fact]
     public async Task A_confirmed_address_wins_over_one_that_is_not()
     {
-        var (kept, email) = (await Team.Account(database), $"{Guid.NewGuid():n}@example.org");
+        var (kept, email) = (await TestTeam.Account(database), $"{Guid.NewGuid():n}@example.org");
 
         await Merge(kept, (await Acts.Add(email, by: null, Cancel))!.Value);
 
@@ -77,7 +77,7 @@ public abstract class AccountMergeTests(Database database)
     [Fact]
     public async Task Of_two_members_of_a_team_the_higher_role_and_both_estimates_stay()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var assessment = await Assessment(team);
         var estimates = database.Services.GetRequiredService<Estimates>();
         Assert.Equal(TeamOutcome.Succeeded, await estimates.Save(team.Owner, team.Id, assessment, 0, 7, Cancel));
@@ -94,7 +94,7 @@ public abstract class AccountMergeTests(Database database)
     [Fact]
     public async Task It_takes_a_sign_in_to_each_of_two_accounts()
     {
-        var (kept, other) = (await Team.Account(database), await Team.Account(database));
+        var (kept, other) = (await TestTeam.Account(database), await TestTeam.Account(database));
         var (here, there) = (await database.SignIn(kept), await database.SignIn(other));
 
         Assert.Equal(AccountOutcome.SameAccount, await Merges.Merge((kept, here), (kept, here), Cancel));
@@ -104,7 +104,7 @@ public abstract class AccountMergeTests(Database database)
         Assert.True(await database.Visitors.Exists(other, Cancel));
     }
 
-    private async Task<Guid> Assessment(Team team) => await team.Assesses(await team.Publishes(
+    private async Task<Guid> Assessment(TestTeam team) => await team.Assesses(await team.Publishes(
         new FixedPart(database.Bank.Put(SelfGraded.Ask("replication/merged", "Who leads?")).Id)));
 
     private async Task<AccountOutcome> Merge(Guid kept, Guid other) =>
@@ -122,7 +122,7 @@ public abstract class AccountMergeTests(Database database)
     /// <summary>Creates an account that's referenced by every column that can hold a person's ID.</summary>
     private async Task<Guid> UseEverything()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var (user, assessment) = (team.Curator, await Assessment(team));
         var candidate = await team.Invites(assessment);
         await database.Seats.Start(candidate.Key, user, Cancel);
@@ -139,7 +139,7 @@ public abstract class AccountMergeTests(Database database)
         await database.Drafts.Write(user, "note", new("Ask", 0), Cancel);
         await database.Services.GetRequiredService<ShortInterviews>().TrySave(user, new("a/b", Number: 0));
         await Acts.Perform(UserAct.Export, user, user, Cancel);
-        await Team.SignsIn(database, user, email: null);
+        await TestTeam.SignsIn(database, user, email: null);
         await TurnOnApp(user);
         await Club.HasMet(database, user);
         await using var db = database.Context();

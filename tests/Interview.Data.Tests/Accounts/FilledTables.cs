@@ -81,9 +81,9 @@ internal sealed class FilledTables(Database database)
     }
 
     /// <summary>Holds a mock interview that a hiring team adds to a report.</summary>
-    public async Task<Team> TalkToTeam(Guid learner)
+    public async Task<TestTeam> TalkToTeam(Guid learner)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(asked.Id)));
         var key = (await team.Invites(assessment)).Key;

@@ -59,7 +59,7 @@ public abstract class MergeTests(Database database)
     [Fact]
     public async Task A_submitted_form_does_not_displace_an_earlier_draft()
     {
-        var owner = await Team.Account(database);
+        var owner = await TestTeam.Account(database);
         var visitor = await database.Visitors.Create(Learner.Cancel);
         await database.Drafts.Write(owner, "note", new("Unsent", 0), Learner.Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));

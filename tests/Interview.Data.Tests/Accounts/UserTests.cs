@@ -5,9 +5,9 @@ using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Teams;
 using Interview.Practice.Planning;
 using Microsoft.Extensions.DependencyInjection;
-using Team = Interview.Data.Tests.Teams.Team;
 
 namespace Interview.Data.Tests.Accounts;
 
@@ -25,7 +25,7 @@ public abstract class UserTests(Database database)
         var domain = $"@{Guid.NewGuid():n}.example";
         var (never, early, late) = (await Add($"n{domain}"), await Add($"e{domain}"), await Add($"l{domain}"));
         var signIn = await database.SignIn(late);
-        await Team.SignsIn(database, early, email: null);
+        await TestTeam.SignsIn(database, early, email: null);
         database.Clock.Advance(TimeSpan.FromHours(2));
         await database.SignIns.IsValid(late, signIn, Cancel);
         await database.SignIns.End(late, signIn, Cancel);
@@ -113,15 +113,15 @@ public abstract class UserTests(Database database)
     [Theory, InlineData(UserAct.Block), InlineData(UserAct.Delete), InlineData(UserAct.RemoveOperator)]
     public async Task Operators_do_not_lock_themselves_out(UserAct act)
     {
-        var user = await Team.Account(database);
+        var user = await TestTeam.Account(database);
 
         Assert.Equal(AccountOutcome.SelfLockout, await Acts.Perform(act, user, user, Cancel));
         Assert.Empty(await Users.ListAuditEntries(user, Cancel));
     }
 
-    private async Task<(Team Team, string Key)> TeamWithKey()
+    private async Task<(TestTeam Team, string Key)> TeamWithKey()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await database.TeamStore.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Cancel);
         return (team, (await database.Keys.Create(
             team.Owner, team.Id, "Tracker", ApiScopes.ReadResults, Cancel)).Value!);

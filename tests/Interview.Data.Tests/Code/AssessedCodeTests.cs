@@ -134,7 +134,7 @@ public abstract class AssessedCodeTests(Database database)
     [Fact]
     public async Task An_exercise_that_the_judge_contradicts_is_not_saved()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var wrong = Read(CodeSamples.Exercise.Replace("verdict: broken", "verdict: stuck", StringComparison.Ordinal));
         var set = new ImportedSet(null, "Senior", SetDefinition.Empty, [wrong]);
 
@@ -162,9 +162,9 @@ public abstract class AssessedCodeTests(Database database)
         return database.Own.Parse(id, text.Replace(CodeSamples.Id, id, StringComparison.Ordinal)).Question!;
     }
 
-    private async Task<(Team Team, Guid Assessment, Attempt Attempt)> Start()
+    private async Task<(TestTeam Team, Guid Assessment, Attempt Attempt)> Start()
     {
-        var (team, exercise) = (await Team.Create(database), Read(CodeSamples.Exercise));
+        var (team, exercise) = (await TestTeam.Create(database), Read(CodeSamples.Exercise));
         Assert.Equal(
             TeamOutcome.Succeeded, await database.TeamItems.Save(team.Curator, team.Id, exercise, Learner.Cancel));
         foreach (var (by, step) in new[] { (team.Curator, ItemStep.SentToReview), (team.Reviewer, ItemStep.Published) })
@@ -178,7 +178,7 @@ public abstract class AssessedCodeTests(Database database)
         return (team, assessment, await Attempt.Start(database, (await team.Invites(assessment)).Key));
     }
 
-    private async Task<(Team Team, Guid Assessment, Attempt Attempt)> Unknown()
+    private async Task<(TestTeam Team, Guid Assessment, Attempt Attempt)> Unknown()
     {
         var started = await Start();
         await Type(started.Attempt, CodeSamples.Unknown, number: 0);
@@ -210,14 +210,14 @@ public abstract class AssessedCodeTests(Database database)
             .Finish(attempt.Seat.Learner, attempt.Seat.Session, Learner.Cancel);
     }
 
-    private async Task<AttemptItem> Answer(Team team, Attempt attempt) =>
+    private async Task<AttemptItem> Answer(TestTeam team, Attempt attempt) =>
         (await database.TeamReports.GetReport(team.Viewer, team.Id, attempt.Candidate, Learner.Cancel))!.Items[0];
 
-    private async Task<int> CountNotifications(Team team) =>
+    private async Task<int> CountNotifications(TestTeam team) =>
         (await database.Webhooks.ListDeliveries(team.Owner, team.Id, Learner.Cancel))!
             .Count(delivery => delivery.Event == "candidate.finished");
 
-    private async Task<(int Attempts, int Answers)> Counted(Team team, Guid assessment)
+    private async Task<(int Attempts, int Answers)> Counted(TestTeam team, Guid assessment)
     {
         var overview = (await database.TeamReports.GetOverview(team.Viewer, team.Id, assessment, Learner.Cancel))!;
         return (overview.Scale.People, overview.Statistics.Items[0].Statistics.Count);

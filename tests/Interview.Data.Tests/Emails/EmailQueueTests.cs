@@ -67,7 +67,7 @@ public abstract class EmailQueueTests(Database database)
     public async Task A_password_link_waits_encrypted_goes_before_invitations_and_is_deleted_with_its_account()
     {
         var (team, _, link) = await Invited();
-        var account = await Team.Account(database);
+        var account = await TestTeam.Account(database);
         database.Clock.Advance(TimeSpan.FromSeconds(1));
         await Queue.Add(Reset, account, TimeSpan.FromHours(3), Cancel);
         await Queue.SimulateAdd(Cancel);
@@ -129,20 +129,20 @@ public abstract class EmailQueueTests(Database database)
         await database.Candidates.Withdraw(team.Curator, team.Id, again.Candidate, Cancel);
     }
 
-    private async Task<(Team Team, Guid Assessment)> Assessment()
+    private async Task<(TestTeam Team, Guid Assessment)> Assessment()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         return (team, await team.Assesses(await team.Publishes(new FixedPart(question))));
     }
 
-    private async Task<(Team Team, Guid Assessment, CandidateLink Link)> Invited()
+    private async Task<(TestTeam Team, Guid Assessment, CandidateLink Link)> Invited()
     {
         var (team, assessment) = await Assessment();
         return (team, assessment, (await Invite(team, assessment))!.Links!.Single());
     }
 
-    private async Task<InvitationAnswer?> Invite(Team team, Guid assessment) => (await database.Repeatable.Invite(
+    private async Task<InvitationAnswer?> Invite(TestTeam team, Guid assessment) => (await database.Repeatable.Invite(
         team.Curator,
         team.Id,
         assessment,

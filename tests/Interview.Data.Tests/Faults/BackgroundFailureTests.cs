@@ -143,9 +143,9 @@ public abstract class BackgroundFailureTests(Database database)
 
     private async Task<List<Guid>> CreateTwoAssessments()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var set = await team.Publishes(new FixedPart((await ScriptedRound.Choice(team)).Id));
-        var terms = Team.Terms(database) with { Reminds = true };
+        var terms = TestTeam.Terms(database) with { Reminds = true };
         List<Guid> ids = [await team.Assesses(set, terms), await team.Assesses(set, terms)];
         await team.Invites(ids[0]);
         await team.Invites(ids[1]);
@@ -154,7 +154,7 @@ public abstract class BackgroundFailureTests(Database database)
 
     private async Task FinishTwoAttempts()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
         await round.AddAttempt(["0"]);
         await round.AddAttempt(["1"]);

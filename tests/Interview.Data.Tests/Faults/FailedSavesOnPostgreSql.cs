@@ -24,7 +24,7 @@ public sealed class FailedSavesOnPostgreSql(PostgreSqlWithoutBank fixture)
 
     private readonly Database _database = fixture.Database;
     private ServiceProvider _node = null!;
-    private Team _team = null!;
+    private TestTeam _team = null!;
     private CandidateLink _link = null!;
     private Attempt _attempt = null!;
     private DateTimeOffset _deadline;
@@ -36,7 +36,7 @@ public sealed class FailedSavesOnPostgreSql(PostgreSqlWithoutBank fixture)
     public async ValueTask InitializeAsync()
     {
         _node = await StartNode();
-        _team = await Team.Create(_database);
+        _team = await TestTeam.Create(_database);
         var first = await ScriptedRound.Choice(_team);
         var second = await ScriptedRound.Choice(_team);
         var set = await _team.Publishes(new FixedPart(first.Id), new FixedPart(second.Id));

@@ -31,7 +31,7 @@ public abstract class ShortInterviewTests(Database database)
     [Fact]
     public async Task After_signing_in_an_unfinished_interview_comes_last()
     {
-        var account = await Team.Account(database);
+        var account = await TestTeam.Account(database);
         var visitor = await database.Visitors.Create(Learner.Cancel);
         await Interviews.TrySave(account, Create("Unfinished"));
         database.Clock.Advance(TimeSpan.FromMinutes(1));

@@ -106,7 +106,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
 
     private static async Task ListCandidates(SqliteDatabase database)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(question.Id)));
         var invited = await team.Invites(assessment);

@@ -45,7 +45,7 @@ public abstract class OperatingDataTests(Database database)
     /// <summary>Creates one delivery that's being retried and one that was abandoned.</summary>
     private async Task FailToDeliver()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await database.Webhooks.Add(team.Owner, team.Id, "https://hooks.example.org/", Learner.Cancel);
         var now = database.Clock.Now;
         await using var db = database.Context();

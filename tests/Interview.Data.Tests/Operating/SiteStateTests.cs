@@ -86,7 +86,7 @@ public abstract class SiteStateTests(Database database)
     private async Task<Guid> SignedIn(
         string email, bool isOperator = false, bool isConfirmed = true, DateTimeOffset? blockedAt = null)
     {
-        var account = await Team.Account(database);
+        var account = await TestTeam.Account(database);
         var signIn = await database.SignIn(account);
         await using var db = database.Context();
         await db.Accounts.Where(row => row.Id == account).ExecuteUpdateAsync(

@@ -104,7 +104,7 @@ public abstract class SafetyTests(Database database)
     public async Task Colleagues_meet_only_each_other_and_may_paste_a_link(PartnerScope scope)
     {
         await using var club = await Open(database, scope);
-        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
         await team.ConfirmsAddresses();
         var outsider = scope == PartnerScope.Team ? other.Owner : await club.Account("other.example");
         await club.StartSearch(await club.Member("Oz", account: outsider), Evening);
@@ -136,7 +136,7 @@ public abstract class SafetyTests(Database database)
     public async Task A_reviewer_never_meets_a_candidate_of_their_team_even_if_they_were_matched_before(bool byAddress)
     {
         await using var club = await Open(database);
-        var (team, address) = (await Team.Create(database), $"{Guid.NewGuid():n}@example.org");
+        var (team, address) = (await TestTeam.Create(database), $"{Guid.NewGuid():n}@example.org");
         var reviewer = await club.Member("Ana", account: team.Reviewer);
         var applicant =
             await club.Member("Ben", account: await club.GetService<UserActs>().Add(address, by: null, Cancel));

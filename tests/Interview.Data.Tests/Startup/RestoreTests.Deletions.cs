@@ -100,7 +100,7 @@ public abstract partial class RestoreTests
     [Trait("Category", "Slow")]
     public async Task A_deleted_note_covers_the_visitors_who_had_signed_in_before_but_no_later_one()
     {
-        var account = await Team.Account(database);
+        var account = await TestTeam.Account(database);
         var earlier = await database.Visitors.Create(Cancel);
         var later = await database.Visitors.Create(Cancel);
         await database.Kept.SaveNote(earlier, Item, "Deleted", Cancel);
@@ -121,7 +121,7 @@ public abstract partial class RestoreTests
     [Trait("Category", "Slow")]
     public async Task A_team_that_its_members_left_stays_deleted()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await TeamThings.Create(team);
         var backup = await BackUp();
         foreach (var member in new[] { team.Curator, team.Reviewer, team.Viewer })
@@ -167,7 +167,7 @@ public abstract partial class RestoreTests
     [Trait("Category", "Slow")]
     public async Task A_database_that_was_created_after_the_backup_counts_as_missing()
     {
-        await Team.Account(database);
+        await TestTeam.Account(database);
         var backup = await BackUp();
         await LoseDatabase();
         await database.Visitors.Create(Cancel);

@@ -24,9 +24,9 @@ public abstract partial class RestoreTests
     [Trait("Category", "Slow")]
     public async Task What_a_release_without_the_deletion_log_deleted_stays_deleted()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await TeamThings.Create(team);
-        var user = await Team.Account(database);
+        var user = await TestTeam.Account(database);
         var backup = await BackUpAs("Format5");
         await RevokeEverything(team);
         await database.Data.Delete(user, Cancel);
@@ -46,7 +46,7 @@ public abstract partial class RestoreTests
     [Fact]
     public async Task The_deletion_log_names_nothing_that_a_deleted_user_worked_on()
     {
-        var account = await Team.Account(database);
+        var account = await TestTeam.Account(database);
         var visitor = await database.Visitors.Create(Cancel);
         await database.Kept.SaveNote(visitor, Item, "", Cancel);
         await database.SignIns.Begin(account, visitor, replaced: null, "Firefox", Cancel);

@@ -13,7 +13,7 @@ public abstract partial class RestoreTests
     [Trait("Category", "Slow")]
     public async Task A_canceled_interview_stays_canceled_and_a_removed_interviewer_stays_off_its_panel()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id));
         var request = new NewLiveInterview([team.Owner, team.Curator]) { Name = "Candidate" };
         await database.Services.GetRequiredService<LiveInterviews>().Start(team.Owner, team.Id, set, request, Cancel);

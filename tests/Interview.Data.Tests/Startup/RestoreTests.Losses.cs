@@ -8,7 +8,6 @@ using Interview.Data.Tests.Teams;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Team = Interview.Data.Tests.Teams.Team;
 
 namespace Interview.Data.Tests.Startup;
 
@@ -97,7 +96,7 @@ public abstract partial class RestoreTests
     public async Task A_team_is_told_if_its_losses_are_unknown()
     {
         var empty = await BackUp();
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var backup = await BackUp();
         Assert.Contains($"Lost: team {team.Id}", $"{await Restore(empty)}", StringComparison.Ordinal);
 
@@ -139,16 +138,16 @@ public abstract partial class RestoreTests
         Assert.Empty(result.Warnings);
     }
 
-    private async Task<(Team Team, Guid Assessment, Question Question)> CreateAssessment()
+    private async Task<(TestTeam Team, Guid Assessment, Question Question)> CreateAssessment()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var other = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/b"));
         var set = await team.Publishes(new FixedPart(question.Id), new FixedPart(other.Id));
         return (team, await team.Assesses(set), question);
     }
 
-    private async Task<List<AuditEntry>> ReadLog(Team team, TeamAction act)
+    private async Task<List<AuditEntry>> ReadLog(TestTeam team, TeamAction act)
     {
         var log = await database.Services.GetRequiredService<AuditLog>().ListPage(team.Owner, team.Id, 1, 100, Cancel);
         return [.. log!.Where(entry => entry.Act == act)];

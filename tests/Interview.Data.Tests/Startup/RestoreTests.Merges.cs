@@ -13,10 +13,10 @@ public abstract partial class RestoreTests
     public async Task A_deletion_covers_a_chain_of_merged_accounts_and_visitors()
     {
         var visitor = await database.Visitors.Create(Cancel);
-        var first = await Team.Account(database);
-        var second = await Team.Account(database);
+        var first = await TestTeam.Account(database);
+        var second = await TestTeam.Account(database);
         var backup = await BackUp();
-        var newest = await Team.Account(database);
+        var newest = await TestTeam.Account(database);
         await database.SignIns.Begin(first, visitor, replaced: null, "Firefox", Cancel);
         await Merge(first, into: second);
         await Merge(second, into: newest);
@@ -32,9 +32,9 @@ public abstract partial class RestoreTests
     [Trait("Category", "Slow")]
     public async Task Blocks_and_lost_roles_cover_merged_accounts()
     {
-        var team = await Team.Create(database);
-        var blocked = await Team.Account(database);
-        var demoted = await Team.Account(database);
+        var team = await TestTeam.Create(database);
+        var blocked = await TestTeam.Account(database);
+        var demoted = await TestTeam.Account(database);
         await Acts.Perform(UserAct.MakeOperator, team.Curator, by: null, Cancel);
         var backup = await BackUp();
         await Merge(team.Reviewer, into: team.Viewer);
@@ -60,8 +60,8 @@ public abstract partial class RestoreTests
     [Trait("Category", "Slow")]
     public async Task A_merge_that_an_earlier_release_logged_gets_a_warning()
     {
-        var kept = await Team.Account(database);
-        var other = await Team.Account(database);
+        var kept = await TestTeam.Account(database);
+        var other = await TestTeam.Account(database);
         var backup = await BackUp();
         await Merge(other, into: kept);
         await using (var db = database.Context())

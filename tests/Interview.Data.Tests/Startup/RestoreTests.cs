@@ -67,7 +67,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task All_sessions_end_and_operators_see_the_restore()
     {
-        var user = await Team.Account(database);
+        var user = await TestTeam.Account(database);
         var signIn = await database.SignIn(user);
 
         await Restore(await BackUp());
@@ -80,8 +80,8 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     [Trait("Category", "Slow")]
     public async Task Blocks_and_deletions_stay_with_their_receipts_even_after_a_second_restore()
     {
-        var blocked = await Team.Account(database);
-        var deleted = await Team.Account(database);
+        var blocked = await TestTeam.Account(database);
+        var deleted = await TestTeam.Account(database);
         var visitor = await database.Visitors.Create(Cancel);
         var backup = await BackUp();
         await Acts.Perform(UserAct.Block, blocked, by: null, Cancel);
@@ -100,7 +100,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task Everything_that_a_team_revoked_stays_revoked()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await TeamThings.Create(team);
         var backup = await BackUp();
         await RevokeEverything(team);
@@ -144,7 +144,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     public async Task Rows_that_the_old_database_merely_lacks_come_back()
     {
         var empty = await BackUp();
-        await TeamThings.Create(await Team.Create(database));
+        await TeamThings.Create(await TestTeam.Create(database));
         var expected = await DescribeAccess();
         var full = await BackUp();
         await Restore(empty);
@@ -158,11 +158,11 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     [Trait("Category", "Slow")]
     public async Task A_team_is_kept_with_a_warning_if_its_new_owner_is_not_in_the_backup()
     {
-        var founder = await Team.Account(database);
+        var founder = await TestTeam.Account(database);
         var team = (await database.TeamStore.Create(founder, "Payments", Cancel)).Value;
         var backup = await BackUp();
         var invitation = await database.TeamStore.Invite(founder, team, TeamRole.Owner, Cancel);
-        await database.TeamStore.Join(await Team.Account(database), invitation!, Cancel);
+        await database.TeamStore.Join(await TestTeam.Account(database), invitation!, Cancel);
         await database.Data.Delete(founder, Cancel);
 
         var result = await Restore(backup);
@@ -175,7 +175,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task A_deletion_is_reapplied_to_a_backup_of_the_last_release()
     {
-        var user = await Team.Account(database);
+        var user = await TestTeam.Account(database);
         var backup = await BackUpAs("Format6");
         await database.Data.Delete(user, Cancel);
 
@@ -188,7 +188,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task A_damaged_database_is_restored_with_a_warning()
     {
-        await Team.Account(database);
+        await TestTeam.Account(database);
         var backup = await BackUp();
         await using (var db = database.Context())
         {
@@ -209,7 +209,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
 
     protected abstract Task DeleteDatabase(DatabaseOptions options);
 
-    private async Task RevokeEverything(Team team)
+    private async Task RevokeEverything(TestTeam team)
     {
         await using var db = database.Context();
         var owner = team.Owner;

@@ -209,8 +209,8 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task Nobody_reaches_into_another_team()
     {
-        var things = await TeamThings.Create(await Team.Create(database));
-        var other = await Team.Create(database);
+        var things = await TeamThings.Create(await TestTeam.Create(database));
+        var other = await TestTeam.Create(database);
         var before = await Rows();
 
         foreach (var method in Methods)
@@ -231,7 +231,7 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task A_viewer_finds_nothing_that_they_were_not_given()
     {
-        var things = await TeamThings.Create(await Team.Create(database));
+        var things = await TeamThings.Create(await TestTeam.Create(database));
         var team = things.Team;
         Assert.Equal(TeamOutcome.Succeeded, await database.Services.GetRequiredService<ViewerAccess>()
             .SetAssessments(team.Owner, team.Id, team.Viewer, [], Learner.Cancel));
@@ -250,7 +250,7 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task A_role_that_is_too_low_finds_nothing_and_changes_nothing()
     {
-        var things = await TeamThings.Create(await Team.Create(database));
+        var things = await TeamThings.Create(await TestTeam.Create(database));
         var before = await Rows();
 
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles))
@@ -267,7 +267,7 @@ public abstract class LeakTests(Database database)
     [Fact]
     public async Task The_lowest_role_does_what_it_may()
     {
-        var things = await TeamThings.Create(await Team.Create(database));
+        var things = await TeamThings.Create(await TestTeam.Create(database));
 
         // No answer here can be graded. MarkingTests covers grading by a reviewer.
         foreach (var (method, (name, lowest)) in Methods.Zip(Roles)
@@ -282,14 +282,14 @@ public abstract class LeakTests(Database database)
             if (!IsSuccess(await Call(things, method, lowest)))
             {
                 // An earlier method may have removed what this one needs.
-                things = await TeamThings.Create(await Team.Create(database));
+                things = await TeamThings.Create(await TestTeam.Create(database));
                 var result = await Call(things, method, lowest);
                 Assert.True(IsSuccess(result), $"{name} refuses a {lowest}: {result}.");
             }
 
             if (name is "TeamStore.ChangeRole" or "ItemBatches.Retire")
             {
-                things = await TeamThings.Create(await Team.Create(database)); // its viewer or question is gone
+                things = await TeamThings.Create(await TestTeam.Create(database)); // its viewer or question is gone
             }
         }
     }

@@ -15,7 +15,7 @@ public abstract class PagingTests(Database database)
     [Fact]
     public async Task Sets_and_assessments_come_page_by_page_the_oldest_first()
     {
-        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
         var question = new FixedPart(database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id);
         var (sets, assessments) = (new List<Guid>(), new List<Guid>());
         for (var number = 0; number < 3; number++)
@@ -44,7 +44,7 @@ public abstract class PagingTests(Database database)
     [Fact]
     public async Task Results_come_page_by_page_and_skip_whoever_has_not_finished()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(question)));
         foreach (var answer in new[] { "0.25", "", "0.5", "0.75" })
@@ -72,7 +72,7 @@ public abstract class PagingTests(Database database)
     [Fact]
     public async Task A_page_of_candidates_tells_of_missing_emails_on_other_pages()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(question)));
         var people = Enumerable.Range(1, 62).Select(number => new NewCandidate("Some Name", $"p{number}@example.org"));

@@ -34,19 +34,19 @@ internal sealed class TeamThings
     private readonly string _draft;
 
     private TeamThings(
-        Team team, Dictionary<string, Guid> ids, Guid invited, Question item, Question asked, string draft)
+        TestTeam team, Dictionary<string, Guid> ids, Guid invited, Question item, Question asked, string draft)
     {
         (Team, _ids, _invited, _item, _asked, _draft) = (team, ids, invited, item, asked, draft);
-        _terms = Team.Terms(team.Database);
+        _terms = TestTeam.Terms(team.Database);
     }
 
-    public Team Team { get; }
+    public TestTeam Team { get; }
 
     private string Basis { get; init; } = "";
 
     private DiscardedEdits? Discarded { get; init; }
 
-    public static async Task<TeamThings> Create(Team team)
+    public static async Task<TeamThings> Create(TestTeam team)
     {
         var database = team.Database;
         var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
@@ -124,7 +124,7 @@ internal sealed class TeamThings
     }
 
     /// <summary>Re-scores a question, and gives it yet another text.</summary>
-    private static async Task Correct(Team team, Guid assessment, Question asked)
+    private static async Task Correct(TestTeam team, Guid assessment, Question asked)
     {
         var corrected = team.Database.Bank.Put(SelfGraded.Ask(asked.Id, "A corrected wording"));
         await team.Database.Corrections.Apply(
@@ -133,7 +133,7 @@ internal sealed class TeamThings
     }
 
     /// <summary>A question in review.</summary>
-    private static async Task<Question> Item(Team team)
+    private static async Task<Question> Item(TestTeam team)
     {
         var database = team.Database;
         var id = database.Own.NewIds().First();
@@ -145,7 +145,7 @@ internal sealed class TeamThings
     }
 
     /// <summary>Creates a results link as the viewer, while they're temporarily a curator.</summary>
-    private static async Task<Guid> Link(Team team, Guid assessment)
+    private static async Task<Guid> Link(TestTeam team, Guid assessment)
     {
         var (teams, reports) = (team.Database.TeamStore, team.Database.Services.GetRequiredService<ReportLinks>());
         await teams.ChangeRole(team.Owner, team.Id, team.Viewer, TeamRole.Curator, Learner.Cancel);
@@ -156,16 +156,16 @@ internal sealed class TeamThings
         return (await reports.ListForAssessment(team.Curator, team.Id, assessment, Learner.Cancel))![0].Id;
     }
 
-    private static async Task<Guid> Rule(Team team)
+    private static async Task<Guid> Rule(TestTeam team)
     {
         var rules = team.Database.JoinRules;
-        await Team.SignsIn(team.Database, team.Owner, $"owner@{CompanyOf(team).Domain}");
+        await TestTeam.SignsIn(team.Database, team.Owner, $"owner@{CompanyOf(team).Domain}");
         await rules.Set(team.Owner, team.Id, CompanyOf(team), TeamRole.Viewer, Learner.Cancel);
         return (await rules.ListForTeam(team.Owner, team.Id, Learner.Cancel))![0].Id;
     }
 
     private static async Task<TeamThings> AddSetStates(
-        Team team, Dictionary<string, Guid> ids, Guid invited, Question item, Question asked)
+        TestTeam team, Dictionary<string, Guid> ids, Guid invited, Question item, Question asked)
     {
         var services = team.Database.Services;
         var set = ids["set"];
@@ -182,7 +182,7 @@ internal sealed class TeamThings
         };
     }
 
-    private static async Task AddLiveInterview(Team team, Dictionary<string, Guid> ids)
+    private static async Task AddLiveInterview(TestTeam team, Dictionary<string, Guid> ids)
     {
         var services = team.Database.Services;
         await services.GetRequiredService<LiveInterviews>()
@@ -192,7 +192,7 @@ internal sealed class TeamThings
         ids["duplicate"] = ids["running"];
     }
 
-    private static CompanySignIn CompanyOf(Team team) => new("Company", $"{team.Id:n}.example");
+    private static CompanySignIn CompanyOf(TestTeam team) => new("Company", $"{team.Id:n}.example");
 
     private object? Value(MethodInfo method, ParameterInfo parameter) => parameter.Name switch
     {
@@ -243,7 +243,7 @@ internal sealed class TeamThings
         "step" => ItemStep.Commented,
         "decision" => Decision.Advance,
         "terms" => _terms,
-        "first" => new FirstAssessment(Team.Draft(new FixedPart(_asked.Id)), _terms),
+        "first" => new FirstAssessment(TestTeam.Draft(new FixedPart(_asked.Id)), _terms),
         "letter" => new DecisionMailing(Decision.Advance, "Some words", []),
         "sample" => new Email($"{Team.Curator:n}@example.org", "Some words", "Some words"),
         "write" => (Func<string, Email>)(key => new Email("name@example.org", "Some words", key)),

@@ -49,7 +49,7 @@ public abstract class ShortTransactionTests(Database database)
     [Fact]
     public async Task A_correction_is_computed_first_and_still_reopens_a_decision_made_meanwhile()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = await ScriptedRound.Choice(team);
         var round = await ScriptedRound.Create(team, (new FixedPart(question.Id), 1));
         var attempt = await round.AddAttempt(["0"]);
@@ -72,7 +72,7 @@ public abstract class ShortTransactionTests(Database database)
     [Fact]
     public async Task Publishing_a_set_parses_questions_outside_the_transaction()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var set = await team.Publishes(new FixedPart((await ScriptedRound.Choice(team)).Id));
         await using var node = await InterceptedNode.Start(database);
 
@@ -85,7 +85,7 @@ public abstract class ShortTransactionTests(Database database)
     [Fact]
     public async Task A_candidate_file_is_built_outside_the_transaction()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
         var attempt = await round.AddAttempt(["0"]);
         await using var node = await InterceptedNode.Start(database);
@@ -103,7 +103,7 @@ public abstract class ShortTransactionTests(Database database)
     [InlineData("time runs out", AnswerOutcome.Saved)]
     public async Task A_drill_is_graded_between_two_transactions(string meanwhile, AnswerOutcome expected)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var drill = await team.Writes(
             """
             kind: fix

@@ -22,8 +22,8 @@ internal static class NumericAnswerRepair
 
     /// <summary>Repairs the answers in one transaction, so an interrupted repair reruns at the next startup.</summary>
     /// <param name="db">The database, which no other process may be using.</param>
-    /// <param name="frozen">Provides the question snapshots. Not called if there's nothing to repair.</param>
-    public static async Task Repair(InterviewDb db, Func<QuestionSnapshots> frozen, CancellationToken cancel)
+    /// <param name="getSnapshots">Provides the question snapshots. Not called if there's nothing to repair.</param>
+    public static async Task Repair(InterviewDb db, Func<QuestionSnapshots> getSnapshots, CancellationToken cancel)
     {
         var unrepaired = db.Contents.Where(content => content.ReaderVersion == UnrepairedVersion);
         if (!await unrepaired.AnyAsync(cancel))
@@ -32,7 +32,7 @@ internal static class NumericAnswerRepair
         }
 
         await using var transaction = await db.Database.BeginTransactionAsync(cancel);
-        var questions = await LoadNumericQuestions(db, frozen, cancel);
+        var questions = await LoadNumericQuestions(db, getSnapshots, cancel);
         foreach (var misgraded in await ListMisgraded(db, questions, cancel))
         {
             if (misgraded.IsFromCandidate)

@@ -42,7 +42,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
     /// <summary>
     /// Returns the expected fraction of each question's points, based on its level and the answers so far.
     /// </summary>
-    private async Task<Func<FrozenItem, double>> LoadExpectedScores(
+    private async Task<Func<SnapshotItem, double>> LoadExpectedScores(
         InterviewDb db, AssessmentRow assessment, SetSnapshot set, CancellationToken cancel)
     {
         var quiz = GradedAttempts.GetQuizSlug(assessment.Id);
@@ -108,7 +108,7 @@ internal sealed class CandidateQuestionSelector(QuestionSnapshots questions)
 
     /// <summary>Returns the questions that have variants.</summary>
     private async Task<List<Question>> LoadQuestionsWithVariants(
-        InterviewDb db, IEnumerable<FrozenItem> items, CancellationToken cancel)
+        InterviewDb db, IEnumerable<SnapshotItem> items, CancellationToken cancel)
     {
         var loaded = await questions.LoadAll(db, items.Select(item => (item.Question, item.ContentHash)), cancel);
         return [.. loaded.Values.Where(question => question.Family is not null)];

@@ -63,7 +63,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
         InterviewDb db,
         AssessmentRow assessment,
         IQueryable<Guid> sessionIds,
-        Func<FrozenItem, bool>? only,
+        Func<SnapshotItem, bool>? only,
         CancellationToken cancel)
     {
         var set = await TeamQueries.LoadVersion(db, assessment.SetId, assessment.Version, cancel);
@@ -85,7 +85,10 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     /// <remarks>Attempts of deleted candidates are skipped.</remarks>
     /// <param name="only">Selects the questions whose answers to load.</param>
     public async Task<List<StoredAttempts>> ListStored(
-        TeamContext work, IQueryable<AssessmentRow> assessments, Func<FrozenItem, bool> only, CancellationToken cancel)
+        TeamContext work,
+        IQueryable<AssessmentRow> assessments,
+        Func<SnapshotItem, bool> only,
+        CancellationToken cancel)
     {
         var db = work.Db;
         var rows = await (
@@ -120,7 +123,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions)
     }
 
     /// <summary>Loads a set's question as it was published.</summary>
-    public ValueTask<Question> LoadQuestion(InterviewDb db, FrozenItem item, CancellationToken cancel) =>
+    public ValueTask<Question> LoadQuestion(InterviewDb db, SnapshotItem item, CancellationToken cancel) =>
         questions.Load(db, item.Question, item.ContentHash, cancel);
 
     /// <summary>Queries the sessions of any quiz that were submitted or have timed out.</summary>

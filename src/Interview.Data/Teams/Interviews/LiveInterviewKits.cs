@@ -40,7 +40,7 @@ public sealed class LiveInterviewKits
                 return await Draw(work, row, version);
             }
 
-            if (await _sets.Freeze(work, set, cancel) is not { Faults.IsEmpty: true } draft)
+            if (await _sets.BuildSnapshot(work, set, cancel) is not { Faults.IsEmpty: true } draft)
             {
                 return TeamOutcome.SetHasErrors;
             }
@@ -64,13 +64,13 @@ public sealed class LiveInterviewKits
             var set = await work.Db.QuestionSets.SingleAsync(row => row.Id == found.SetId, cancel);
 
             // An interviewer may have no access to the team's sets.
-            var frozen = await work.Db.SetVersions
+            var json = await work.Db.SetVersions
                 .Where(row => row.SetId == found.SetId && row.Number == found.Version)
                 .Select(row => row.Frozen)
                 .SingleAsync(cancel);
             return new LiveInterviewKit(
                 set.Title,
-                SetSnapshot.Deserialize(frozen).Definition.Minutes,
+                SetSnapshot.Deserialize(json).Definition.Minutes,
                 [.. items.Select(item => (item, loaded[item.ContentHash].Draw(item.Seed)))]);
         }, cancel);
 
@@ -88,11 +88,11 @@ public sealed class LiveInterviewKits
 
     internal async Task<LiveInterviewKit> Draw(TeamContext work, QuestionSetRow set, int version)
     {
-        var frozen = (await QuestionSets.FindVersion(work, set.Id, version, CancellationToken.None))!;
-        var picked = SetSampler.Pick(frozen, GetSeed(set)).SelectMany(items => items);
+        var snapshot = (await QuestionSets.FindVersion(work, set.Id, version, CancellationToken.None))!;
+        var picked = SetSampler.Pick(snapshot, GetSeed(set)).SelectMany(items => items);
         var loaded = await _snapshots.LoadAll(
             work.Db, picked.Select(item => (item.Question, item.ContentHash)), CancellationToken.None);
-        return Draw(set, frozen, loaded.Values);
+        return Draw(set, snapshot, loaded.Values);
     }
 
     /// <summary>Lists the stages of a mock interview as questions, or none if there's no such mock.</summary>
@@ -120,12 +120,12 @@ public sealed class LiveInterviewKits
 
     private static int CountCriteria(Question question) => (question as OpenQuestion)?.Rubric.Length ?? 1;
 
-    private static LiveInterviewKit Draw(QuestionSetRow set, SetSnapshot frozen, IEnumerable<Question> questions)
+    private static LiveInterviewKit Draw(QuestionSetRow set, SetSnapshot snapshot, IEnumerable<Question> questions)
     {
         var byHash = questions.ToLookup(question => question.ContentHash, StringComparer.Ordinal);
-        var sections = frozen.Definition.Sections;
+        var sections = snapshot.Definition.Sections;
         var drawn =
-            from section in SetSampler.Pick(frozen, GetSeed(set)).Index()
+            from section in SetSampler.Pick(snapshot, GetSeed(set)).Index()
             from picked in section.Item
             let question = byHash[picked.ContentHash].First().Draw(GetSeed(set))
             let item = new LiveInterviewItem(
@@ -134,10 +134,10 @@ public sealed class LiveInterviewKits
                 picked.ContentHash,
                 question.Seed,
                 question.Title,
-                frozen.GetPoints(section.Index, picked),
+                snapshot.GetPoints(section.Index, picked),
                 CountCriteria(question))
             select (item, question);
-        return new LiveInterviewKit(set.Title, frozen.Definition.Minutes, [.. drawn]);
+        return new LiveInterviewKit(set.Title, snapshot.Definition.Minutes, [.. drawn]);
     }
 
     /// <summary>Returns the last eight bytes of the set's ID, so that the set always gets the same draw.</summary>

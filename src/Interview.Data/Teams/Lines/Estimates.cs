@@ -161,7 +161,7 @@ public sealed class Estimates
     }
 
     /// <summary>Lists the questions that can fill a part of the set, by level.</summary>
-    private static List<FrozenItem> ListPool(SetSnapshot set, SetPart part)
+    private static List<SnapshotItem> ListPool(SetSnapshot set, SetPart part)
     {
         if (part is DrawnPart draw)
         {

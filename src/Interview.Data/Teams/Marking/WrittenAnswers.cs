@@ -44,7 +44,7 @@ internal sealed class WrittenAnswers(GradedAttempts attempts)
     /// <summary>
     /// Determines whether a question may need manual grading. Older sets don't record question kinds.
     /// </summary>
-    public static bool MayNeedGrading(FrozenItem item) => item.Kind is null or "open" or "code";
+    public static bool MayNeedGrading(SnapshotItem item) => item.Kind is null or "open" or "code";
 
     private async Task<List<GradedAttempt>> Load(
         InterviewDb db, AssessmentRow assessment, IQueryable<Guid> sessionIds, CancellationToken cancel)

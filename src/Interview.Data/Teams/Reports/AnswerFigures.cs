@@ -33,7 +33,7 @@ internal sealed class AnswerFigures(GradedAttempt attempt, AttemptItem item)
             return [];
         }
 
-        return response.Split(',').Select(place => int.Parse(place, CultureInfo.InvariantCulture))
+        return response.Split(',').Select(text => int.Parse(text, CultureInfo.InvariantCulture))
             .Where(index => index < choice.Options.Length).Select(index => choice.Options[index].Text);
     }
 }

@@ -6,8 +6,8 @@ namespace Interview.Data.Teams.Sets;
 internal static class AutoGradedItems
 {
     /// <summary>Leaves out written answers and code. For a set without stored kinds, it reads the questions.</summary>
-    public static async Task<List<FrozenItem>> ListAutoGraded(
-        this QuestionSnapshots questions, InterviewDb db, IReadOnlyList<FrozenItem> items, CancellationToken cancel)
+    public static async Task<List<SnapshotItem>> ListAutoGraded(
+        this QuestionSnapshots questions, InterviewDb db, IReadOnlyList<SnapshotItem> items, CancellationToken cancel)
     {
         var withoutKind = items.Where(item => item.Kind is null).Select(item => (item.Question, item.ContentHash));
         var loaded = await questions.LoadAll(db, withoutKind, cancel);

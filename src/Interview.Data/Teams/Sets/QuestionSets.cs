@@ -112,15 +112,15 @@ public sealed class QuestionSets
     /// <summary>Validates a set's draft, and returns its question counts and errors.</summary>
     public Task<SetCheck?> Check(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read(user, teamId, TeamRight.Read, async work =>
-            (await Freeze(work, set, cancel))?.Check(version: null), cancel);
+            (await BuildSnapshot(work, set, cancel))?.Check(version: null), cancel);
 
     /// <summary>Draws a sample of one candidate's questions from the draft, or returns null if it has errors.</summary>
     public Task<IReadOnlyList<QuizSection>?> Draw(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read<IReadOnlyList<QuizSection>?>(user, teamId, TeamRight.Read, async work =>
         {
-            var frozen = await Freeze(work, set, cancel);
-            return frozen is { Faults.IsEmpty: true } ? frozen.Draw(SetSampler.GenerateSeed()) : null;
+            var draft = await BuildSnapshot(work, set, cancel);
+            return draft is { Faults.IsEmpty: true } ? draft.Draw(SetSampler.GenerateSeed()) : null;
         }, cancel);
 
     /// <summary>
@@ -137,7 +137,7 @@ public sealed class QuestionSets
                 return await Publish(work, set);
             }
 
-            var check = (await Freeze(work, set, CancellationToken.None))?.Check(version: null);
+            var check = (await BuildSnapshot(work, set, CancellationToken.None))?.Check(version: null);
             if (check is { Faults.IsEmpty: true })
             {
                 await SetReviews.RequestApproval(work, set);
@@ -162,7 +162,7 @@ public sealed class QuestionSets
             var before = await FindVersion(work, set, from, cancel);
             var after = to is { } number
                 ? await FindVersion(work, set, number, cancel)
-                : (await Freeze(work, set, cancel))?.Set;
+                : (await BuildSnapshot(work, set, cancel))?.Set;
             return before is null || after is null ? null : SetChange.Between(before, after);
         }, cancel);
 
@@ -220,20 +220,20 @@ public sealed class QuestionSets
     /// <summary>Publishes the draft as the next version, unless it has errors.</summary>
     internal async Task<SetCheck?> Publish(TeamContext work, Guid set)
     {
-        var frozen = await Freeze(work, set, CancellationToken.None);
-        if (frozen is null or { Faults.IsEmpty: false })
+        var draft = await BuildSnapshot(work, set, CancellationToken.None);
+        if (draft is null or { Faults.IsEmpty: false })
         {
-            return frozen?.Check(version: null);
+            return draft?.Check(version: null);
         }
 
-        await QuestionSnapshots.SaveAll(work.Db, [.. frozen.Questions]);
-        var number = await AddVersion(work, set, frozen.Set);
+        await QuestionSnapshots.SaveAll(work.Db, [.. draft.Questions]);
+        var number = await AddVersion(work, set, draft.Set);
         await work.WriteAuditEntry(TeamAction.PublishedSet, set, $"{number}");
-        return frozen.Check(number);
+        return draft.Check(number);
     }
 
     /// <summary>Saves the next version, whose questions already have snapshots, and returns its number.</summary>
-    internal static async Task<int> AddVersion(TeamContext work, Guid set, SetSnapshot frozen)
+    internal static async Task<int> AddVersion(TeamContext work, Guid set, SetSnapshot snapshot)
     {
 
         var last = await work.Db.SetVersions
@@ -243,7 +243,7 @@ public sealed class QuestionSets
         {
             SetId = set,
             Number = number,
-            Frozen = frozen.Serialize(),
+            Frozen = snapshot.Serialize(),
             PublishedAt = work.Now,
         });
         await QuerySet(work, set).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsInReview, false));
@@ -266,8 +266,8 @@ public sealed class QuestionSets
 
         var stages = _bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
         var reserved = await _reserved.ListAllowed(work, _bank, CancellationToken.None);
-        var freezer = SetFreezer.Freeze(draft.Definition, [.. stages, .. _bank.QuestionsWithRetired, .. reserved]);
-        if (!freezer.Faults.IsEmpty)
+        var builder = SnapshotBuilder.Build(draft.Definition, [.. stages, .. _bank.QuestionsWithRetired, .. reserved]);
+        if (!builder.Faults.IsEmpty)
         {
             return TeamOutcome.SetHasErrors;
         }
@@ -280,7 +280,7 @@ public sealed class QuestionSets
     /// <summary>Returns the version that matches the draft, published now if necessary.</summary>
     internal async Task<TeamResult<int>> EnsurePublished(TeamContext work, Guid set)
     {
-        var draft = await Freeze(work, set, CancellationToken.None);
+        var draft = await BuildSnapshot(work, set, CancellationToken.None);
         if (draft is null)
         {
             return TeamOutcome.NotFound;
@@ -322,7 +322,7 @@ public sealed class QuestionSets
     internal static SetDefinition ParseDraft(QuestionSetRow row) =>
         JsonSerializer.Deserialize<SetDefinition>(row.Draft)!;
 
-    internal async Task<SetFreezer?> Freeze(TeamContext work, Guid set, CancellationToken cancel)
+    internal async Task<SnapshotBuilder?> BuildSnapshot(TeamContext work, Guid set, CancellationToken cancel)
     {
         if (await QuerySet(work, set).SingleOrDefaultAsync(cancel) is not { } row)
         {
@@ -334,6 +334,6 @@ public sealed class QuestionSets
         var stages = _bank.MockQuestions.Where(draft.HasFixedQuestion);
         var reserved = await _reserved.ListAllowed(work, _bank, cancel);
         var own = await _items.ListPublished(work, cancel);
-        return SetFreezer.Freeze(draft, [.. own, .. stages, .. _bank.QuestionsWithRetired, .. reserved]);
+        return SnapshotBuilder.Build(draft, [.. own, .. stages, .. _bank.QuestionsWithRetired, .. reserved]);
     }
 }

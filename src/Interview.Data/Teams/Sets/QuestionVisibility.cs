@@ -6,7 +6,7 @@ public enum QuestionVisibility
     /// <summary>Anyone, on this site.</summary>
     Public,
 
-    /// <summary>The members of any team, and anyone with the source code.</summary>
+    /// <summary>The teams that may use reserved questions, and anyone with the source code.</summary>
     Reserved,
 
     /// <summary>The team that wrote it.</summary>

@@ -23,7 +23,7 @@ public sealed record SetCheck(int? Version, int Questions, int PublicQuestions, 
     /// <summary>Checks a set that isn't stored.</summary>
     /// <param name="questions">The available questions, without duplicates.</param>
     public static SetCheck Create(SetDefinition definition, IEnumerable<Question> questions) =>
-        SetFreezer.Freeze(definition, questions).Check(version: null);
+        SnapshotBuilder.Build(definition, questions).Check(version: null);
 }
 
 /// <summary>A validation error in a question set.</summary>

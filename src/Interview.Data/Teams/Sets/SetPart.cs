@@ -78,9 +78,9 @@ public sealed record DrawnPart(int Count, string Topic, int From, int To, string
 
     /// <summary>Determines whether a question can be drawn.</summary>
     public bool Matches(Question question) =>
-        !question.IsRetired && Matches(FrozenItem.Create(question));
+        !question.IsRetired && Matches(SnapshotItem.Create(question));
 
-    internal bool Matches(FrozenItem item)
+    internal bool Matches(SnapshotItem item)
     {
         var pool = QuestionIds.GetReservedPool(item.Question);
         if (ReservedPool is not null)

@@ -23,8 +23,8 @@ internal static class SetSampler
     /// Makes a few random selections and returns the one whose expected score is closest to the average.
     /// </summary>
     /// <param name="share">Returns a question's expected score, as a fraction of its points.</param>
-    public static ImmutableArray<ImmutableArray<FrozenItem>> PickBalanced(
-        SetSnapshot set, ulong seed, Func<FrozenItem, double> share)
+    public static ImmutableArray<ImmutableArray<SnapshotItem>> PickBalanced(
+        SetSnapshot set, ulong seed, Func<SnapshotItem, double> share)
     {
         var average = set.Definition.Sections.Sum(section => section.Parts.Sum(part => ComputeAverage(section, part)));
         var selections = Enumerable.Range(0, DrawBalancing.Draws)
@@ -42,12 +42,12 @@ internal static class SetSampler
             return set.GetPoints(section, part) * fixedItems.Sum(share);
         }
 
-        double ComputeExpectedScore(ImmutableArray<ImmutableArray<FrozenItem>> sections) =>
+        double ComputeExpectedScore(ImmutableArray<ImmutableArray<SnapshotItem>> sections) =>
             sections.Select((items, index) => items.Sum(item => set.GetPoints(index, item) * share(item))).Sum();
     }
 
     /// <summary>Returns all questions that a draw can give a candidate.</summary>
-    public static IReadOnlyList<FrozenItem> GetPool(SetSnapshot set, DrawnPart draw)
+    public static IReadOnlyList<SnapshotItem> GetPool(SetSnapshot set, DrawnPart draw)
     {
         var taken = GetFixedGroups(set.Definition);
         return draw.GetPool(
@@ -57,16 +57,16 @@ internal static class SetSampler
     }
 
     /// <summary>Picks each section's questions, in the order they'll be asked.</summary>
-    public static ImmutableArray<ImmutableArray<FrozenItem>> Pick(SetSnapshot set, ulong seed)
+    public static ImmutableArray<ImmutableArray<SnapshotItem>> Pick(SetSnapshot set, ulong seed)
     {
         var definition = set.Definition;
         var items = set.Items.ToDictionary(item => item.Question, StringComparer.Ordinal);
         var taken = GetFixedGroups(definition);
-        var sections = new List<ImmutableArray<FrozenItem>>();
+        var sections = new List<ImmutableArray<SnapshotItem>>();
         var row = 0;
         foreach (var section in definition.Sections)
         {
-            var picked = new List<FrozenItem>();
+            var picked = new List<SnapshotItem>();
             foreach (var part in section.Parts)
             {
                 // Each draw gets its own seed.
@@ -99,10 +99,10 @@ internal static class SetSampler
         .SelectMany(section => section.Parts).OfType<FixedPart>()
         .Select(part => definition.GetExclusionGroup(part.Question)).ToHashSet(StringComparer.Ordinal);
 
-    private static List<FrozenItem> Draw(SetSnapshot set, DrawnPart draw, HashSet<string> taken, ulong seed)
+    private static List<SnapshotItem> Draw(SetSnapshot set, DrawnPart draw, HashSet<string> taken, ulong seed)
     {
         var pool = set.Items.Where(draw.Matches).ToList();
-        var drawn = new List<FrozenItem>();
+        var drawn = new List<SnapshotItem>();
 
         // The least seen items come first, so counting public questions as seen makes them the last resort.
         var shuffled = Pool.Draw(pool, pool.Count, timesSeen: item => item.IsPublic && !draw.TakesPublic ? 1 : 0, seed);

@@ -35,7 +35,7 @@ public sealed record SetSlot(int Number, int Section, double Points, SetPart Par
 
     /// <summary>Removes and returns the free slot that a question fills, or null if there's none.</summary>
     /// <param name="row">The row that it was picked for, or null if the attempt didn't record that.</param>
-    internal static SetSlot? Take(List<SetSlot> free, int section, FrozenItem item, int? row = null)
+    internal static SetSlot? Take(List<SetSlot> free, int section, SnapshotItem item, int? row = null)
     {
         var index = free.FindIndex(slot => slot.Row == row || slot.Part.IsQuestion(item.Question));
         if (index < 0)

@@ -7,7 +7,7 @@ namespace Interview.Data.Teams.Sets;
 
 /// <summary>An immutable snapshot of a question set, pinned to the exact version of each question it may ask.</summary>
 /// <param name="Items">The questions that it may ask, each once.</param>
-public sealed record SetSnapshot(SetDefinition Definition, ImmutableArray<FrozenItem> Items)
+public sealed record SetSnapshot(SetDefinition Definition, ImmutableArray<SnapshotItem> Items)
 {
     /// <summary>Lists the distinct kinds of questions that the set may ask.</summary>
     public IReadOnlyList<string> ListKinds() =>
@@ -15,7 +15,7 @@ public sealed record SetSnapshot(SetDefinition Definition, ImmutableArray<Frozen
 
     /// <summary>Returns what a question is worth: its own points, or else its section's.</summary>
     /// <param name="section">The index of the section that asks it, from 0.</param>
-    public double GetPoints(int section, FrozenItem item) => item.Points ?? Definition.Sections[section].Points;
+    public double GetPoints(int section, SnapshotItem item) => item.Points ?? Definition.Sections[section].Points;
 
     /// <summary>Returns what a fixed question, or each question of a draw, is worth.</summary>
     internal double GetPoints(SetSection section, SetPart part)
@@ -29,11 +29,11 @@ public sealed record SetSnapshot(SetDefinition Definition, ImmutableArray<Frozen
     }
 
     /// <summary>Lists the fixed questions and draws of all sections, in order.</summary>
-    internal List<FrozenRow> ListRows() =>
+    internal List<SnapshotRow> ListRows() =>
     [
         .. Definition.Sections
             .SelectMany(section => section.Parts, (section, part) => (Part: part, Points: GetPoints(section, part)))
-            .Select((row, index) => new FrozenRow(index, row.Part, row.Points)),
+            .Select((row, index) => new SnapshotRow(index, row.Part, row.Points)),
     ];
 
     internal static SetSnapshot Deserialize(string json) => JsonSerializer.Deserialize<SetSnapshot>(json)!;
@@ -41,7 +41,7 @@ public sealed record SetSnapshot(SetDefinition Definition, ImmutableArray<Frozen
     internal string Serialize() => JsonSerializer.Serialize(this);
 }
 
-/// <summary>A question of a frozen set.</summary>
+/// <summary>A question of a set's snapshot.</summary>
 /// <param name="Question">The question's id.</param>
 /// <param name="ContentHash">The hash that identifies the question's version.</param>
 /// <param name="Topic">The slug of its topic.</param>
@@ -50,7 +50,7 @@ public sealed record SetSnapshot(SetDefinition Definition, ImmutableArray<Frozen
 /// Whether draws treat its answer as public. Sets published by earlier releases have false for questions with variants.
 /// </param>
 /// <param name="Kind">The question's kind, or null in sets that predate draws by kind.</param>
-public sealed record FrozenItem(
+public sealed record SnapshotItem(
     string Question, string ContentHash, string Topic, int Level, bool IsPublic, string? Kind = null)
 {
     /// <summary>
@@ -69,7 +69,7 @@ public sealed record FrozenItem(
     /// <summary>Determines whether anyone can look up a question's answer on this site, for every variant.</summary>
     public static bool IsAnswerPublic(Question question) => question.GetVisibility() == QuestionVisibility.Public;
 
-    internal static FrozenItem Create(Question question) =>
+    internal static SnapshotItem Create(Question question) =>
         new(question.Id, question.ContentHash, question.Topic, question.Level, IsAnswerPublic(question), question.Kind)
         {
             TeamTopic = question.TeamTopic,
@@ -77,4 +77,4 @@ public sealed record FrozenItem(
 }
 
 /// <summary>A fixed question or a draw, with its index in the whole set and its points per question.</summary>
-internal sealed record FrozenRow(int Index, SetPart Part, double Points);
+internal sealed record SnapshotRow(int Index, SetPart Part, double Points);

@@ -84,7 +84,7 @@ internal static class ComparableUpdate
         var all = stored.Corrections;
         if (edit.Summary.Effect == EditEffect.Rescored)
         {
-            var same = indexes.Index().ToDictionary(place => place.Index, place => place.Item);
+            var same = indexes.Index().ToDictionary(pair => pair.Index, pair => pair.Item);
             var entry = new CorrectionEntry(hash, same, "The question was edited.", decisionId);
 
             // An exclusion has to stay last to stay in effect.

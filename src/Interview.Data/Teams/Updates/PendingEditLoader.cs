@@ -16,7 +16,7 @@ internal sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots sna
     {
         var open = await work.QueryOpenTests(set).ToListAsync(cancel);
         var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
-        if (open.Count == 0 || row is null || await sets.Freeze(work, set, cancel) is not { } draft)
+        if (open.Count == 0 || row is null || await sets.BuildSnapshot(work, set, cancel) is not { } draft)
         {
             return null;
         }
@@ -54,7 +54,7 @@ internal sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots sna
     }
 
     /// <summary>Returns the draft's row that stands for one of the test's questions, or null.</summary>
-    private static SetPart? FindPart(RowComparison rows, FrozenItem item)
+    private static SetPart? FindPart(RowComparison rows, SnapshotItem item)
     {
         if (rows.Removed.Exists(row => row.Part.IsQuestion(item.Question)))
         {
@@ -66,7 +66,7 @@ internal sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots sna
     }
 
     private async Task<List<QuestionEdit>> CompareQuestions(
-        TeamContext work, RowComparison rows, SetFreezer draft, CancellationToken cancel)
+        TeamContext work, RowComparison rows, SnapshotBuilder draft, CancellationToken cancel)
     {
         var current = draft.Questions.ToDictionary(question => question.Id, StringComparer.Ordinal);
         var edits = new List<QuestionEdit>();

@@ -12,7 +12,7 @@ namespace Interview.Data.Teams.Updates;
 internal sealed record PendingEdits(
     QuestionSetRow Set,
     List<AssessmentRow> Tests,
-    SetFreezer Draft,
+    SnapshotBuilder Draft,
     RowComparison Rows,
     List<QuestionEdit> Questions,
     ImmutableArray<SetEdit> Edits)
@@ -38,14 +38,14 @@ internal sealed record PendingEdits(
         return minutes == Rows.Live.Definition.Minutes ? test.Terms : test.Terms with { Minutes = minutes };
     }
 
-    /// <summary>Freezes only the team's edits. The bank's texts and the draws' pools stay as they were.</summary>
-    public SetSnapshot FreezeComparable()
+    /// <summary>Includes only the team's edits. The bank's texts and the draws' pools stay as they were.</summary>
+    public SetSnapshot BuildComparableSnapshot()
     {
         var kept = Rows.Live.Items.Where(item => !Rows.Removed.Exists(row => row.Part.IsQuestion(item.Question)));
         return Rows.Draft with { Items = [.. kept.Select(UpdateItem)] };
     }
 
-    private FrozenItem UpdateItem(FrozenItem item)
+    private SnapshotItem UpdateItem(SnapshotItem item)
     {
         var hash = Questions.Find(edit => edit.Before.Id == item.Question)?.After.ContentHash ?? item.ContentHash;
         var row = Rows.FindKept(item.Question);

@@ -57,7 +57,7 @@ internal sealed class QuestionEdit
             return edit with { Effect = EditEffect.Separate, Note = note };
         }
 
-        var isReordered = MatchParts(before, after).Index().Any(place => place.Index != place.Item);
+        var isReordered = MatchParts(before, after).Index().Any(pair => pair.Index != pair.Item);
         if (!isReordered && QuestionContent.GetKey(before) == QuestionContent.GetKey(after))
         {
             return edit;

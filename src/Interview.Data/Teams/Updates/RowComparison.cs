@@ -32,11 +32,11 @@ internal sealed class RowComparison
     public SetSnapshot Draft { get; }
 
     /// <summary>The rows that both have, in the draft's order.</summary>
-    public List<(FrozenRow Before, FrozenRow After)> Kept { get; } = [];
+    public List<(SnapshotRow Before, SnapshotRow After)> Kept { get; } = [];
 
-    public List<FrozenRow> Added { get; } = [];
+    public List<SnapshotRow> Added { get; } = [];
 
-    public List<FrozenRow> Removed { get; }
+    public List<SnapshotRow> Removed { get; }
 
     /// <summary>Returns the draft's row for one of the test's fixed questions, or null.</summary>
     public FixedPart? FindKept(string question) =>
@@ -75,7 +75,7 @@ internal sealed class RowComparison
         }
     }
 
-    private static string FormatPoints(FrozenRow row) =>
+    private static string FormatPoints(SnapshotRow row) =>
         string.Create(CultureInfo.InvariantCulture, $"Points: {row.Points}");
 
     private static bool IsSameRow(SetPart before, SetPart after)

@@ -9,16 +9,16 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Updates;
 
 /// <summary>Saves a verified update in the caller's transaction.</summary>
-internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, SetSnapshot frozen, int version)
+internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, SetSnapshot snapshot, int version)
 {
     public static async Task<AppliedUpdate> Write(TeamContext work, SetUpdatePlan update)
     {
         var pending = update.Pending;
         var keepsResults = update.Tests.Exists(test => test.After is not null);
-        var frozen = keepsResults ? pending.FreezeComparable() : pending.Draft.Set;
+        var snapshot = keepsResults ? pending.BuildComparableSnapshot() : pending.Draft.Set;
         await QuestionSnapshots.SaveAll(work.Db, [.. pending.Draft.Questions]);
-        var version = await QuestionSets.AddVersion(work, pending.Set.Id, frozen);
-        var writer = new SetUpdateWriter(work, update, frozen, version);
+        var version = await QuestionSets.AddVersion(work, pending.Set.Id, snapshot);
+        var writer = new SetUpdateWriter(work, update, snapshot, version);
         var tests = new List<UpdatedTest>();
         foreach (var test in update.Tests)
         {
@@ -62,7 +62,8 @@ internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, Se
         else
         {
             estimates = await MoveEstimates(plan.Before);
-            await SaveTest(work, fresh with { PassingScore = ComparableUpdate.ScalePassingScore(plan.Before, frozen) });
+            var passingScore = ComparableUpdate.ScalePassingScore(plan.Before, snapshot);
+            await SaveTest(work, fresh with { PassingScore = passingScore });
             await work.Db.Corrections.Where(row => row.AssessmentId == id).ExecuteDeleteAsync();
             await CopyCorrections(plan.Before, id);
         }
@@ -94,7 +95,7 @@ internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, Se
     /// <summary>Keeps the corrected keys of questions that were never edited.</summary>
     private async Task CopyCorrections(StoredAttempts before, Guid test)
     {
-        foreach (var item in frozen.Items.Where(item => before.Map.FindLatest(item.ContentHash) is null))
+        foreach (var item in snapshot.Items.Where(item => before.Map.FindLatest(item.ContentHash) is null))
         {
             var corrections = before.GetCorrections(item.ContentHash).RemoveAll(correction => correction.IsLeftOut);
             if (!corrections.IsEmpty)
@@ -111,7 +112,7 @@ internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, Se
         var estimates = await query.ToListAsync();
         await query.ExecuteDeleteAsync();
         var oldSlots = SetSlot.ListForSet(before.Set).ToLookup(slot => slot.Row, slot => slot.Number);
-        var newSlots = SetSlot.ListForSet(frozen).ToLookup(slot => slot.Row, slot => slot.Number);
+        var newSlots = SetSlot.ListForSet(snapshot).ToLookup(slot => slot.Row, slot => slot.Number);
         work.Db.Estimates.AddRange(
             from pair in update.Pending.Rows.Kept
             where !update.Pending.Edits.Any(edit => edit.Part == pair.After.Part && ChangesDifficulty(edit))

@@ -26,7 +26,7 @@ internal sealed record UpdatedText(
             return answer with { Question = variant };
         }
 
-        var originalIndexes = Places.Index().ToDictionary(place => place.Item, place => place.Index);
+        var originalIndexes = Places.Index().ToDictionary(pair => pair.Item, pair => pair.Index);
         if (new ResponseMapper(answer.Question, variant, originalIndexes).Map(answer.Response) is not { } response)
         {
             return answer;

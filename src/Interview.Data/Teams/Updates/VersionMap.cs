@@ -28,7 +28,7 @@ internal sealed record VersionMap(
     public UpdatedText? FindLatest(string original) => Texts.LastOrDefault(text => text.OriginalHash == original);
 
     /// <summary>Lists the hashes of all texts in which these original questions were asked.</summary>
-    public List<string> ListHashes(IEnumerable<FrozenItem> originals)
+    public List<string> ListHashes(IEnumerable<SnapshotItem> originals)
     {
         var hashes = originals.Select(item => item.ContentHash).ToHashSet(StringComparer.Ordinal);
         return [.. hashes, .. Texts.Where(text => hashes.Contains(text.OriginalHash)).Select(text => text.Hash)];

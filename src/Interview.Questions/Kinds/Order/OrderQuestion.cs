@@ -136,7 +136,7 @@ public sealed record OrderQuestion : Question
     internal ImmutableArray<int> ParseIndexes(string response)
     {
         RequireCanonical(response);
-        return [.. response.Split(',').Select(place => ParseIndex(place)!.Value)];
+        return [.. response.Split(',').Select(text => ParseIndex(text)!.Value)];
     }
 }
 

@@ -21,13 +21,13 @@ internal sealed record MigrationAttempt(long StartMs, long EndMs, bool GetsLock,
         Waiting == 0 ? Fraction.Of(0, 1) : Fraction.Of((EndMs * Rate) - (First * MsPerSecond), MsPerSecond * Rate);
 
     /// <summary>Returns a blocked request's arrival time, in microseconds.</summary>
-    /// <param name="place">The request's zero-based position in the queue.</param>
-    public long ArrivesAtMicroseconds(long place) => (First + place) * MicrosecondsPerSecond / Rate;
+    /// <param name="index">The request's zero-based position in the queue.</param>
+    public long ArrivesAtMicroseconds(long index) => (First + index) * MicrosecondsPerSecond / Rate;
 
     /// <summary>Returns the seconds from the start of the attempt to a blocked request's arrival.</summary>
-    /// <param name="place">The request's zero-based position in the queue.</param>
-    public Fraction SecondsUntil(long place) =>
-        Fraction.Of(((First + place) * MsPerSecond) - (StartMs * Rate), MsPerSecond * Rate);
+    /// <param name="index">The request's zero-based position in the queue.</param>
+    public Fraction SecondsUntil(long index) =>
+        Fraction.Of(((First + index) * MsPerSecond) - (StartMs * Rate), MsPerSecond * Rate);
 
     /// <summary>Returns the number of the first request that arrives at or after the given time.</summary>
     private long FirstFrom(long atMs) => ((atMs * Rate) + MsPerSecond - 1) / MsPerSecond;

@@ -22,8 +22,8 @@ internal sealed record ScreenState(string Shown, double? Seconds, bool ShowsBoar
 
     public static ScreenState Create(CandidateScreen screen)
     {
-        var place = screen.Index?.ToString(CultureInfo.InvariantCulture) ?? "";
-        var shown = screen.ShowsWidget ? $"{place} widget" : place;
+        var index = screen.Index?.ToString(CultureInfo.InvariantCulture) ?? "";
+        var shown = screen.ShowsWidget ? $"{index} widget" : index;
         var isOver = screen.Status is LiveInterviewStatus.Ended or LiveInterviewStatus.Canceled;
         return new ScreenState(shown, screen.Elapsed?.TotalSeconds, screen.ShowsBoard, isOver)
         {

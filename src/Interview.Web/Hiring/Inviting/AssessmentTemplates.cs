@@ -25,7 +25,7 @@ internal sealed partial class AssessmentTemplates
         _public = [.. _all.Select(FindPublicVersion).OfType<AssessmentTemplate>()];
 
         AssessmentTemplate? FindPublicVersion(AssessmentTemplate template) =>
-            template.WithExercise().Questions.All(FrozenItem.IsAnswerPublic)
+            template.WithExercise().Questions.All(SnapshotItem.IsAnswerPublic)
                 ? template
                 : substitutes.FirstOrDefault(substitute => substitute.Slug == template.Slug);
     }

@@ -68,7 +68,7 @@ internal sealed class QuestionSelectionLoader(QuestionSets sets, QuestionBank ba
             IsOutdated = isOutdated,
         };
 
-        Question? FindQuestion(FrozenItem item) =>
+        Question? FindQuestion(SnapshotItem item) =>
             bank.FindForTeam(team, item.Question) ?? draft.Questions.FirstOrDefault(own => own.Id == item.Question);
     }
 }

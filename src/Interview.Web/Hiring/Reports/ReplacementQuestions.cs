@@ -22,7 +22,7 @@ internal static class ReplacementQuestions
             .OrderByDescending(question => question.Topic == overexposed.Topic)
             .ThenByDescending(question => question.Kind == overexposed.Kind)
             .ThenByDescending(question => question.Level == overexposed.Level)
-            .ThenBy(FrozenItem.IsAnswerPublic)
+            .ThenBy(SnapshotItem.IsAnswerPublic)
             .ThenBy(question => exposures.GetValueOrDefault(question.Id)?.Seen ?? 0)
             .FirstOrDefault();
 

@@ -28,7 +28,7 @@ public sealed class ProgressReport
     /// <summary>How regularly the learner practices.</summary>
     public Streak Streak { get; }
 
-    /// <summary>How often the first try was right at each level of certainty, the highest first.</summary>
+    /// <summary>How often the first try was right at each level of confidence, the highest first.</summary>
     public ImmutableArray<(Certainty Level, Tally Right)> Confidence =>
     [
         .. _learner.Answers.ByConfidence.OrderByDescending(level => level.Key)

@@ -123,7 +123,7 @@ public abstract class AssessmentTests(Database database)
     [Fact]
     public async Task Only_what_the_terms_tell_is_recorded()
     {
-        var (team, assessment) = await Assessment(Team.Terms(database) with { RecordsPastes = true });
+        var (team, assessment) = await Assessment(TestTeam.Terms(database) with { RecordsPastes = true });
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
 
         Assert.Equal(TeamOutcome.InvalidChoice, await Note(attempt.Browser, EvidenceKind.LeftPage));
@@ -131,7 +131,7 @@ public abstract class AssessmentTests(Database database)
         Assert.Equal(TeamOutcome.NotFound, await Note(team.Owner, EvidenceKind.Pasted));
         Assert.Equal(TeamOutcome.Succeeded, await Note(attempt.Browser, EvidenceKind.Pasted));
         Assert.Equal(TeamOutcome.RulesLocked, await database.Assessments.UpdateTerms(
-            team.Curator, team.Id, assessment, Team.Terms(database), Learner.Cancel));
+            team.Curator, team.Id, assessment, TestTeam.Terms(database), Learner.Cancel));
 
         Task<TeamOutcome> Note(Guid browser, EvidenceKind kind) =>
             Seats.RecordEvidence(browser, attempt.Candidate, kind, 120, Learner.Cancel);
@@ -144,7 +144,7 @@ public abstract class AssessmentTests(Database database)
     public async Task Candidates_see_what_the_terms_say_and_answers_only_when_nobody_can_start_any_more(
         CandidateView shows, double? points, int answers)
     {
-        var (team, assessment) = await Assessment(Team.Terms(database) with { Shows = shows });
+        var (team, assessment) = await Assessment(TestTeam.Terms(database) with { Shows = shows });
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
         await attempt.Answers(0, "1");
         await attempt.Answers(1, "0.5");
@@ -162,12 +162,12 @@ public abstract class AssessmentTests(Database database)
     [Fact]
     public async Task A_question_is_shown_after_the_last_attempt_of_the_last_assessment_that_asks_it()
     {
-        var (team, first) = await Assessment(Team.Terms(database) with { Shows = CandidateView.Answers });
+        var (team, first) = await Assessment(TestTeam.Terms(database) with { Shows = CandidateView.Answers });
         var attempt = await Attempt.Start(database, (await team.Invites(first)).Key);
         await attempt.Submits();
         var second = await team.Assesses(
             await team.Publishes(new FixedPart($"{team.Id:n}/a")),
-            Team.Terms(database) with { ClosesAt = database.Clock.Now.AddDays(8) });
+            TestTeam.Terms(database) with { ClosesAt = database.Clock.Now.AddDays(8) });
 
         database.Clock.Advance(TimeSpan.FromDays(8) - TimeSpan.FromMinutes(1));
         Assert.Equal(("b", 1), await Shown());
@@ -209,9 +209,9 @@ public abstract class AssessmentTests(Database database)
         Assert.Equal(1, report.Candidate.Points);
     }
 
-    private async Task<(Team Team, Guid Assessment)> Assessment(AssessmentTerms? terms = null)
+    private async Task<(TestTeam Team, Guid Assessment)> Assessment(AssessmentTerms? terms = null)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var questions = "ab".Select(name => database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/{name}")).Id);
         var set = await team.Publishes([.. questions.Select(id => new FixedPart(id))]);
         return (team, await team.Assesses(set, terms));

@@ -22,7 +22,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
 {
     private const string Correct = "0";
 
-    private Team _team = null!;
+    private TestTeam _team = null!;
     private CandidateLink _link = null!;
     private Attempt _attempt = null!;
 
@@ -32,7 +32,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _team = await Team.Create(database);
+        _team = await TestTeam.Create(database);
         var question = await ScriptedRound.Choice(_team);
         var written = await ScriptedRound.Written(_team, 4);
         var set = await _team.Publishes(new FixedPart(question.Id), new FixedPart(written.Id));

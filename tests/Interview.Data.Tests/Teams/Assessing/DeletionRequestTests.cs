@@ -12,7 +12,7 @@ public abstract class DeletionRequestTests(Database database)
     [Fact]
     public async Task A_request_reaches_the_team_once_and_is_open_until_the_candidate_is_deleted()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(question)));
         var candidate = await team.Invites(assessment);

@@ -10,7 +10,7 @@ public abstract class InvitationEmailTests(Database database)
     [Fact]
     public async Task The_limit_of_a_day_holds_on_another_server_and_ends_after_24_hours()
     {
-        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
         await using var second = await database.Start();
 
         Assert.False(await team.Emails(PerDay + 1));
@@ -27,8 +27,8 @@ public abstract class InvitationEmailTests(Database database)
     [Fact]
     public async Task The_teams_of_one_owner_share_the_limit_also_at_the_same_moment()
     {
-        var team = await Team.Create(database);
-        Team[] teams = [team, await team.Again(), await team.Again()];
+        var team = await TestTeam.Create(database);
+        TestTeam[] teams = [team, await team.Again(), await team.Again()];
 
         var claimed = await Task.WhenAll(teams.Select(team => team.Emails(PerDay / 2)));
 
@@ -38,7 +38,7 @@ public abstract class InvitationEmailTests(Database database)
     [Fact]
     public async Task Of_many_who_send_at_the_same_moment_only_as_many_can_as_there_are_emails_left()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
 
         var claimed = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => team.Emails(PerDay / 4)));
 

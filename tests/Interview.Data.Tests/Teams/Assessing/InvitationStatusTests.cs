@@ -20,7 +20,7 @@ namespace Interview.Data.Tests.Teams.Assessing;
 /// <summary>The assessment is open for seven days, and each candidate has four days to start.</summary>
 public abstract class InvitationStatusTests(Database database)
 {
-    private Team _team = null!;
+    private TestTeam _team = null!;
     private Guid _assessment;
 
     private static CancellationToken Cancel => Learner.Cancel;
@@ -143,10 +143,10 @@ public abstract class InvitationStatusTests(Database database)
 
     private async Task CreateAssessment()
     {
-        _team = await Team.Create(database);
+        _team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/a"));
         var set = await _team.Publishes(new FixedPart(question.Id));
-        _assessment = await _team.Assesses(set, Team.Terms(database) with { DaysToStart = 4, Reminds = true });
+        _assessment = await _team.Assesses(set, TestTeam.Terms(database) with { DaysToStart = 4, Reminds = true });
         await database.Webhooks.Add(_team.Owner, _team.Id, "https://hooks.example.org/", Cancel);
     }
 

@@ -15,7 +15,7 @@ public abstract class InvitationStoreTests(Database database)
 {
     private readonly List<(string Key, string Email)> _links = [];
     private readonly Guid[] _browsers = new Guid[2];
-    private Team _team = null!;
+    private TestTeam _team = null!;
     private AssessmentTerms _terms = null!;
     private Guid _assessment;
     private string _publicKey = "";
@@ -201,8 +201,8 @@ public abstract class InvitationStoreTests(Database database)
 
     private async Task CreateAssessment()
     {
-        _team = await Team.Create(database);
-        _terms = Team.Terms(database) with { DaysToStart = 1 };
+        _team = await TestTeam.Create(database);
+        _terms = TestTeam.Terms(database) with { DaysToStart = 1 };
         var question = database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/a"));
         _assessment = await _team.Assesses(await _team.Publishes(new FixedPart(question.Id)), _terms);
         _publicKey = (await database.Assessments.CreatePublicLink(

@@ -49,7 +49,7 @@ public abstract class ManyStartsTests(Database database)
 
     private async Task<(Guid Assessment, IReadOnlyList<CandidateLink> Links)> Invite()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var parts = Enumerable.Range(0, Questions)
             .Select(number => new FixedPart(database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/{number}")).Id));
         var assessment = await team.Assesses(await team.Publishes([.. parts]));

@@ -23,7 +23,7 @@ public abstract class InterviewDecisionTests(Database database)
     private Attempt _attempt = null!;
     private string _key = "";
 
-    private Team Team => _test.Team;
+    private TestTeam Team => _test.Team;
 
     private CancellationToken Later => _test.Later;
 
@@ -99,7 +99,7 @@ public abstract class InterviewDecisionTests(Database database)
     [Fact]
     public async Task A_blind_grader_learns_nothing_about_an_interview()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = await ScriptedRound.Written(team, points: 2);
         _test = new Round(team, await team.Assesses(await team.Publishes(new FixedPart(question.Id))), question);
         (_attempt, _key) = await _test.AddAttempt("\nBy votes");

@@ -26,7 +26,7 @@ public abstract class LiveInterviewTests(Database database)
     private static readonly JsonSerializerOptions EnumsAsText =
         new() { Converters = { new JsonStringEnumConverter() } };
 
-    private Team _team = null!;
+    private TestTeam _team = null!;
     private Guid _set;
     private LiveInterview _interview = null!;
 
@@ -265,7 +265,7 @@ public abstract class LiveInterviewTests(Database database)
     public async Task Interviews_stay_apart_from_timed_tests_and_other_teams()
     {
         await Start();
-        var other = await Team.Create(database);
+        var other = await TestTeam.Create(database);
 
         Assert.Empty((await Get<Assessments>().ListForTeam(_team.Owner, _team.Id, Cancel))!);
         Assert.Empty((await Get<Scorecards>().List(other.Owner, other.Id, new(_interview.Id), Cancel))!);
@@ -289,7 +289,7 @@ public abstract class LiveInterviewTests(Database database)
 
     private async Task Start()
     {
-        _team = await Team.Create(database);
+        _team = await TestTeam.Create(database);
         _set = await _team.Publishes(
             new FixedPart(database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/a")).Id),
             new FixedPart(database.Bank.Put(SelfGraded.Ask($"{_team.Id:n}/b")).Id));

@@ -14,7 +14,7 @@ public abstract class TeamItemTests(Database database)
     [Fact]
     public async Task A_new_team_can_use_a_question_as_soon_as_it_is_saved()
     {
-        var owner = await Team.Account(database);
+        var owner = await TestTeam.Account(database);
         var team = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Value;
         var id = database.Own.NewIds().First();
 
@@ -28,7 +28,7 @@ public abstract class TeamItemTests(Database database)
     [InlineData(false)]
     public async Task One_switch_sets_approval_for_questions_and_sets(bool isOn)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
 
         await database.TeamStore.RequireApproval(team.Owner, team.Id, isOn, Learner.Cancel);
 
@@ -39,7 +39,7 @@ public abstract class TeamItemTests(Database database)
     [Fact]
     public async Task Authors_publish_waiting_questions_only_after_approval_is_turned_off()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var first = await Written(team);
         await Take(team, team.Curator, await Written(team), ItemStep.SentToReview);
         await Written(team);
@@ -58,7 +58,7 @@ public abstract class TeamItemTests(Database database)
     [Fact]
     public async Task A_second_person_publishes_what_somebody_wrote()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = await Written(team);
 
         Assert.Equal(TeamOutcome.Succeeded, await Take(team, team.Curator, question, ItemStep.SentToReview));
@@ -76,7 +76,7 @@ public abstract class TeamItemTests(Database database)
     [Fact]
     public async Task A_new_text_is_a_draft_again_and_the_reviewed_one_can_be_read()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = await Written(team);
         await Take(team, team.Curator, question, ItemStep.SentToReview);
         await Take(team, team.Reviewer, question, ItemStep.Published);
@@ -96,7 +96,7 @@ public abstract class TeamItemTests(Database database)
     [Fact]
     public async Task Reviewers_comment_and_send_back()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = await Written(team);
 
         Assert.Equal(TeamOutcome.CommentRequired, await Take(team, team.Reviewer, question, ItemStep.Commented));
@@ -113,7 +113,7 @@ public abstract class TeamItemTests(Database database)
     [Fact]
     public async Task Learners_and_other_teams_do_not_meet_the_questions()
     {
-        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
         var question = await Written(team);
 
         Assert.Empty(await database.Own.ListForUser(team.Curator, Learner.Cancel));
@@ -125,7 +125,7 @@ public abstract class TeamItemTests(Database database)
     [Fact]
     public async Task A_member_who_tried_a_question_and_deletes_their_account_leaves_its_text_to_the_team()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = await Written(team);
         await Take(team, team.Curator, question, ItemStep.SentToReview);
         var quiz = new Quiz(
@@ -138,7 +138,7 @@ public abstract class TeamItemTests(Database database)
             team.Viewer, team.Id, question.Id, question.ContentHash, Learner.Cancel));
     }
 
-    private async Task<Question> Written(Team team)
+    private async Task<Question> Written(TestTeam team)
     {
         var id = database.Own.NewIds().First();
         var question = database.Own.Parse(id, $"{id}: What does a refund do?").Question!;
@@ -146,7 +146,7 @@ public abstract class TeamItemTests(Database database)
         return question;
     }
 
-    private Task<TeamOutcome> Take(Team team, Guid member, Question question, ItemStep step, string comment = "") =>
+    private Task<TeamOutcome> Take(TestTeam team, Guid member, Question question, ItemStep step, string comment = "") =>
         Items.ApplyStep(member, team.Id, question.Id, question.ContentHash, step, comment, Learner.Cancel);
 }
 

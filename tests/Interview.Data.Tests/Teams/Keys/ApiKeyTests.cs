@@ -17,7 +17,7 @@ public abstract class ApiKeyTests(Database database)
     [Fact]
     public async Task A_key_works_until_it_is_withdrawn_and_the_database_does_not_hold_it()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var key = (await database.Keys.Create(
             team.Owner, team.Id, " Careers page ", ApiScopes.ReadSets, Learner.Cancel)).Value!;
         var caller = (await database.Keys.Find(key, Learner.Cancel))!;
@@ -42,7 +42,7 @@ public abstract class ApiKeyTests(Database database)
     [InlineData(ApiScopes.ManageCandidates, true)]
     public async Task A_key_reads_and_only_with_the_scope_for_it_invites(ApiScopes scopes, bool invites)
     {
-        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
         var assessment = await Assessment(team);
         var key = await Key(team, scopes);
 
@@ -57,7 +57,7 @@ public abstract class ApiKeyTests(Database database)
     [Fact]
     public async Task The_log_names_the_key_also_after_it_is_withdrawn()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var assessment = await Assessment(team);
         var key = await Key(team, ApiScopes.ManageCandidates);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -73,7 +73,7 @@ public abstract class ApiKeyTests(Database database)
     [Fact]
     public async Task A_request_that_comes_twice_invites_once_and_has_the_same_answer_for_a_day()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var assessment = await Assessment(team);
 
         var answers = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => Invite("secret 1", People)));
@@ -95,13 +95,13 @@ public abstract class ApiKeyTests(Database database)
         }
     }
 
-    private async Task<Guid> Assessment(Team team)
+    private async Task<Guid> Assessment(TestTeam team)
     {
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         return await team.Assesses(await team.Publishes(new FixedPart(question)));
     }
 
-    private async Task<Guid> Key(Team team, ApiScopes scopes)
+    private async Task<Guid> Key(TestTeam team, ApiScopes scopes)
     {
         var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", scopes, Learner.Cancel)).Value;
         return (await database.Keys.Find(key!, Learner.Cancel))!.Key;

@@ -13,7 +13,7 @@ public abstract class ExposureTests(Database database)
     [Fact]
     public async Task Written_answers_are_not_scored_even_if_their_set_was_stored_without_kinds()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var written = await ScriptedRound.Written(team, points: 2);
         var round = await ScriptedRound.Create(team, (new FixedPart(written.Id), 1));
         await round.AddAttempt(["An answer"]);
@@ -36,7 +36,7 @@ public abstract class ExposureTests(Database database)
     [Fact]
     public async Task A_question_that_gets_easy_and_quick_in_the_next_assessment_may_have_leaked()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var (leaked, kept) = (await ScriptedRound.Choice(team), await ScriptedRound.Choice(team));
         (SetPart, double)[] parts = [(new FixedPart(leaked.Id), 1), (new FixedPart(kept.Id), 1)];
         var (spring, summer) = (await ScriptedRound.Create(team, parts), await ScriptedRound.Create(team, parts));

@@ -53,7 +53,7 @@ public abstract class LineTests(Database database)
     [Fact]
     public async Task Estimates_stay_hidden_until_three_and_all_who_began_are_done()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(team, await Fixed(team), await Fixed(team));
         await round.Estimates(team.Owner, 8, 6);
         await round.Estimates(team.Curator, 7, 3);
@@ -81,7 +81,7 @@ public abstract class LineTests(Database database)
     [Fact]
     public async Task The_log_and_the_line_say_when_an_estimate_came_after_the_first_score()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(team, await Fixed(team));
         await round.Estimates(team.Owner, 5);
         await round.Estimates(team.Curator, 5);
@@ -97,7 +97,7 @@ public abstract class LineTests(Database database)
     [Fact]
     public async Task Colleagues_are_in_no_ranking_and_shown_only_from_five_on()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(team, await Fixed(team));
         await round.Estimates(team.Owner, 5);
         await round.Estimates(team.Curator, 5);
@@ -123,7 +123,7 @@ public abstract class LineTests(Database database)
     [Fact]
     public async Task Who_drew_a_question_that_is_left_out_has_their_other_points_scaled_up()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var (first, second) = (await Fixed(team), await Fixed(team));
         var drawn = await ScriptedRound.Choice(team);
         var round = await ScriptedRound.Create(team, first, second, (new DrawnPart(1, "consensus", 3, 3), 2));
@@ -141,7 +141,7 @@ public abstract class LineTests(Database database)
     [Fact]
     public async Task Neither_the_last_question_is_left_out_nor_a_key_that_changes_nothing_taken()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var only = await ScriptedRound.Choice(team);
         var round = await ScriptedRound.Create(team, (new FixedPart(only.Id), 1));
 
@@ -156,7 +156,7 @@ public abstract class LineTests(Database database)
     [Fact]
     public async Task Five_answers_in_five_seconds_stand_out()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(
             team, await Fixed(team), await Fixed(team), await Fixed(team), await Fixed(team), await Fixed(team));
         await round.AddAttempt(["0", "0", "0", "0", "0"], secondsEach: 1);
@@ -168,7 +168,7 @@ public abstract class LineTests(Database database)
                 candidate => (candidate.Answers, (int)candidate.Took.TotalSeconds, candidate.IsHasty)));
     }
 
-    private static async Task<(SetPart, double)> Fixed(Team team) =>
+    private static async Task<(SetPart, double)> Fixed(TestTeam team) =>
         (new FixedPart((await ScriptedRound.Choice(team)).Id), 1);
 
     private static async Task<EstimateOverview> Sheet(ScriptedRound round, Guid member) =>
@@ -183,7 +183,7 @@ public abstract class LineTests(Database database)
     /// <summary>Plays the round. Two reviewers grade each written answer, and a disputed point counts half.</summary>
     private async Task<(ScriptedRound Round, Question Doubted)> Play()
     {
-        var (team, questions) = (await Team.Create(database), new List<Question>());
+        var (team, questions) = (await TestTeam.Create(database), new List<Question>());
         foreach (var index in Enumerable.Range(0, Round.Highest.Length))
         {
             questions.Add(await (Rubrics.TryGetValue(index, out var points)

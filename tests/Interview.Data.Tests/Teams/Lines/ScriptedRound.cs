@@ -16,12 +16,12 @@ namespace Interview.Data.Tests.Teams.Lines;
 /// <summary>A test driver for an assessment with scripted candidates.</summary>
 internal sealed class ScriptedRound
 {
-    private ScriptedRound(Team team, Guid assessment)
+    private ScriptedRound(TestTeam team, Guid assessment)
     {
         (Team, Id) = (team, assessment);
     }
 
-    public Team Team { get; }
+    public TestTeam Team { get; }
 
     public Guid Id { get; }
 
@@ -39,16 +39,17 @@ internal sealed class ScriptedRound
     }
 
     /// <summary>A single choice of three whose first option is the key.</summary>
-    public static Task<Question> Choice(Team team) =>
+    public static Task<Question> Choice(TestTeam team) =>
         team.Writes("kind: single-choice", "Which one?\n\n- [x] Raft\n- [ ] Paxos\n- [ ] DNS");
 
-    public static Task<Question> Written(Team team, int points) => team.Writes(
+    public static Task<Question> Written(TestTeam team, int points) => team.Writes(
         "kind: open",
         "How?\n\n## Model answer\n\nBy votes.\n\n## Rubric\n\n"
         + string.Concat(Enumerable.Range(1, points).Select(point => $"- Names point {point}.\n")));
 
     /// <summary>Creates an assessment with one section per part, and the given points per question.</summary>
-    public static async Task<ScriptedRound> Create(Team team, params IEnumerable<(SetPart Part, double Points)> parts)
+    public static async Task<ScriptedRound> Create(
+        TestTeam team, params IEnumerable<(SetPart Part, double Points)> parts)
     {
         var sets = team.Database.Sets;
         var set = (await sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;

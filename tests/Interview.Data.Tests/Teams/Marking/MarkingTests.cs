@@ -16,7 +16,7 @@ public abstract class MarkingTests(Database database)
     [Fact]
     public async Task Counting_ungraded_answers_takes_no_more_queries_for_more_assessments()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = new FixedPart((await ScriptedRound.Written(team, 4)).Id);
         var first = await ScriptedRound.Create(team, (question, 1));
         await first.AddAttempt([Answer]);
@@ -178,9 +178,9 @@ public abstract class MarkingTests(Database database)
         (await round.Service<BlindGrading>().ListByQuestion(member, round.Team.Id, round.Id, Learner.Cancel))!;
 
     /// <summary>Asks one written question with a rubric of four points, for one point.</summary>
-    private async Task<(ScriptedRound Round, Team Team)> Open()
+    private async Task<(ScriptedRound Round, TestTeam Team)> Open()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         return (await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 1)), team);
     }
 }

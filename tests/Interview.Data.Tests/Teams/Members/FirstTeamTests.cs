@@ -24,7 +24,7 @@ public abstract class FirstTeamTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task Only_the_first_creators_teams_get_them_even_if_someone_else_owns_the_first_team()
     {
-        var first = await Team.Create(database);
+        var first = await TestTeam.Create(database);
         await database.TeamStore.ChangeRole(first.Owner, first.Id, first.Curator, TeamRole.Owner, Cancel);
         await database.TeamStore.Remove(first.Curator, first.Id, first.Owner, Cancel);
 
@@ -36,21 +36,21 @@ public abstract class FirstTeamTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task No_one_becomes_first_when_the_only_team_is_deleted()
     {
-        var first = await Team.Account(database);
+        var first = await TestTeam.Account(database);
         Assert.True(await NewTeamGetsThem(first));
 
         await database.Services.GetRequiredService<LearnerData>().Delete(first, Cancel);
 
         await using var db = database.Context();
         Assert.False(await db.Organizations.AnyAsync(Cancel));
-        Assert.False(await NewTeamGetsThem(await Team.Account(database)));
+        Assert.False(await NewTeamGetsThem(await TestTeam.Account(database)));
     }
 
     [Fact]
     public async Task The_first_creator_stays_first_after_merging_accounts()
     {
-        var first = await Team.Account(database);
-        var kept = await Team.Account(database);
+        var first = await TestTeam.Account(database);
+        var kept = await TestTeam.Account(database);
         Assert.True(await NewTeamGetsThem(first));
 
         await database.Services.GetRequiredService<AccountMerges>()
@@ -62,7 +62,8 @@ public abstract class FirstTeamTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task Only_one_of_several_concurrent_teams_is_first()
     {
-        Guid[] users = [await Team.Account(database), await Team.Account(database), await Team.Account(database)];
+        Guid[] users =
+            [await TestTeam.Account(database), await TestTeam.Account(database), await TestTeam.Account(database)];
 
         var results = await Task.WhenAll(users.Select(NewTeamGetsThem));
 
@@ -72,8 +73,8 @@ public abstract class FirstTeamTests(Database database) : IAsyncLifetime
     [Fact]
     public async Task The_operator_can_allow_one_team_or_all()
     {
-        Assert.True(await NewTeamGetsThem(await Team.Account(database)));
-        var later = await Team.Create(database);
+        Assert.True(await NewTeamGetsThem(await TestTeam.Account(database)));
+        var later = await TestTeam.Create(database);
         await using var db = database.Context();
         var team = await db.Organizations.SingleAsync(row => row.Id == later.Id, Cancel);
 

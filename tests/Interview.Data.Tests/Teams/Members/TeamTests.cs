@@ -19,7 +19,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task Whoever_creates_a_team_owns_it()
     {
-        var user = await Team.Account(database);
+        var user = await TestTeam.Account(database);
 
         var id = await TeamStore.Create(user, " Payments ", Learner.Cancel);
 
@@ -33,7 +33,7 @@ public abstract class TeamTests(Database database)
     public async Task It_takes_an_account_and_a_name()
     {
         var visitor = await database.Visitors.Create(Learner.Cancel);
-        var user = await Team.Account(database);
+        var user = await TestTeam.Account(database);
 
         Assert.Equal(TeamOutcome.NotFound, (await TeamStore.Create(visitor, "Payments", Learner.Cancel)).Outcome);
         Assert.Equal(TeamOutcome.InvalidTeamName, (await TeamStore.Create(user, " ", Learner.Cancel)).Outcome);
@@ -46,7 +46,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task An_account_creates_only_so_many_teams_also_at_the_same_moment()
     {
-        var user = await Team.Account(database);
+        var user = await TestTeam.Account(database);
 
         var created = await Task.WhenAll(Enumerable.Range(0, TeamStore.MaxOwned + 3)
             .Select(_ => TeamStore.Create(user, "Payments", Learner.Cancel)));
@@ -61,9 +61,9 @@ public abstract class TeamTests(Database database)
     [InlineData("Open https://example.org/login")]
     public async Task What_emails_repeat_is_one_line_without_a_link(string text)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id));
-        var terms = Team.Terms(database) with { Title = text };
+        var terms = TestTeam.Terms(database) with { Title = text };
 
         Assert.Equal(
             TeamOutcome.InvalidTeamName, (await TeamStore.Create(team.Owner, text, Learner.Cancel)).Outcome);
@@ -82,7 +82,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task An_invitation_that_ended_with_its_makers_role_does_not_come_back_with_it()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         Assert.Equal(TeamOutcome.Succeeded, await Makes(TeamRole.Owner));
         var key = (await TeamStore.Invite(team.Curator, team.Id, TeamRole.Owner, Learner.Cancel))!;
 
@@ -98,7 +98,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task Who_leaves_loses_the_answers_of_this_teams_trial_runs_and_no_others()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var (ours, other) = (await Tries(team), await Tries(await team.Again()));
 
         Assert.Equal(
@@ -107,7 +107,7 @@ public abstract class TeamTests(Database database)
         Assert.Null(await database.Sessions.Find(team.Curator, ours, Learner.Cancel));
         Assert.NotNull(await database.Sessions.Find(team.Curator, other, Learner.Cancel));
 
-        async Task<Guid> Tries(Team one)
+        async Task<Guid> Tries(TestTeam one)
         {
             var set = await one.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{one.Id:n}/a")).Id));
             var sections = (await database.Sets.Draw(one.Curator, one.Id, set, Learner.Cancel))!;
@@ -127,7 +127,8 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task Leftovers_include_webhooks_and_rules_and_come_up_again_when_their_keeper_goes()
     {
-        var (team, leftovers) = (await Team.Create(database), database.Services.GetRequiredService<OrphanedGrants>());
+        var team = await TestTeam.Create(database);
+        var leftovers = database.Services.GetRequiredService<OrphanedGrants>();
         await TeamThings.Create(team);
         await TeamStore.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Learner.Cancel);
         await TeamStore.ChangeRole(team.Owner, team.Id, team.Reviewer, TeamRole.Owner, Learner.Cancel);
@@ -151,9 +152,9 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task An_invitation_makes_one_account_a_member()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var key = (await TeamStore.Invite(team.Owner, team.Id, TeamRole.Reviewer, Learner.Cancel))!;
-        var (first, second) = (await Team.Account(database), await Team.Account(database));
+        var (first, second) = (await TestTeam.Account(database), await TestTeam.Account(database));
 
         Assert.Equal(
             new MemberOffer("Payments", TeamRole.Reviewer), await TeamStore.FindOffer(key, Learner.Cancel));
@@ -167,14 +168,14 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task An_invitation_ends_when_it_is_withdrawn_or_a_week_old()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var withdrawn = (await TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
         var invitation = Assert.Single((await TeamStore.ListInvitations(team.Owner, team.Id, Learner.Cancel))!);
         Assert.Equal(
             TeamOutcome.Succeeded, await TeamStore.Withdraw(team.Owner, team.Id, invitation.Id, Learner.Cancel));
         var old = (await TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
         database.Clock.Advance(TimeSpan.FromDays(7));
-        var user = await Team.Account(database);
+        var user = await TestTeam.Account(database);
 
         Assert.Null(await TeamStore.Join(user, withdrawn, Learner.Cancel));
         Assert.Null(await TeamStore.Join(user, old, Learner.Cancel));
@@ -184,7 +185,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task No_key_is_stored()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var key = (await TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel))!;
 
         await using var db = database.Context();
@@ -195,7 +196,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task The_last_owner_stays_an_owner()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
 
         Assert.Equal(
             TeamOutcome.LastOwner, await TeamStore.Remove(team.Owner, team.Id, team.Owner, Learner.Cancel));
@@ -213,7 +214,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task Two_owners_who_leave_at_the_same_moment_leave_one()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await TeamStore.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Learner.Cancel);
 
         var left = await Task.WhenAll(
@@ -226,7 +227,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task Anybody_can_leave_and_only_owners_remove_others()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
 
         Assert.Equal(
             TeamOutcome.NotFound, await TeamStore.Remove(team.Curator, team.Id, team.Viewer, Learner.Cancel));
@@ -239,7 +240,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task An_owner_who_deletes_their_account_leaves_the_team_to_the_member_with_the_most_rights()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
 
         await database.Data.Delete(team.Owner, Learner.Cancel);
 
@@ -251,7 +252,7 @@ public abstract class TeamTests(Database database)
     [Fact]
     public async Task The_log_says_who_did_what_page_by_page_and_forgets_a_deleted_account()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await TeamStore.ChangeRole(team.Owner, team.Id, team.Curator, TeamRole.Owner, Learner.Cancel);
         database.Clock.Advance(TimeSpan.FromMinutes(1));
         await TeamStore.Rename(team.Owner, team.Id, "Billing", Learner.Cancel);

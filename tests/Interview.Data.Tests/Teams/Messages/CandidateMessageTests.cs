@@ -22,7 +22,7 @@ public abstract class CandidateMessageTests(Database database)
     [Fact]
     public async Task The_first_invitation_makes_one_set_and_one_assessment_however_often_it_is_sent()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var first = First(team);
         var inviting = Inviting("ann") with { Name = "once", AreColleagues = true };
 
@@ -43,14 +43,14 @@ public abstract class CandidateMessageTests(Database database)
     [InlineData("a team that approves its sets", TeamOutcome.ApprovalRequired)]
     public async Task A_first_invitation_that_is_refused_leaves_nothing(string reason, TeamOutcome expected)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await database.TeamStore.RequireSetApproval(
             team.Owner, team.Id, reason == "a team that approves its sets", Cancel);
         var good = First(team);
         var first = reason switch
         {
             "a link in the email" => good with { Terms = good.Terms with { EmailText = "See https://example.org" } },
-            "a question that is gone" => good with { Set = Team.Draft(new FixedPart("gone/away")) },
+            "a question that is gone" => good with { Set = TestTeam.Draft(new FixedPart("gone/away")) },
             _ => good,
         };
 
@@ -134,7 +134,7 @@ public abstract class CandidateMessageTests(Database database)
     [Fact]
     public async Task A_sample_goes_to_no_address_but_the_members_own()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await team.ConfirmsAddresses();
         var copies = database.Services.GetRequiredService<InvitationCopies>();
         var own = new Email($"{team.Curator:n}@example.org", "Test", "Hi");
@@ -156,13 +156,14 @@ public abstract class CandidateMessageTests(Database database)
             Write = (person, key) => new Email(person.Email, "Your assessment", key),
         };
 
-    private FirstAssessment First(Team team) => new(
-        Team.Draft(new FixedPart(database.Bank.Put(SelfGraded.Ask("first/a")).Id)),
-        Team.Terms(database) with { Reminds = true, ExtraPercentMost = 50, Welcome = $"{team.Id}" });
+    private FirstAssessment First(TestTeam team) => new(
+        TestTeam.Draft(new FixedPart(database.Bank.Put(SelfGraded.Ask("first/a")).Id)),
+        TestTeam.Terms(database) with { Reminds = true, ExtraPercentMost = 50, Welcome = $"{team.Id}" });
 
-    private async Task<(Team Team, Guid Assessment, IReadOnlyList<CandidateLink> Links)> Invited(params string[] names)
+    private async Task<(TestTeam Team, Guid Assessment, IReadOnlyList<CandidateLink> Links)> Invited(
+        params string[] names)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var answer = (await database.Repeatable.InviteFirst(
             team.Curator, team.Id, First(team), Inviting(names), Cancel)).Value;
         await database.Delivers();
@@ -170,14 +171,14 @@ public abstract class CandidateMessageTests(Database database)
     }
 
     /// <summary>Returns the reminders that two nodes send to a team's candidates.</summary>
-    private async Task<List<Email>> Reminders(Team team)
+    private async Task<List<Email>> Reminders(TestTeam team)
     {
         var reminders = database.Services.GetRequiredService<CandidateReminders>();
         await Task.WhenAll(reminders.SendDue(Write, Cancel), reminders.SendDue(Write, Cancel));
         return (await database.Delivers()).FindAll(email => email.Subject == $"{team.Id}");
     }
 
-    private Task<TeamOutcome> Decide(Team team, CandidateLink link, Decision decision) => database.Services
+    private Task<TeamOutcome> Decide(TestTeam team, CandidateLink link, Decision decision) => database.Services
         .GetRequiredService<CandidateDecisions>()
         .Decide(team.Curator, team.Id, link.Candidate, decision, "For the team only", Cancel);
 }

@@ -106,7 +106,7 @@ public abstract class NewsTests(Database database)
     [Fact]
     public async Task A_set_that_was_sent_back_waits_until_it_is_changed()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask("news/a")).Id));
         await database.TeamStore.RequireSetApproval(team.Owner, team.Id, isWanted: true, Cancel);
 
@@ -123,15 +123,15 @@ public abstract class NewsTests(Database database)
         Assert.Empty(await Waiting(team));
     }
 
-    private async Task<(Team Team, Guid Assessment)> Assessment()
+    private async Task<(TestTeam Team, Guid Assessment)> Assessment()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         await team.ConfirmsAddresses();
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask("news/a")).Id));
         return (team, await team.Assesses(set));
     }
 
-    private async Task Finishes(Team team, Guid assessment, bool isColleague = false)
+    private async Task Finishes(TestTeam team, Guid assessment, bool isColleague = false)
     {
         var inviting = new InvitationRequest([new NewCandidate("Some Name", "")]) { AreColleagues = isColleague };
         var answer = (await database.Repeatable.Invite(team.Curator, team.Id, assessment, inviting, Cancel)).Value;
@@ -139,7 +139,7 @@ public abstract class NewsTests(Database database)
     }
 
     /// <summary>Returns the recipients and event counts of one kind of notification, as sent by two nodes.</summary>
-    private async Task<List<string>> ListNotified(Team team, NoticeKinds kind)
+    private async Task<List<string>> ListNotified(TestTeam team, NoticeKinds kind)
     {
         var digests = database.Services.GetRequiredService<NotificationDigests>();
         await Task.WhenAll(digests.SendDue(Write, Cancel), digests.SendDue(Write, Cancel));
@@ -154,7 +154,7 @@ public abstract class NewsTests(Database database)
         TeamRole RoleOf(Guid user) => Enum.GetValues<TeamRole>().Single(role => team.As(role) == user);
     }
 
-    private async Task<List<string>> Waiting(Team team)
+    private async Task<List<string>> Waiting(TestTeam team)
     {
         var (reviews, waiting) = (database.Services.GetRequiredService<OpenReviews>(), new List<string>());
         foreach (var role in Enum.GetValues<TeamRole>())

@@ -15,7 +15,7 @@ namespace Interview.Data.Tests.Teams.People;
 
 public abstract class CandidateListTests(Database database) : IAsyncLifetime
 {
-    private Team _team = null!;
+    private TestTeam _team = null!;
     private Guid _set;
     private Guid _test;
 
@@ -23,7 +23,7 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _team = await Team.Create(database);
+        _team = await TestTeam.Create(database);
         var question = await _team.Writes("kind: open", "Why?\n\n## Model answer\n\nSo.\n\n## Rubric\n\n- One\n- Two");
         _set = await _team.Publishes(new FixedPart(question.Id));
         _test = await _team.Assesses(_set);

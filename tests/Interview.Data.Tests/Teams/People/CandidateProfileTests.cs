@@ -15,7 +15,7 @@ namespace Interview.Data.Tests.Teams.People;
 
 public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
 {
-    private Team _team = null!;
+    private TestTeam _team = null!;
     private Guid _set;
     private Guid _assessment;
 
@@ -26,7 +26,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         await database.InitializeAsync();
-        _team = await Team.Create(database);
+        _team = await TestTeam.Create(database);
         var question = await _team.Writes("kind: open", "Why?\n\n## Model answer\n\nSo.\n\n## Rubric\n\n- One\n- Two");
         _set = await _team.Publishes(new FixedPart(question.Id));
         _assessment = await _team.Assesses(_set);
@@ -88,7 +88,7 @@ public abstract class CandidateProfileTests(Database database) : IAsyncLifetime
     {
         var invited = await Invite("Ana", "ana@example.org");
         await Profiles.Merge(_team.Curator, _team.Id, invited, await StartInterview("Ana", email: ""), Cancel);
-        var terms = Team.Terms(database) with { KeepUntil = database.Clock.Now.AddYears(1) };
+        var terms = TestTeam.Terms(database) with { KeepUntil = database.Clock.Now.AddYears(1) };
         _assessment = await _team.Assesses(_set, terms);
         await Invite("Ana", "ana@example.org");
 

@@ -241,7 +241,7 @@ public abstract class RecordTests(Database database)
         var (team, given) = (round.Team, round.Service<ViewerAccess>());
         var other = await team.Assesses(await team.Publishes(new FixedPart(round.Question.Id)));
         var key = (await database.Keys.Create(team.Owner, team.Id, "Some name", ApiScopes.ReadResults, Cancel)).Value;
-        var viewer = await Team.Account(database);
+        var viewer = await TestTeam.Account(database);
         await database.TeamStore.Join(
             viewer, (await database.TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Cancel))!, Cancel);
         Assert.Equal((0, 0, 0), await Sees(viewer));

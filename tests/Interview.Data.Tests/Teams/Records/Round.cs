@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Data.Tests.Teams.Records;
 
 /// <summary>A test driver for a one-question assessment.</summary>
-internal sealed record Round(Team Team, Guid Assessment, Question Question)
+internal sealed record Round(TestTeam Team, Guid Assessment, Question Question)
 {
     public const string Choice = "kind: single-choice";
 
@@ -31,10 +31,10 @@ internal sealed record Round(Team Team, Guid Assessment, Question Question)
 
     public static async Task<Round> Create(Database database, CandidateView shows = CandidateView.Nothing)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = await team.Writes(Choice, "Which one elects?\n\n- [x] Raft\n- [ ] FTP\n- [ ] DNS");
         var set = await team.Publishes(new FixedPart(question.Id));
-        return new Round(team, await team.Assesses(set, Team.Terms(database) with { Shows = shows }), question);
+        return new Round(team, await team.Assesses(set, TestTeam.Terms(database) with { Shows = shows }), question);
     }
 
     public T Service<T>()

@@ -210,13 +210,13 @@ public abstract class CandidateMockTests(Database database)
     private static IEnumerable<string> Marks(MockSession session) =>
         session.Events.Where(other => other.Kind == MockEventKind.Marked).Select(other => other.Text);
 
-    private async Task<IReadOnlyList<CandidateMock>> ListInterviews(Team team, Guid member, Attempt attempt) =>
+    private async Task<IReadOnlyList<CandidateMock>> ListInterviews(TestTeam team, Guid member, Attempt attempt) =>
         (await Interviews.ListForCandidate(member, team.Id, attempt.Candidate, Learner.Cancel))!;
 
     /// <summary>Creates a candidate who has submitted their answers.</summary>
-    private async Task<(Team Team, Attempt Attempt)> CreateFinishedAttempt()
+    private async Task<(TestTeam Team, Attempt Attempt)> CreateFinishedAttempt()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(question.Id)));
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
@@ -225,7 +225,7 @@ public abstract class CandidateMockTests(Database database)
     }
 
     /// <summary>Holds an interview between a reviewer and a guest, with one rubric point met.</summary>
-    private async Task<(Guid Session, Guid Guest)> HoldInterview(Team team, Guid candidate)
+    private async Task<(Guid Session, Guid Guest)> HoldInterview(TestTeam team, Guid candidate)
     {
         var session = (await Interviews.Create(
             team.Reviewer, team.Id, candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel))!.Value;

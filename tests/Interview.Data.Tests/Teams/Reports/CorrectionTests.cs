@@ -25,7 +25,7 @@ public abstract class CorrectionTests(Database database)
     [Fact]
     public async Task An_edit_alone_leaves_the_published_points_topic_and_key()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = await team.Writes($"{Choice}\npoints: 3\nteam-topic: CI/CD", Asked);
         await team.Writes($"{Choice}\npoints: 7\nteam-topic: Drawn", Asked);
         var assessment = await team.Assesses(
@@ -207,7 +207,7 @@ public abstract class CorrectionTests(Database database)
     }
 
     /// <summary>An assessment with one question, and a candidate for each answer.</summary>
-    private sealed record Round(Team Team, Guid Assessment, Question Question)
+    private sealed record Round(TestTeam Team, Guid Assessment, Question Question)
     {
         public List<Guid> Candidates { get; } = [];
 
@@ -215,7 +215,7 @@ public abstract class CorrectionTests(Database database)
 
         public static async Task<Round> Create(Database database, string keys, string body, params string[] answers)
         {
-            var team = await Team.Create(database);
+            var team = await TestTeam.Create(database);
             var question = await team.Writes(keys, body);
             var set = await team.Publishes(new FixedPart(question.Id));
             var round = new Round(team, await team.Assesses(set), question);

@@ -156,7 +156,7 @@ public abstract class DecisionTests(Database database)
     {
         var (round, first) = await Play();
         var team = round.Team;
-        var terms = Team.Terms(database) with { SkipsDemographicSurvey = !isWanted };
+        var terms = TestTeam.Terms(database) with { SkipsDemographicSurvey = !isWanted };
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(first.Id)), terms);
         var link = await team.Invites(assessment);
         await round.Service<CandidateDecisions>()
@@ -186,7 +186,7 @@ public abstract class DecisionTests(Database database)
 
     private async Task<(ScriptedRound Round, Question First)> Play(params string[] candidates)
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var questions = new List<Question>();
         while (questions.Count < 4)
         {

@@ -13,7 +13,7 @@ internal sealed class RandomRound(ScriptedRound round, Random random)
 {
     private readonly List<(Attempt Attempt, string Key)> _started = [];
 
-    private Team Team => round.Team;
+    private TestTeam Team => round.Team;
 
     private Database Database => round.Team.Database;
 

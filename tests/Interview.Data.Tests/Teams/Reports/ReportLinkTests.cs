@@ -67,9 +67,9 @@ public abstract class ReportLinkTests(Database database)
         Assert.NotEqual(key, Assert.Single(stored));
     }
 
-    private async Task<(Team Team, Guid Assessment)> Assessment()
+    private async Task<(TestTeam Team, Guid Assessment)> Assessment()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(question)));
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);

@@ -40,7 +40,7 @@ public abstract class ReportTests
     public async Task Reviewers_see_neither_name_nor_marks_until_theirs_are_in()
     {
         await using var database = await Open();
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var assessment = await team.Assesses(await team.Publishes(
             new FixedPart(await Ask(team, "single-choice", Choice)), new FixedPart(await Ask(team, "open", Words))));
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
@@ -72,7 +72,7 @@ public abstract class ReportTests
     public async Task The_averages_tell_a_reviewer_nothing_about_marks_of_others_before_their_own()
     {
         await using var database = await Open();
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var assessment = await team.Assesses(await team.Publishes(
             new FixedPart(await Ask(team, "single-choice", Choice)), new FixedPart(await Ask(team, "open", Words))));
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
@@ -96,7 +96,7 @@ public abstract class ReportTests
     public async Task The_best_come_first_and_a_key_that_the_best_contradict_comes_to_the_top()
     {
         await using var database = await Open();
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var good = await Ask(team, "single-choice", Choice);
         var bad = await Ask(team, "single-choice", Choice.Replace("elects", "chooses", StringComparison.Ordinal));
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(good), new FixedPart(bad)));
@@ -125,7 +125,7 @@ public abstract class ReportTests
     public async Task A_deleted_candidate_leaves_marks_without_name_time_or_words()
     {
         await using var database = await Open();
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var assessment = await team.Assesses(await team.Publishes(
             new FixedPart(await Ask(team, "single-choice", Choice)), new FixedPart(await Ask(team, "open", Words))));
         var attempt = await Attempt.Start(database, (await team.Invites(assessment)).Key);
@@ -151,14 +151,14 @@ public abstract class ReportTests
     private protected abstract Task<Database> Open();
 
     /// <summary>Writes a question that a second person publishes.</summary>
-    private static async Task<string> Ask(Team team, string kind, string body) =>
+    private static async Task<string> Ask(TestTeam team, string kind, string body) =>
         (await team.Writes($"kind: {kind}", body)).Id;
 
-    private static Task<TeamOutcome> Mark(Team team, Guid member, Attempt attempt, params int[] found) =>
+    private static Task<TeamOutcome> Mark(TestTeam team, Guid member, Attempt attempt, params int[] found) =>
         team.Database.Reviews.Submit(
             member, team.Id, attempt.Candidate, [new RubricGrade(1, [.. found])], "", Learner.Cancel);
 
-    private static async Task<CandidateReport> Report(Team team, Guid member, Attempt attempt) =>
+    private static async Task<CandidateReport> Report(TestTeam team, Guid member, Attempt attempt) =>
         (await team.Database.TeamReports.GetReport(member, team.Id, attempt.Candidate, Learner.Cancel))!;
 }
 

@@ -23,7 +23,7 @@ public abstract class ResultCacheTests(Database database)
     [Fact]
     public async Task Paging_computes_the_statistics_once()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Choice(team)).Id), 1));
         await round.AddAttempt(["0"]);
         await round.AddAttempt(["1"]);
@@ -42,7 +42,7 @@ public abstract class ResultCacheTests(Database database)
     [Fact]
     public async Task Cached_results_match_a_full_rescoring_after_each_change_on_another_node()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var choice = await ScriptedRound.Choice(team);
         var written = await ScriptedRound.Written(team, 4);
         var round = await ScriptedRound.Create(team, (new FixedPart(choice.Id), 1), (new FixedPart(written.Id), 3));
@@ -194,7 +194,7 @@ public abstract class ResultCacheTests(Database database)
     [Fact]
     public async Task A_grade_rescores_only_its_attempt_and_stays_hidden_from_the_next_grader()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 4));
         var graded = await round.AddAttempt(["By votes."]);
         var other = await round.AddAttempt(["By luck."]);
@@ -213,7 +213,7 @@ public abstract class ResultCacheTests(Database database)
     [Fact]
     public async Task A_timeout_and_text_in_the_grace_period_change_the_version()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var round = await ScriptedRound.Create(team, (new FixedPart((await ScriptedRound.Written(team, 4)).Id), 1));
         var attempt = await Attempt.Start(database, (await team.Invites(round.Id)).Key);
         var running = await ReadVersion(round);
@@ -228,7 +228,7 @@ public abstract class ResultCacheTests(Database database)
 
     private async Task<ScriptedRound> CreateWithDraw()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var written = new FixedPart((await ScriptedRound.Written(team, 4)).Id);
         var choice = new FixedPart((await ScriptedRound.Choice(team)).Id);
         await ScriptedRound.Choice(team);

@@ -17,7 +17,7 @@ public abstract class QuestionSetTests(Database database)
     [Fact]
     public async Task A_change_in_the_bank_is_no_pending_edit()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var set = await team.Publishes(new FixedPart(asked.Id));
         await team.Assesses(set);
@@ -32,7 +32,7 @@ public abstract class QuestionSetTests(Database database)
     [Fact]
     public async Task A_published_version_stays_as_it_is()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var (first, second) = (Ask("a"), Ask("b"));
         var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
         await Save(team, set, new FixedPart(first));
@@ -56,7 +56,7 @@ public abstract class QuestionSetTests(Database database)
     [Fact]
     public async Task A_set_with_faults_is_not_published()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
 
         Assert.Null((await Sets.Publish(team.Curator, team.Id, set, Learner.Cancel))!.Version);
@@ -70,7 +70,7 @@ public abstract class QuestionSetTests(Database database)
     [Fact]
     public async Task A_set_says_how_many_answers_stand_on_this_site()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         var set = (await Sets.Create(team.Curator, team.Id, "Senior", Learner.Cancel)).Value;
         await Save(team, set, new FixedPart(Ask("a")), new FixedPart(Ask("b")));
 
@@ -83,7 +83,7 @@ public abstract class QuestionSetTests(Database database)
     [Fact]
     public async Task An_import_is_saved_whole_or_not_at_all()
     {
-        var (team, other) = (await Team.Create(database), await Team.Create(database));
+        var (team, other) = (await TestTeam.Create(database), await TestTeam.Create(database));
         var imports = database.Services.GetRequiredService<SetImports>();
         var questions = database.Own.NewIds().Take(2)
             .Select(id => database.Own.Parse(id, $"{id}: A question").Question!).ToList();
@@ -114,7 +114,7 @@ public abstract class QuestionSetTests(Database database)
     /// <summary>A question of the bank that no other test edits.</summary>
     private string Ask(string name) => database.Bank.Put(SelfGraded.Ask($"{Guid.NewGuid():n}/{name}")).Id;
 
-    private Task<TeamOutcome> Save(Team team, Guid set, params SetPart[] parts) => Sets.Save(
+    private Task<TeamOutcome> Save(TestTeam team, Guid set, params SetPart[] parts) => Sets.Save(
         team.Curator,
         team.Id,
         set,

@@ -17,18 +17,18 @@ public sealed class SetDrawTests
     public void The_public_count_is_the_most_that_any_candidate_gets(int count, int draws, bool takesPublic)
     {
         var draw = new DrawnPart(count, "tests", 1, 5) { TakesPublic = takesPublic };
-        var freezer = Freeze(new([Core with { Parts = [.. Enumerable.Repeat(draw, draws)] }], []));
+        var builder = Build(new([Core with { Parts = [.. Enumerable.Repeat(draw, draws)] }], []));
 
         var max = Enumerable.Range(0, 50)
-            .Max(seed => SetSampler.Pick(freezer.Set, (ulong)seed)[0].Count(item => item.IsPublic));
+            .Max(seed => SetSampler.Pick(builder.Set, (ulong)seed)[0].Count(item => item.IsPublic));
 
-        Assert.Equal(max, freezer.Check(null).PublicQuestions);
+        Assert.Equal(max, builder.Check(null).PublicQuestions);
     }
 
     [Fact]
     public void The_same_seed_draws_the_same_and_another_seed_something_else()
     {
-        var set = Freeze(new([Core with { Parts = [new DrawnPart(3, "replication", 3, 4)] }], [])).Set;
+        var set = Build(new([Core with { Parts = [new DrawnPart(3, "replication", 3, 4)] }], [])).Set;
 
         Assert.Equal(Draw(set, 1), Draw(set, 1));
         Assert.Contains(Enumerable.Range(2, 20), seed => !Draw(set, 1).SequenceEqual(Draw(set, (ulong)seed)));
@@ -43,7 +43,7 @@ public sealed class SetDrawTests
     public void The_pool_of_a_draw_is_what_candidates_really_get(int count, bool takesPublic, int size)
     {
         var draw = new DrawnPart(count, "tests", 1, 5) { TakesPublic = takesPublic };
-        var set = Freeze(new([Core with { Parts = [draw] }], [])).Set;
+        var set = Build(new([Core with { Parts = [draw] }], [])).Set;
 
         var drawn = Enumerable.Range(0, 50).SelectMany(seed => Draw(set, (ulong)seed)).ToHashSet();
 
@@ -54,7 +54,7 @@ public sealed class SetDrawTests
     [Fact]
     public void A_balanced_draw_halves_the_luck_and_still_asks_every_question()
     {
-        var set = Freeze(new([Core with { Parts = [new DrawnPart(3, "replication", 1, 5)] }], [])).Set;
+        var set = Build(new([Core with { Parts = [new DrawnPart(3, "replication", 1, 5)] }], [])).Set;
         var seeds = Enumerable.Range(0, 200).Select(seed => (ulong)seed * 10).ToList();
 
         var random = seeds.ConvertAll(seed => SetSampler.Pick(set, seed)[0]);
@@ -64,14 +64,14 @@ public sealed class SetDrawTests
         Assert.Equal(8, balanced.SelectMany(items => items).Distinct().Count());
 
         // The questions give 10% to 80% of their point, so three give 1.35 points on average.
-        static double Share(FrozenItem item) => (item.Question[^1] - '0') / 10.0;
-        static double Luck(ImmutableArray<FrozenItem> items) => Math.Abs(items.Sum(Share) - 1.35);
+        static double Share(SnapshotItem item) => (item.Question[^1] - '0') / 10.0;
+        static double Luck(ImmutableArray<SnapshotItem> items) => Math.Abs(items.Sum(Share) - 1.35);
     }
 
     [Fact]
     public void Two_alternatives_never_meet()
     {
-        var set = Freeze(new(
+        var set = Build(new(
             [Core with { Parts = [new DrawnPart(7, "replication", 1, 5)] }],
             [["replication/1", "replication/2"]])).Set;
 
@@ -82,7 +82,7 @@ public sealed class SetDrawTests
     [Fact]
     public void A_fixed_question_is_not_drawn_again_even_by_an_earlier_draw()
     {
-        var set = Freeze(new(
+        var set = Build(new(
             [
                 Core with { Parts = [new DrawnPart(7, "replication", 1, 5)] },
                 Core with { Parts = [new FixedPart("replication/3")] },
@@ -95,10 +95,10 @@ public sealed class SetDrawTests
     [Fact]
     public void Own_questions_are_drawn_before_those_whose_answer_is_public()
     {
-        var freezer = Freeze(new([Core with { Parts = [new DrawnPart(3, "tests", 1, 5)] }], []));
+        var builder = Build(new([Core with { Parts = [new DrawnPart(3, "tests", 1, 5)] }], []));
 
-        Assert.Equal(["own/1", "own/2"], Draw(freezer.Set, 5).Take(2).Order(StringComparer.Ordinal));
-        Assert.Equal((3, 1), (freezer.Check(null).Questions, freezer.Check(null).PublicQuestions));
+        Assert.Equal(["own/1", "own/2"], Draw(builder.Set, 5).Take(2).Order(StringComparer.Ordinal));
+        Assert.Equal((3, 1), (builder.Check(null).Questions, builder.Check(null).PublicQuestions));
     }
 
     [Fact]
@@ -106,8 +106,8 @@ public sealed class SetDrawTests
     {
         var (kind, other) = (SelfGraded.Ask("tests/1").Kind, "another-kind");
 
-        var same = Freeze(new([Core with { Parts = [new DrawnPart(3, "replication", 1, 5, kind)] }], []));
-        var none = Freeze(new([Core with { Parts = [new DrawnPart(3, "replication", 1, 5, other)] }], []));
+        var same = Build(new([Core with { Parts = [new DrawnPart(3, "replication", 1, 5, kind)] }], []));
+        var none = Build(new([Core with { Parts = [new DrawnPart(3, "replication", 1, 5, other)] }], []));
 
         Assert.Equal(3, Draw(same.Set, 1).Count);
         Assert.Equal(
@@ -124,7 +124,7 @@ public sealed class SetDrawTests
     {
         var parts = Enumerable.Repeat<SetPart>(new DrawnPart(count, "replication", 1, 5), draws);
 
-        var faults = Freeze(new([Core with { Parts = [.. parts] }], [])).Faults;
+        var faults = Build(new([Core with { Parts = [.. parts] }], [])).Faults;
 
         Assert.Equal(problem, faults.LastOrDefault()?.Problem);
     }
@@ -133,7 +133,7 @@ public sealed class SetDrawTests
         [.. SetSampler.Pick(set, seed).SelectMany(items => items).Select(item => item.Question)];
 
     /// <summary>A bank with eight questions on replication, two of a team's own, and two others.</summary>
-    private static SetFreezer Freeze(SetDefinition definition) => SetFreezer.Freeze(
+    private static SnapshotBuilder Build(SetDefinition definition) => SnapshotBuilder.Build(
         definition,
         [
             .. Enumerable.Range(1, 8).Select(number =>

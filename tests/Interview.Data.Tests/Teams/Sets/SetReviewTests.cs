@@ -67,24 +67,24 @@ public abstract class SetReviewTests(Database database)
         Assert.Equal(0, await Versions(team, set));
     }
 
-    private Task<SetReview?> Review(Team team, Guid member, Guid set) =>
+    private Task<SetReview?> Review(TestTeam team, Guid member, Guid set) =>
         database.SetReviews.Find(member, team.Id, set, Learner.Cancel);
 
     private Task<TeamOutcome> Take(
-        Team team, Guid member, Guid set, string contentHash, ItemStep step, string comment = "")
+        TestTeam team, Guid member, Guid set, string contentHash, ItemStep step, string comment = "")
     {
         // Events are ordered by timestamp.
         database.Clock.Advance(TimeSpan.FromMilliseconds(1));
         return database.SetReviews.ApplyStep(member, team.Id, set, contentHash, step, comment, Learner.Cancel);
     }
 
-    private async Task<int> Versions(Team team, Guid set) =>
+    private async Task<int> Versions(TestTeam team, Guid set) =>
         (await database.Sets.Find(team.Viewer, team.Id, set, Learner.Cancel))!.Versions.Length;
 
     /// <summary>A set that a curator wants to publish.</summary>
-    private async Task<(Team Team, Guid Set)> SetInReview()
+    private async Task<(TestTeam Team, Guid Set)> SetInReview()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         Assert.Equal(
             TeamOutcome.Succeeded,
             await database.TeamStore.RequireSetApproval(team.Owner, team.Id, isWanted: true, Learner.Cancel));

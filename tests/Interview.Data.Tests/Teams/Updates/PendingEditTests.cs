@@ -152,7 +152,7 @@ public abstract class PendingEditTests(Database database)
         [
             (await test.Get<IdempotentInvitations>().Invite(user, team, test.Id, new([new("Al", "")]), Cancel)).Outcome,
             (await test.Get<AssessmentLinks>().Enroll(link.Value!, browser, "Ann", "a@example.org", Cancel)).Outcome,
-            (await database.Assessments.Create(user, team, test.Set, 1, Team.Terms(database), Cancel)).Outcome,
+            (await database.Assessments.Create(user, team, test.Set, 1, TestTeam.Terms(database), Cancel)).Outcome,
             (await test.Get<LiveInterviews>().Start(user, team, test.Set, new([user]) { Name = "Al" }, Cancel)).Outcome,
         ];
         await test.Take(invited, "0");

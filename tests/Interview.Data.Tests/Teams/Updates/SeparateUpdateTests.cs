@@ -62,7 +62,8 @@ public abstract class SeparateUpdateTests(Database database)
     public async Task Several_open_tests_keep_their_time_limits_until_the_sets_is_edited()
     {
         var test = await OpenTest.Create(database);
-        var longer = test with { Id = await test.Team.Assesses(test.Set, Team.Terms(database) with { Minutes = 50 }) };
+        var terms = TestTeam.Terms(database) with { Minutes = 50 };
+        var longer = test with { Id = await test.Team.Assesses(test.Set, terms) };
         await longer.Take("0");
         await test.Edit(OpenTest.Fixed);
 

@@ -51,7 +51,7 @@ public abstract class WebhookTests(Database database)
         Assert.Equal(["assessment.closed", "candidate.finished"], await Events());
 
         Assert.Equal(TeamOutcome.Succeeded, await database.Assessments.UpdateTerms(
-            team.Curator, team.Id, assessment, Team.Terms(database), Learner.Cancel));
+            team.Curator, team.Id, assessment, TestTeam.Terms(database), Learner.Cancel));
         database.Clock.Advance(TimeSpan.FromDays(7));
         await database.TimedEvents.PublishDue(Learner.Cancel);
         Assert.Equal(["assessment.closed", "assessment.closed", "candidate.finished"], await Events());
@@ -111,9 +111,9 @@ public abstract class WebhookTests(Database database)
         Assert.Equal(pauseSeconds, (int?)((await Deliveries(team))[0].DueAt - database.Clock.Now)?.TotalSeconds);
     }
 
-    private async Task<(Team Team, Guid Assessment)> Assessment()
+    private async Task<(TestTeam Team, Guid Assessment)> Assessment()
     {
-        var team = await Team.Create(database);
+        var team = await TestTeam.Create(database);
         Assert.Equal(
             TeamOutcome.Succeeded, (await database.Webhooks.Add(team.Owner, team.Id, Address, Learner.Cancel)).Outcome);
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
@@ -121,7 +121,7 @@ public abstract class WebhookTests(Database database)
     }
 
     /// <summary>Without results and statuses, which RecordTests and InvitationStatusTests cover.</summary>
-    private async Task<IReadOnlyList<Delivery>> Deliveries(Team team) =>
+    private async Task<IReadOnlyList<Delivery>> Deliveries(TestTeam team) =>
     [
         .. (await database.Webhooks.ListDeliveries(team.Owner, team.Id, Learner.Cancel))!
             .Where(delivery => delivery.Event is not ("result.final" or "invitation.updated")),

@@ -20,7 +20,7 @@ internal sealed class QuestionCatalog
     public QuestionCatalog(QuestionBank bank, BankSearch siteSearch, IEnumerable<Question> own)
     {
         // Questions that candidates can't look up come first.
-        All = [.. own.Concat(bank.Questions).Concat(bank.MockQuestions).OrderBy(FrozenItem.IsAnswerPublic)];
+        All = [.. own.Concat(bank.Questions).Concat(bank.MockQuestions).OrderBy(SnapshotItem.IsAnswerPublic)];
         _siteSearch = siteSearch;
         _teamSearch = BankSearch.CreateFor(All.Where(question => bank.Find(question.Id) is null), bank);
     }

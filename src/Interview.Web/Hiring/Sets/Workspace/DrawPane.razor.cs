@@ -30,7 +30,7 @@ public sealed partial class DrawPane(QuestionBank bank)
         get
         {
             var pool = State.Questions.ListPool(Editable with { TakesPublic = true }, State.Set);
-            return $"Include {PluralText.Format(pool.Count(FrozenItem.IsAnswerPublic), "public question")}";
+            return $"Include {PluralText.Format(pool.Count(SnapshotItem.IsAnswerPublic), "public question")}";
         }
     }
 

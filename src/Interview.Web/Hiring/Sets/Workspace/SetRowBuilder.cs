@@ -41,7 +41,7 @@ internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<
     {
         var matching = Own.Concat(bank.Questions)
             .Where(question => draw.Matches(question) && !set.HasFixedQuestion(question));
-        return [.. draw.GetPool(matching, FrozenItem.IsAnswerPublic)];
+        return [.. draw.GetPool(matching, SnapshotItem.IsAnswerPublic)];
     }
 
     private SetRow DescribeQuestion(SetRow row)
@@ -57,7 +57,7 @@ internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<
             Title = question.Title,
             Detail = SetQuestionLabels.GetKind(question),
             Topic = question.TeamTopic ?? bank.FindTopic(question.Topic)?.Module.Title ?? question.Topic,
-            IsPublic = FrozenItem.IsAnswerPublic(question),
+            IsPublic = SnapshotItem.IsAnswerPublic(question),
             Points = row.Part.Points ?? question.Points ?? row.Points,
             Minutes = row.Part.Minutes ?? RowDefaults.EstimateMinutes(question),
         };
@@ -73,7 +73,7 @@ internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<
             Title = $"{draw.Count} at random from {topic}",
             Detail = PluralText.Format(pool.Length, "question fits", "questions fit"),
             Topic = char.ToUpperInvariant(topic[0]) + topic[1..],
-            IsPublic = pool.Any(FrozenItem.IsAnswerPublic),
+            IsPublic = pool.Any(SnapshotItem.IsAnswerPublic),
             Minutes = draw.Minutes ?? Math.Round(pool.Select(RowDefaults.EstimateMinutes).DefaultIfEmpty(2).Average()),
         };
     }

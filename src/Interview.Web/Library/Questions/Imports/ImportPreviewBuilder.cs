@@ -19,13 +19,13 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
 
     public ImportPreview Build(CancellationToken cancel)
     {
-        var unusedByPlace = import.Unused.ToLookup(text => text.QuestionsAbove);
-        _unused.AddRange(unusedByPlace[0]);
+        var unusedByIndex = import.Unused.ToLookup(text => text.QuestionsAbove);
+        _unused.AddRange(unusedByIndex[0]);
         foreach (var (index, (imported, id)) in import.Files.Zip(parser.NewIds()).Index())
         {
             cancel.ThrowIfCancellationRequested();
             AddQuestion(imported, id);
-            _unused.AddRange(unusedByPlace[index + 1]);
+            _unused.AddRange(unusedByIndex[index + 1]);
         }
 
         // A skipped question is shown once, with its text.

@@ -16,11 +16,11 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Data.Tests.Teams;
 
 /// <summary>A test driver for a team with a member in each role.</summary>
-internal sealed class Team
+internal sealed class TestTeam
 {
     private readonly Dictionary<TeamRole, Guid> _members;
 
-    private Team(Database database, Guid id, Dictionary<TeamRole, Guid> members)
+    private TestTeam(Database database, Guid id, Dictionary<TeamRole, Guid> members)
     {
         (Database, Id, _members) = (database, id, members);
     }
@@ -37,7 +37,7 @@ internal sealed class Team
 
     public Guid Viewer => _members[TeamRole.Viewer];
 
-    public static async Task<Team> Create(Database database)
+    public static async Task<TestTeam> Create(Database database)
     {
         var members = new Dictionary<TeamRole, Guid>();
         foreach (var role in Enum.GetValues<TeamRole>())
@@ -49,7 +49,7 @@ internal sealed class Team
     }
 
     /// <summary>Another team with the same members.</summary>
-    public Task<Team> Again() => Create(Database, _members);
+    public Task<TestTeam> Again() => Create(Database, _members);
 
     /// <summary>Creates an account and returns its ID.</summary>
     public static async Task<Guid> Account(Database database)
@@ -73,7 +73,7 @@ internal sealed class Team
     /// <summary>The member with a role.</summary>
     public Guid As(TeamRole role) => _members[role];
 
-    private static async Task<Team> Create(Database database, Dictionary<TeamRole, Guid> members)
+    private static async Task<TestTeam> Create(Database database, Dictionary<TeamRole, Guid> members)
     {
         var owner = members[TeamRole.Owner];
         var id = (await database.TeamStore.Create(owner, "Payments", Learner.Cancel)).Value;
@@ -91,7 +91,7 @@ internal sealed class Team
         // Like a legacy team, this one requires approval for questions but not for sets.
         await db.Organizations.Where(row => row.Id == id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.SkipsQuestionApproval, false), Learner.Cancel);
-        return new Team(database, id, members);
+        return new TestTeam(database, id, members);
     }
 
     /// <summary>Creates or updates a question, and publishes it as a second member.</summary>

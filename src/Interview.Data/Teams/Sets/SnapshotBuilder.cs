@@ -6,7 +6,7 @@ using Interview.Questions;
 namespace Interview.Data.Teams.Sets;
 
 /// <summary>Pins a question set to the current versions of its questions, and validates it.</summary>
-internal sealed class SetFreezer
+internal sealed class SnapshotBuilder
 {
     /// <summary>The maximum number of questions per candidate.</summary>
     private const int MaxQuestions = 100;
@@ -19,7 +19,7 @@ internal sealed class SetFreezer
     private readonly HashSet<string> _fixedGroups = new(StringComparer.Ordinal);
     private readonly List<(DrawnPart Draw, HashSet<string> Groups)> _draws = [];
 
-    private SetFreezer(SetDefinition definition, IEnumerable<Question> questions)
+    private SnapshotBuilder(SetDefinition definition, IEnumerable<Question> questions)
     {
         _definition = definition;
         Questions = [.. questions.Where(definition.MayAsk)];
@@ -33,20 +33,20 @@ internal sealed class SetFreezer
 
     public ImmutableArray<SetFault> Faults => [.. _faults];
 
-    /// <summary>Freezes a set.</summary>
+    /// <summary>Builds and validates a set's snapshot.</summary>
     /// <param name="questions">The available questions, without duplicates.</param>
-    public static SetFreezer Freeze(SetDefinition definition, IEnumerable<Question> questions)
+    public static SnapshotBuilder Build(SetDefinition definition, IEnumerable<Question> questions)
     {
-        var freezer = new SetFreezer(definition, questions);
-        freezer.CheckSet();
+        var builder = new SnapshotBuilder(definition, questions);
+        builder.CheckSet();
         foreach (var (index, section) in definition.Sections.Index())
         {
-            freezer.CheckSection(index, section);
+            builder.CheckSection(index, section);
         }
 
-        freezer.CheckParts<FixedPart>(freezer.FindError);
-        freezer.CheckParts<DrawnPart>(freezer.FindError);
-        return freezer;
+        builder.CheckParts<FixedPart>(builder.FindError);
+        builder.CheckParts<DrawnPart>(builder.FindError);
+        return builder;
     }
 
     /// <summary>Returns the set's question counts and validation errors.</summary>
@@ -83,11 +83,11 @@ internal sealed class SetFreezer
         ];
     }
 
-    private FrozenItem CreateItem(Question question)
+    private SnapshotItem CreateItem(Question question)
     {
         var parts = _definition.Sections.SelectMany(section => section.Parts).ToList();
         var row = parts.Find(part => part.IsQuestion(question.Id));
-        return FrozenItem.Create(question) with
+        return SnapshotItem.Create(question) with
         {
             Points = row is null ? null : row.Points ?? question.Points,
 
@@ -113,7 +113,7 @@ internal sealed class SetFreezer
     }
 
     private int ComputeMaxPublicQuestions() =>
-        Questions.Count(question => FrozenItem.IsAnswerPublic(question) && _definition.HasFixedQuestion(question))
+        Questions.Count(question => SnapshotItem.IsAnswerPublic(question) && _definition.HasFixedQuestion(question))
         + Enumerable.Range(0, _draws.Count).Sum(ComputeMaxPublicDrawn);
 
     /// <summary>
@@ -130,7 +130,7 @@ internal sealed class SetFreezer
         return (int)Math.Clamp(draw.Count - availableOwn, 0, ListMatching(draw).Count(item => item.IsPublic));
     }
 
-    private IEnumerable<FrozenItem> ListMatching(DrawnPart draw) => Set.Items.Where(item =>
+    private IEnumerable<SnapshotItem> ListMatching(DrawnPart draw) => Set.Items.Where(item =>
         draw.Matches(item) && !_fixedGroups.Contains(_definition.GetExclusionGroup(item.Question)));
 
     private void CheckSet()
