@@ -96,8 +96,10 @@ internal sealed class HistoryReader(
             .OrderByDescending(session => db.Attempts
                 .Where(attempt => attempt.SessionId == session.Id)
                 .Max(attempt => (DateTimeOffset?)attempt.At) ?? session.StartedAt);
-        var latest = await LoadEntries(db, running.Take(1), db.Attempts, cancel); // Its score isn't used yet.
-        return latest.Count == 0 ? null : latest[0];
+
+        // A running session has no score, so there's no need to find its correct attempts.
+        var latest = await LoadEntries(db, running.Take(1), correct: db.Attempts.Where(_ => false), cancel);
+        return latest.Find(entry => entry.Score is null);
     }
 
     private static IQueryable<SessionRow> Sort(IQueryable<SessionRow> runs, HistoryFilter filter) =>
