@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Interview.Simulation.Formulas.Leases;
 
 /// <summary>An immutable lock server that holds at most one lock and expires it by its own clock.</summary>
@@ -75,10 +73,6 @@ public sealed partial record LockServer(string? Holder, long EndsAtMs, long Ahea
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="byMs"/> is negative.</exception>
     public LockServer AdvanceClock(long byMs) =>
         this with { AheadMs = AheadMs + Required.Within(byMs, 0, int.MaxValue) };
-
-    /// <summary>The earlier name of <see cref="Release"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public LockServer Released(string client) => Release(client);
 
     private long GetExpiry(int ttlMs, long nowMs)
     {

@@ -84,7 +84,7 @@ internal sealed record RedlockModel(
 
         if (!FirstHolds)
         {
-            state = state.Released(FirstClient);
+            state = state.Release(FirstClient);
         }
 
         return server switch

@@ -9,6 +9,10 @@ public sealed partial record LockServer
     public LockServer Asked(string client, int ttlMs, long nowMs) =>
         Acquire(client, ttlMs, nowMs) with { FencingToken = FencingToken };
 
+    /// <summary>Superseded by <see cref="Release"/>.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public LockServer Released(string client) => Release(client);
+
     /// <summary>Superseded by <see cref="Restart"/>.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public LockServer Forgetful() => Restart();
