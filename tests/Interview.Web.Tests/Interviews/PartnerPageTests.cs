@@ -28,6 +28,21 @@ public sealed class PartnerPageTests
         Assert.Equal("Download", Assert.Single(links).TextContent);
     }
 
+    [Theory]
+    [InlineData("Both", "In 3 minutes, you practice alone instead.")]
+    [InlineData("Interviewer", "Wait as long as you like.")]
+    public async Task The_queue_opens_with_what_happens_if_no_one_comes(string role, string expected)
+    {
+        await using var app = new AppWithPartners();
+        var ana = await Seeker(app, "Ana", "UTC", 18);
+        using var saved = await ana.Submit(
+            Home, ".partner-profile", ("name", "Ana"), ("spoken", "English"), ("adult", "on"), ("turns", role));
+
+        var page = await ana.Page("/partners/now");
+
+        Assert.Equal(expected, page.GetElementById("line-left")!.TextContent);
+    }
+
     [Fact]
     public async Task Where_it_is_off_the_page_offers_the_link_for_a_friend_and_nothing_else()
     {

@@ -24,6 +24,22 @@ internal static class PartnerQueueEndpoints
         routes.MapPost($"{Url}/app", StartWithApp);
     }
 
+    public static string DescribeTimeLeft(bool wantsToAnswer, int seconds)
+    {
+        if (!wantsToAnswer)
+        {
+            return "Wait as long as you like.";
+        }
+
+        if (seconds <= 60)
+        {
+            return "In under a minute, you practice alone instead.";
+        }
+
+        var minutesRoundedUp = (seconds + 59) / 60;
+        return $"In {minutesRoundedUp} minutes, you practice alone instead.";
+    }
+
     /// <summary>Keeps the user in the queue. The wait counts from <c>since</c>, when the page was opened.</summary>
     private static async Task<IResult> HandleHeartbeat(
         [FromQuery] string? since, [FromForm] string? _, PartnerQueue queue, TimeProvider time, HttpContext context)
@@ -49,7 +65,7 @@ internal static class PartnerQueueEndpoints
             {
                 ["line-who"] = DescribeOthers(status),
                 ["line-reach"] = DescribeReach(status),
-                ["line-left"] = DescribeTimeLeft(status, secondsLeft),
+                ["line-left"] = DescribeTimeLeft(status.WantsToAnswer, secondsLeft),
             },
         });
     }
@@ -67,22 +83,6 @@ internal static class PartnerQueueEndpoints
         1 => "We're looking one level up and down, too.",
         _ => "We're looking at all levels.",
     };
-
-    private static string DescribeTimeLeft(PartnerQueueStatus status, int seconds)
-    {
-        if (!status.WantsToAnswer)
-        {
-            return "Wait as long as you like.";
-        }
-
-        if (seconds <= 60)
-        {
-            return "In under a minute, you practice alone instead.";
-        }
-
-        var minutesRoundedUp = (seconds + 59) / 60;
-        return $"In {minutesRoundedUp} minutes, you practice alone instead.";
-    }
 
     private static async Task<IResult> Leave([FromForm] string? _, PartnerQueue queue, HttpContext context)
     {

@@ -77,7 +77,7 @@ internal sealed record MatchStatusText(string Lead, string Title, string Text)
                 "Thanks for telling us",
                 "The operator will read your report. You won't be matched with that account again."),
             { State: MatchState.Held } => ("That's a wrap", DescribeHeld(match)),
-            { State: MatchState.Left, HasEnded: true } => ("You left early", "It doesn't count as a miss."),
+            { State: MatchState.Left, HasEnded: true } => ("You left early", "It doesn't count as a no-show."),
             { State: MatchState.Left } => ($"{match.GetCapitalizedName()} has left", "It doesn't count against you."),
             { State: MatchState.Missed, HasArrived: true } =>
                 ($"{match.GetCapitalizedName()} didn't show up", "Sorry about that. It doesn't count against you."),
