@@ -22,7 +22,7 @@ internal static class MatchBooking
             Id = Guid.CreateVersion7(work.Now),
             Kind = kind,
             Rounds = slot.Rounds,
-            CallKey = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(12)),
+            CallKey = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16)),
         };
         var asksFirst = slot.Rounds == 2
             ? TurnOrder.AsksFirst(first.Experience, other.Experience)
