@@ -221,14 +221,16 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
 
     private KeyFigure CreateStaleFigure()
     {
+        // The table of numbers uses the plain label for the chance with every replica up.
+        var currentLabel = Placement.LiveAtRead == N ? QuorumFacts.Miss.Label : QuorumFacts.MissNow.Label;
         if (IsRefused)
         {
-            return new KeyFigure("Stale read chance", "n/a");
+            return new KeyFigure(currentLabel, "n/a");
         }
 
         var (label, chance) = Placement is { HaveReturned: true, HoldersDown: 0 }
             ? ("Stale after recovery", Result.GetMissChanceAfterReturn())
-            : ("Stale read chance", Result.GetMissChanceNow());
+            : (currentLabel, Result.GetMissChanceNow());
         return new KeyFigure(label, Prose.FormatPercent(Math.Round(chance.Value.ToDouble(), 2)));
     }
 

@@ -90,7 +90,7 @@ public sealed class QuorumScenarioTests
     [Fact]
     public void A_strict_quorum_keeps_its_promise_exactly_when_it_overlaps_or_nothing_is_acknowledged()
     {
-        foreach (var run in EveryRun.Where(run => run.Id.Parameters.EndsWith("sloppy=off", StringComparison.Ordinal)))
+        foreach (var run in ListRuns(isSloppy: false))
         {
             var overlaps = run.Find("overlap")!.Value != new WholeValue(0);
             var works = run.Find("works")!.Value.Text;
@@ -102,7 +102,7 @@ public sealed class QuorumScenarioTests
     [Fact]
     public void A_sloppy_quorum_breaks_where_stand_ins_leave_too_few_copies()
     {
-        foreach (var run in EveryRun.Where(run => run.Id.Parameters.EndsWith("sloppy=on", StringComparison.Ordinal)))
+        foreach (var run in ListRuns(isSloppy: true))
         {
             var settings = Read(run.Id.Parameters);
             var (n, w, r) = (settings.Whole("n"), settings.Whole("w"), settings.Whole("r"));
@@ -110,6 +110,26 @@ public sealed class QuorumScenarioTests
 
             Assert.Equal(copies + r > n, run.Verdicts.Single().Holds);
         }
+    }
+
+    [Fact]
+    public void Replicas_that_go_down_after_the_write_can_stop_a_read_but_do_not_change_the_overlap()
+    {
+        var cases =
+            from n in Enumerable.Range(1, 5)
+            from w in Enumerable.Range(1, n)
+            from r in Enumerable.Range(1, n)
+            from down in Enumerable.Range(1, w)
+            select (N: n, W: w, R: r, Down: down);
+
+        Assert.All(cases, item =>
+        {
+            var run = Run($"n={item.N}&w={item.W}&r={item.R}&holders-down={item.Down}", 1);
+            var canRead = item.N - item.Down >= item.R;
+
+            Assert.Equal(canRead ? "both" : "writes only", run.Fact("works"));
+            Assert.Equal(item.W + item.R > item.N, run.Verdicts.Single().Holds);
+        });
     }
 
     [Fact]
@@ -128,6 +148,7 @@ public sealed class QuorumScenarioTests
     internal static ImmutableArray<ScenarioRun> EveryRun { get; } =
         [.. EverySetting().Select((query, index) => Run(query, (ulong)index))];
 
+    /// <summary>Combines the settings that apply before the write. The others have their own tests.</summary>
     internal static IEnumerable<string> EverySetting() =>
         from n in Enumerable.Range(1, 5)
         from w in Enumerable.Range(1, n)
@@ -147,6 +168,13 @@ public sealed class QuorumScenarioTests
                 .Select(pair => KeyValuePair.Create(pair[0], pair[1])));
         Assert.Empty(reading.Notices);
         return reading.Settings;
+    }
+
+    private static List<ScenarioRun> ListRuns(bool isSloppy)
+    {
+        var runs = EveryRun.Where(run => Read(run.Id.Parameters).IsOn("sloppy") == isSloppy).ToList();
+        Assert.NotEmpty(runs);
+        return runs;
     }
 
     private static FractionValue? Chance(ReadSetCount? sets) =>
