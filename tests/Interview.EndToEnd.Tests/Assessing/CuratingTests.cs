@@ -52,6 +52,37 @@ public sealed class CuratingTests(Chromium chromium, AppProcess app) : BrowserTe
         await Expect(Page.Locator(".answer-run .widget-picture").First).ToBeVisibleAsync();
     }
 
+    [Fact]
+    public async Task A_late_confirmation_of_one_edit_does_not_mark_the_next_as_saved()
+    {
+        var (toServer, toBrowser) = await SocketGate.Attach(Page);
+
+        // The health check hangs, too. Otherwise, the page would replace the silent socket.
+        await Page.RouteAsync("**/healthz/pages", _ => Task.CompletedTask);
+        await OpenSet();
+        var title = FindField("Title of the set");
+        var draft = Page.Locator(".set-name saved-draft");
+        await Expect(title).ToBeEnabledAsync();
+        await title.EvaluateAsync("field => field.addEventListener('change', () => window.sent = field.value)");
+
+        toBrowser.Pause();
+        await title.FillAsync("First");
+        await Expect(draft).ToHaveAttributeAsync("data-state", "slow");
+        toServer.Pause();
+        await title.FillAsync("Second");
+        await Page.WaitForFunctionAsync("() => window.sent === 'Second'");
+        toBrowser.Resume();
+
+        await Expect(draft).Not.ToHaveAttributeAsync("number", "0");
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("First");
+        await Expect(draft).ToContainTextAsync("Not saved yet");
+
+        toServer.Resume();
+        await Expect(draft).ToHaveAttributeAsync("data-state", "saved");
+        await Page.ReloadAsync();
+        await Expect(Page.Locator("h1")).ToHaveTextAsync("Second");
+    }
+
     private async Task OpenSet()
     {
         var (email, _, setUrl) = await App.CreateTeamWithSet();

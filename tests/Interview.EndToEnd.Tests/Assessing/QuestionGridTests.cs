@@ -70,27 +70,7 @@ public sealed class QuestionGridTests(Chromium chromium, AppProcess app) : Brows
     [Fact]
     public async Task A_cell_is_marked_until_it_is_stored_and_a_lost_edit_is_reported()
     {
-        var isSilent = false;
-        await Page.RouteWebSocketAsync("**/_blazor*", socket =>
-        {
-            var server = socket.ConnectToServer();
-            socket.OnMessage(message =>
-            {
-                if (Volatile.Read(ref isSilent))
-                {
-                    return;
-                }
-
-                if (message.Binary is { } bytes)
-                {
-                    server.Send(bytes);
-                }
-                else
-                {
-                    server.Send(message.Text!);
-                }
-            });
-        });
+        var (toServer, _) = await SocketGate.Attach(Page);
         await ImportAndOpenList(await OpenPreview());
         var marked = Page.Locator("[data-unsaved]");
 
@@ -99,7 +79,7 @@ public sealed class QuestionGridTests(Chromium chromium, AppProcess app) : Brows
         await Page.Keyboard.PressAsync("Tab");
         await Expect(marked).ToHaveCountAsync(0);
 
-        Volatile.Write(ref isSilent, true);
+        toServer.Pause();
         await Page.GetByLabel("Topic: Why retry?").FillAsync("Retries");
         await Page.Keyboard.PressAsync("Tab");
         await Expect(marked).ToHaveCountAsync(1);
