@@ -97,8 +97,8 @@ internal sealed class HistoryReader(
                 .Where(attempt => attempt.SessionId == session.Id)
                 .Max(attempt => (DateTimeOffset?)attempt.At) ?? session.StartedAt);
 
-        // A running session has no score, so there's no need to find its correct attempts.
-        var latest = await LoadEntries(db, running.Take(1), correct: db.Attempts.Where(_ => false), cancel);
+        // A running session has no score, so it doesn't matter which attempts count as correct.
+        var latest = await LoadEntries(db, running.Take(1), correct: db.Attempts, cancel);
         return latest.Find(entry => entry.Score is null);
     }
 
