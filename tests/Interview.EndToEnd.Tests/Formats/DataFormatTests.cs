@@ -69,7 +69,10 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         await Expect(Page.Locator(".answer-panel")).ToBeVisibleAsync();
         await Page.GotoAsync("/plans/four-weeks");
         await Page.GetByText("Make my plan").ClickAsync();
-        await Page.Locator(".when a").ClickAsync();
+
+        // The home page hides its link to the plan on the preset's days off.
+        await Expect(Page.Locator(".when a")).ToBeAttachedAsync();
+        await Page.GotoAsync("/plans/interview");
         await Page.GetByText("Stop this plan").ClickAsync();
         await Expect(Page.GetByText("Make my plan")).ToBeVisibleAsync();
     }
