@@ -222,7 +222,7 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
     private KeyFigure CreateStaleFigure()
     {
         // The table of numbers uses the plain label for the chance with every replica up.
-        var currentLabel = Placement.LiveAtRead == N ? QuorumFacts.Miss.Label : QuorumFacts.MissNow.Label;
+        var currentLabel = Placement.LiveAtRead == N ? QuorumFacts.Miss.Label : "Stale reads now";
         if (IsRefused)
         {
             return new KeyFigure(currentLabel, "n/a");
