@@ -1,5 +1,6 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Startup;
@@ -7,6 +8,12 @@ namespace Interview.Data.Startup;
 /// <summary>Configures EF Core for each database provider.</summary>
 internal static class ContextOptions
 {
+    /// <summary>
+    /// Has room for about 4,000 compiled queries, which count 20 each. EF Core's own cache holds about 500, half of the
+    /// app's queries, and would compile the others again and again.
+    /// </summary>
+    private static readonly MemoryCache QueryCache = new(new MemoryCacheOptions { SizeLimit = 80_000 });
+
     /// <summary>Uses a SQLite file.</summary>
     public static void Use(DbContextOptionsBuilder database, SqliteFile file) =>
         ApplyCommonOptions(database)
@@ -25,7 +32,7 @@ internal static class ContextOptions
 
     private static DbContextOptionsBuilder ApplyCommonOptions(DbContextOptionsBuilder database) => database
         .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
-
+        .UseMemoryCache(QueryCache)
         .ConfigureWarnings(warnings => warnings
             // Logging every statement would drown out other messages.
             .Log((RelationalEventId.CommandExecuted, LogLevel.Debug))
