@@ -30,9 +30,23 @@ internal static class RoomChangeStream
     {
         // End the stream on shutdown, so that the page reconnects to another node.
         using var linkedSource = CancellationTokenSource.CreateLinkedTokenSource(stopping, cancel);
-        await foreach (var number in sessions.WatchChanges(user, id, linkedSource.Token))
+        await using var changes = sessions.WatchChanges(user, id, linkedSource.Token)
+            .GetAsyncEnumerator(linkedSource.Token);
+        while (await MoveNextUnlessStopping(changes, stopping))
         {
-            yield return new SseItem<int>(number);
+            yield return new SseItem<int>(changes.Current);
+        }
+    }
+
+    private static async Task<bool> MoveNextUnlessStopping(IAsyncEnumerator<int> changes, CancellationToken stopping)
+    {
+        try
+        {
+            return await changes.MoveNextAsync();
+        }
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        {
+            return false;
         }
     }
 }
