@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Interview.Architecture.Tests;
 using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
@@ -24,11 +25,8 @@ public class App : WebApplicationFactory<Program>
 {
     private static readonly string Whole = Path.Combine(AppContext.BaseDirectory, "content");
 
-    // Loaded once for all apps. Tests that start a process cover the app's own loading.
-    internal static readonly Lazy<QuestionBank> WholeBank = new(() => QuestionBank.Load(Whole));
-
     private static readonly Lazy<object[]> SharedServices =
-        new(() => [new BankSearch(WholeBank.Value), new BankSyllabus(WholeBank.Value)]);
+        new(() => [new BankSearch(ShippedContent.Bank), new BankSyllabus(ShippedContent.Bank)]);
 
     private static readonly Lazy<byte[]> Template = new(() => Task.Run(Migrate).GetAwaiter().GetResult());
 
@@ -162,7 +160,7 @@ public class App : WebApplicationFactory<Program>
         await using (var services = new ServiceCollection()
             .AddLogging()
             .AddSingleton(TimeProvider.System)
-            .AddSingleton(WholeBank.Value)
+            .AddSingleton(ShippedContent.Bank)
             .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={file};Pooling=false"))
             .BuildServiceProvider())
         {
@@ -174,8 +172,9 @@ public class App : WebApplicationFactory<Program>
         return bytes;
     }
 
+    /// <summary>All apps and tests share one bank. Tests that start a process cover the app's own loading.</summary>
     private sealed class WholeContent(IConfiguration configuration) : ContentSource(configuration)
     {
-        public override QuestionBank Read() => Folders.Length == 1 ? WholeBank.Value : base.Read();
+        public override QuestionBank Read() => Folders.Length == 1 ? ShippedContent.Bank : base.Read();
     }
 }

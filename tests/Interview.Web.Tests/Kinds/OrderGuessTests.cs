@@ -1,6 +1,6 @@
+using Interview.Architecture.Tests;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Order;
-using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Kinds;
 
@@ -8,7 +8,7 @@ public sealed class OrderGuessTests
 {
     [Fact]
     public void The_chance_of_a_guess_is_the_share_of_all_orders_that_are_right() => Assert.All(
-        App.WholeBank.Value.Questions.OfType<OrderQuestion>().Where(question => question.Steps.Length <= 5),
+        ShippedContent.Bank.Questions.OfType<OrderQuestion>().Where(question => question.Steps.Length <= 5),
         question => Assert.Equal(
             ListOrders([.. Enumerable.Range(1, question.Steps.Length)])
                 .Average(order => Math.Floor(question.Mark(string.Join(',', order)).Score)),

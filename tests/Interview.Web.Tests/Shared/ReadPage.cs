@@ -1,6 +1,6 @@
 using Bunit;
+using Interview.Architecture.Tests;
 using Interview.Web.Shared.Fragments;
-using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor.Services;
@@ -12,7 +12,7 @@ public abstract class ReadPage : BunitContext
 {
     protected ReadPage()
     {
-        Services.AddMudServices().AddLogging().AddSingleton<FragmentCache>().AddSingleton(_ => App.WholeBank.Value);
+        Services.AddMudServices().AddLogging().AddSingleton<FragmentCache>().AddSingleton(_ => ShippedContent.Bank);
         SetRendererInfo(new RendererInfo("Static", isInteractive: false));
     }
 }

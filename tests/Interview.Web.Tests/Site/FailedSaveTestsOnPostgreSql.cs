@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using Interview.Architecture.Tests;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
@@ -68,7 +69,7 @@ public sealed class FailedSaveTestsOnPostgreSql(OwnServer server)
 
     private static async Task<Seat> StartAttempt(OperatedApp app, HttpClient browser)
     {
-        var written = App.WholeBank.Value.Questions.OfType<Questions.Kinds.Open.OpenQuestion>().First();
+        var written = ShippedContent.Bank.Questions.OfType<Questions.Kinds.Open.OpenQuestion>().First();
         var team = await HiringTeam.Create(app.Services, HiringTeam.Terms, written.Id);
         var link = await team.Invite();
         var user = await Member.FindByEmail(app, browser, OperatedApp.Operator);

@@ -1,4 +1,5 @@
 using Bunit;
+using Interview.Architecture.Tests;
 using Interview.Data;
 using Interview.Data.Code;
 using Interview.Questions.Kinds.Code;
@@ -18,7 +19,7 @@ public sealed class CodeTestPanelTests(App app) : BunitContext
         Services.AddSingleton(app.Services.GetRequiredService<SessionCode>());
         SetRendererInfo(new("Server", isInteractive: true));
         var panel = Render<CodeTestPanel>(parameters => parameters
-            .Add(panel => panel.Exercise, App.WholeBank.Value.Questions.OfType<CodeQuestion>().First())
+            .Add(panel => panel.Exercise, ShippedContent.Bank.Questions.OfType<CodeQuestion>().First())
             .Add(panel => panel.Saved, FailToLoad));
 
         panel.Find("button").Click();

@@ -1,4 +1,5 @@
 using Bunit;
+using Interview.Architecture.Tests;
 using Interview.Practice;
 using Interview.Questions;
 using Interview.Questions.Kinds;
@@ -6,7 +7,6 @@ using Interview.Questions.Tests;
 using Interview.Web.Library.Answering;
 using Interview.Web.Library.Answering.Feedback;
 using Interview.Web.Study.Quizzes;
-using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Shared;
 
 namespace Interview.Web.Tests.Library.Answering;
@@ -68,7 +68,7 @@ public sealed class FeedbackTests : ReadPage
     [Fact]
     public void Every_wrong_option_of_the_main_quiz_is_rebutted_and_any_run_shows_at_the_first_miss()
     {
-        foreach (var question in App.WholeBank.Value.FindQuiz(MainQuiz.Slug)!.Questions.Cast<ChoiceQuestion>())
+        foreach (var question in ShippedContent.Bank.FindQuiz(MainQuiz.Slug)!.Questions.Cast<ChoiceQuestion>())
         {
             foreach (var (index, option) in question.Options.Index().Where(entry => !entry.Item.IsRight))
             {

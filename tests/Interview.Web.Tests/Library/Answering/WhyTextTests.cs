@@ -1,5 +1,5 @@
+using Interview.Architecture.Tests;
 using Interview.Web.Library.Answering.Feedback;
-using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Library.Answering;
 
@@ -19,7 +19,7 @@ public sealed class WhyTextTests
         Assert.Equal(new WhyText(start, rest), WhyText.Split(html, maxWords: 4));
 
     [Fact]
-    public void No_explanation_in_the_bank_loses_a_word() => Assert.All(App.WholeBank.Value.Questions, question =>
+    public void No_explanation_in_the_bank_loses_a_word() => Assert.All(ShippedContent.Bank.Questions, question =>
     {
         var why = WhyText.Split(question.Explanation.Html, maxWords: 20);
 

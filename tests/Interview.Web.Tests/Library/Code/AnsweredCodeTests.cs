@@ -1,4 +1,5 @@
 using System.Text;
+using Interview.Architecture.Tests;
 using Interview.Judge;
 using Interview.Web.Library.Answering.Exercises;
 using Interview.Web.Tests.Hosting;
@@ -16,7 +17,7 @@ public sealed class AnsweredCodeTests(App app)
     [InlineData("missing()", "has changed since")]
     public async Task A_report_keeps_the_stored_verdict_and_says_what_it_covers(string wait, string remark)
     {
-        var exercise = App.WholeBank.Value.FindExercise("blocking-queue")!;
+        var exercise = ShippedContent.Bank.FindExercise("blocking-queue")!;
         var code = exercise.Solutions[0].Code
             .Replace("wait()", wait, StringComparison.Ordinal)
             .Replace("notify_all()", "notify()", StringComparison.Ordinal)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using Interview.Architecture.Tests;
 using Interview.Web.Library.Search;
-using Interview.Web.Tests.Hosting;
 using Lucene.Net.Analysis;
 using Lucene.Net.Analysis.En;
 using Lucene.Net.Analysis.Miscellaneous;
@@ -17,7 +17,7 @@ public sealed class SearchTokenTests
     [Trait("Category", "Sampled")]
     public void Our_filters_give_the_same_tokens_as_those_of_Lucene()
     {
-        var text = string.Join('\n', Sweep.Sample(App.WholeBank.Value.Guides).Select(guide => guide.Text))
+        var text = string.Join('\n', Sweep.Sample(ShippedContent.Bank.Guides).Select(guide => guide.Text))
             + " linearisable behaviours colourised rise hour";
         var american = Replace(
             Replace(Split(text), "(?<=...)is(?=(e|ed|es|ers?|ing|able|ability|ations?)$)", "iz"),

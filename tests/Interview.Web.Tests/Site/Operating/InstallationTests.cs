@@ -1,4 +1,5 @@
 using System.Net;
+using Interview.Architecture.Tests;
 using Interview.Data;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Site.Operating.Monitoring;
@@ -59,7 +60,7 @@ public sealed class InstallationTests(App app)
         var trouble = Assert.Single(SiteProblemDetector.Detect(new SiteSnapshot(), [node], DateTimeOffset.UnixEpoch));
 
         Assert.StartsWith("/scratch isn't writable", trouble.Detail, StringComparison.Ordinal);
-        var manual = App.WholeBank.Value.Docs.Single(document => document.Slug == "operating");
+        var manual = ShippedContent.Bank.Docs.Single(document => document.Slug == "operating");
         Assert.Contains(manual.Sections, section => trouble.GetHelpUrl() == $"/docs/operating#{section.Anchor}");
     }
 

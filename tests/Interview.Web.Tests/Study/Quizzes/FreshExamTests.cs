@@ -1,3 +1,4 @@
+using Interview.Architecture.Tests;
 using Interview.Mocks.Rounds;
 using Interview.Questions;
 using Interview.Questions.Kinds.Drills;
@@ -9,7 +10,7 @@ namespace Interview.Web.Tests.Study.Quizzes;
 
 public sealed class FreshExamTests
 {
-    private static readonly QuestionBank Bank = Hosting.App.WholeBank.Value;
+    private static readonly QuestionBank Bank = ShippedContent.Bank;
 
     private static readonly List<string> Round =
         [.. Bank.Ranking.Where(entry => entry.Rounds.Contains(RoundKind.Distributed)).Select(entry => entry.Topic)];

@@ -1,3 +1,4 @@
+using Interview.Architecture.Tests;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
 
@@ -76,7 +77,7 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
                 await Browser.Step(await Browser.SkipTo(path, "estimate-1"), "end", ("text", "0"));
                 return await Next($"{path}/report");
             case ["speak", "guide", ..]:
-                await Browser.CompleteInterview(url, Hosting.App.WholeBank.Value, _student.Knows);
+                await Browser.CompleteInterview(url, ShippedContent.Bank, _student.Knows);
                 return await Send(url, "[formaction='/today/open']");
             case ["speak", ..]:
                 return await Speak(url);
