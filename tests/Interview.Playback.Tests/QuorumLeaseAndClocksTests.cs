@@ -35,6 +35,18 @@ public sealed class QuorumLeaseAndClocksTests
     }
 
     [Theory]
+    [InlineData("quorum?n=3&w=1&r=1&down=0", false)]
+    [InlineData("quorum?n=3&w=1&r=1&down=1", true)]
+    public void The_stale_read_chance_gets_its_own_label_while_a_replica_is_down(string link, bool hasOwnLabel)
+    {
+        var (story, scenario, settings) = Parse(link);
+
+        var frame = WidgetFrame.Create(new WidgetDefinition(scenario, story), settings, next => scenario.Run(next, 1));
+
+        Assert.Equal(hasOwnLabel, frame.Figures[^1].Label == "Stale reads now");
+    }
+
+    [Theory]
     [InlineData("quorum?down=1", "1", "1")]
     [InlineData("quorum?down=1", "3", "")]
     [InlineData("quorum?down=2", "1", "1.3")]
