@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Interview.Architecture.Tests;
 using Interview.Data;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
@@ -26,7 +25,7 @@ public class App : WebApplicationFactory<Program>
     private static readonly string Whole = Path.Combine(AppContext.BaseDirectory, "content");
 
     private static readonly Lazy<object[]> SharedServices =
-        new(() => [new BankSearch(ShippedContent.Bank), new BankSyllabus(ShippedContent.Bank)]);
+        new(() => [new BankSearch(TestContent.Bank), new BankSyllabus(TestContent.Bank)]);
 
     private static readonly Lazy<byte[]> Template = new(() => Task.Run(Migrate).GetAwaiter().GetResult());
 
@@ -160,7 +159,7 @@ public class App : WebApplicationFactory<Program>
         await using (var services = new ServiceCollection()
             .AddLogging()
             .AddSingleton(TimeProvider.System)
-            .AddSingleton(ShippedContent.Bank)
+            .AddSingleton(TestContent.Bank)
             .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={file};Pooling=false"))
             .BuildServiceProvider())
         {
@@ -173,8 +172,9 @@ public class App : WebApplicationFactory<Program>
     }
 
     /// <summary>All apps and tests share one bank. Tests that start a process cover the app's own loading.</summary>
+    /// <remarks>Each project that compiles this file defines <c>TestContent</c> as an alias.</remarks>
     private sealed class WholeContent(IConfiguration configuration) : ContentSource(configuration)
     {
-        public override QuestionBank Read() => Folders.Length == 1 ? ShippedContent.Bank : base.Read();
+        public override QuestionBank Read() => Folders.Length == 1 ? TestContent.Bank : base.Read();
     }
 }
