@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Mocks;
 using Interview.EndToEnd.Tests.Pages;
@@ -9,6 +10,7 @@ namespace Interview.EndToEnd.Tests.OtherBrowsers;
 public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
 {
     private const string Primary = ".question-actions .primary:not([aria-disabled])";
+    private const string Sound = "document.querySelector('voice-playback audio')";
 
     [Fact]
     public async Task A_quiz_leads_to_its_result()
@@ -138,7 +140,9 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
     [Fact]
     public async Task Listen_jumps_to_where_a_stage_began_in_the_recording()
     {
-        const string Sound = "document.querySelector('voice-playback audio')";
+        const string RecordedSeconds = """
+            document.querySelector("voice-recorder .time").textContent.split(":").reduce((m, s) => m * 60 + Number(s))
+            """;
         using var partner = await EnterRoom();
         await browser.Click("voice-recorder button", "Record");
         await browser.Until("document.querySelector('voice-recorder[data-recording]')");
@@ -147,11 +151,10 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await browser.Until("document.querySelector('voice-recorder .time').textContent >= '0:03'");
         await partner.Act("stage", ("stage", "1"));
         await browser.Until("document.querySelector('[aria-current=step] span').textContent === 'Sizing'");
-        var began = await browser.Evaluate("document.querySelector('voice-recorder .time').textContent");
-        await browser.Click(
-            "voice-recorder button",
-            "Stop",
-            heldUntil: $"document.querySelector('voice-recorder .time').textContent > '{began}'");
+        var began = await browser.Evaluate(RecordedSeconds);
+
+        // WebKit on Linux can lose the last second of a recording, so the stage must begin before that.
+        await browser.Click("voice-recorder button", "Stop", heldUntil: $"{RecordedSeconds} >= {began} + 3");
         await browser.Until("!document.querySelector('voice-recorder[data-recording]')");
         await partner.Act("end");
         await browser.Open(new Uri($"{await browser.Evaluate("location.href")}/report"));
@@ -161,6 +164,30 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await browser.Click("[data-at]", "Sizing");
 
         await browser.Until("window.heardFrom > 2.5");
+    }
+
+    [Fact]
+    public async Task Listen_says_so_when_the_sound_ends_before_the_stage_began()
+    {
+        await OpenReportWithRecording(partOffsetsMs: [-1500]);
+
+        await browser.Click("[data-at]", "Clarify");
+
+        await browser.Until("document.querySelector('voice-playback').innerText.includes('Nothing was recorded')");
+        Assert.Equal("0", await browser.Evaluate($"{Sound}.played.length"));
+    }
+
+    [Fact]
+    public async Task Listen_plays_the_next_part_when_the_sound_ends_before_the_stage_began()
+    {
+        await OpenReportWithRecording(partOffsetsMs: [-1500, 5000]);
+        await browser.Evaluate(
+            $"{Sound}.onplay = () => window.firstHeard ??= document.querySelector('voice-playback .aside').innerText");
+
+        await browser.Click("[data-at]", "Clarify");
+
+        await browser.Until("window.firstHeard");
+        Assert.Equal("Part 2 of 2", await browser.Evaluate("window.firstHeard"));
     }
 
     [Fact]
@@ -227,6 +254,34 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         var partner = await HttpPartner.Join(await browser.Evaluate("document.querySelector('#invite').value"));
         await browser.Until("document.querySelector('.say textarea')");
         return partner;
+    }
+
+    /// <summary>Opens the report of a round whose recorded parts each took two seconds, but hold only one.</summary>
+    /// <param name="partOffsetsMs">When each part starts, relative to the start of the first stage.</param>
+    private async Task OpenReportWithRecording(int[] partOffsetsMs)
+    {
+        using var partner = await EnterRoom();
+        await partner.Act("end");
+        await browser.Open(new Uri($"{await browser.Evaluate("location.href")}/report"));
+        await browser.Until("customElements.get('voice-playback') && document.querySelector('[data-at]')");
+        await browser.Evaluate($$"""
+            (async () => {
+              const { wavOf } = await import("/interviews/speech/wav.js");
+              const data = await wavOf(new Float32Array(16000)).arrayBuffer();
+              const session = document.querySelector("voice-playback").getAttribute("session");
+              const began = Number(document.querySelector("[data-at]").dataset.at);
+              indexedDB.open("voice").onsuccess = ({ target: { result: database } }) => {
+                const transaction = database.transaction("chunks", "readwrite");
+                for (const start of {{JsonSerializer.Serialize(partOffsetsMs)}}.map(offset => began + offset)) {
+                  transaction.objectStore("chunks").add({ session, start, end: start + 2000, type: "audio/wav", data });
+                }
+
+                transaction.oncomplete = () => document.dispatchEvent(new Event("recordingschange"));
+                database.close();
+              };
+            })()
+            """);
+        await browser.Until($"{Sound}?.duration > 0");
     }
 
     /// <summary>Tests share a tab, so this waits until the previous page is gone.</summary>

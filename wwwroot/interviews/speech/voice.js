@@ -338,7 +338,7 @@ class VoicePlayback extends VoiceElement {
     this.complete();
     this.#tellPart();
     if (this.#index < 0 && parts.length > 0) {
-      await this.#load(0, 0);
+      await this.#load(0);
     }
   }
 
@@ -367,13 +367,22 @@ class VoicePlayback extends VoiceElement {
   }
 
   async #play(index, seconds) {
-    if (await this.#load(index, seconds)) {
-      await this.#audio.play().catch(() => {}); // the person paused before it began
+    if (!await this.#load(index)) {
+      return;
     }
+
+    // A browser can lose the last second of a part, and playing from past the end would start the part over.
+    if (seconds >= this.#audio.duration) {
+      await this.#jump(this.#parts[index].end);
+      return;
+    }
+
+    this.#audio.currentTime = seconds;
+    await this.#audio.play().catch(() => {}); // the person paused before it began
   }
 
   // Whether it is ready, and no later click wants another place.
-  async #load(index, seconds) {
+  async #load(index) {
     const turn = ++this.#turn;
     if (index !== this.#index) {
       const sound = await soundOf(this.session, this.#parts[index]);
@@ -387,10 +396,6 @@ class VoicePlayback extends VoiceElement {
     }
 
     await this.#measured;
-    if (turn === this.#turn) {
-      this.#audio.currentTime = seconds;
-    }
-
     return turn === this.#turn;
   }
 
@@ -415,6 +420,7 @@ class VoicePlayback extends VoiceElement {
       this.#isMeasuring = true;
       this.#audio.currentTime = 1e7;
       await heard(this.#audio, "durationchange");
+      this.#audio.currentTime = 0;
       this.#isMeasuring = false;
     }
   }
