@@ -17,6 +17,12 @@ const troubles = {
   refused: "Not saved: you can't change this here anymore. This browser keeps your text.",
 };
 
+// The numbers of the drafts that this tab had saved when it was reloaded, by address.
+const savedKey = "saved drafts";
+const isReloaded = performance.getEntriesByType("navigation")[0]?.type === "reload";
+const savedBeforeReload = new Map(isReloaded ? JSON.parse(sessionStorage.getItem(savedKey)) : []);
+sessionStorage.removeItem(savedKey);
+
 // The fields of one form, as { name: [values] }, on their way to the server. It outlives the elements that show it.
 class Draft extends EventTarget {
   static all = new Map();
@@ -238,6 +244,12 @@ class SavedDraft extends HTMLElement {
       Object.assign(draft, { number, fields: JSON.parse(this.getAttribute("saved")), state: "clean" });
     }
 
+    // During a reload, the server can render the page just before it saves the last change.
+    if (!draft.isUnsaved && number < savedBeforeReload.get(draft.address)) {
+      location.reload();
+    }
+
+    savedBeforeReload.delete(draft.address);
     draft.owner = owner;
     draft.isLive = this.#keeper === "Circuit";
     if (this.#keeper !== "Server") {
@@ -419,6 +431,12 @@ queueMicrotask(saveAll);
 window.Blazor.addEventListener("enhancedload", () => shown().forEach((element) => element.begin()));
 window.addEventListener("online", saveAll);
 window.addEventListener("pagehide", saveAll);
+window.addEventListener("pagehide", () => {
+  const saved = draftsAt("").filter(({ state }) => state === "saved");
+  if (saved.length > 0) {
+    sessionStorage.setItem(savedKey, JSON.stringify(saved.map(({ address, number }) => [address, number])));
+  }
+});
 document.addEventListener("visibilitychange", saveAll);
 document.addEventListener("timeup", () => window.drafts.lock());
 
