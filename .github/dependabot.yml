@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: nuget
-    directories: [/]
+    directories: [/, /tests]
     schedule:
       interval: weekly
     groups:

@@ -58,4 +58,5 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           dotnet-version: 10.0.x
-      - run: dotnet test
+      # The quick check, and the other tests that need only the SDK.
+      - run: dotnet test tests/Interview.All.slnx

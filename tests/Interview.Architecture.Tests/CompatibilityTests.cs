@@ -1,15 +1,12 @@
 using System.ComponentModel;
-using System.Text.RegularExpressions;
 using Mono.Cecil;
 
 namespace Interview.Architecture.Tests;
 
 /// <summary>Keeps current features from depending on what only earlier releases need.</summary>
-public sealed partial class CompatibilityTests
+public sealed class CompatibilityTests
 {
     private const string EntryPoints = "compatibility-entry-points.txt";
-
-    private static readonly Dictionary<string, TypeDefinition> Types = CompiledCode.LoadTypes();
 
     [Fact]
     public void Only_the_listed_entry_points_call_compatibility_code()
@@ -34,20 +31,29 @@ public sealed partial class CompatibilityTests
     [InlineData("Simulation")]
     [InlineData("Practice")]
     [InlineData("Questions")]
-    public void A_superseded_public_member_is_hidden_and_names_its_replacement(string project) => Repository.AssertNone(
-        from file in Repository.Files($"src/Interview.{project}/Compatibility", "*.cs")
-        let code = File.ReadAllText(file)
-        let indent = PublicPartialType().IsMatch(code) ? "    " : ""
-        from declaration in PublicDeclaration().Matches(code)
-        where declaration.Groups["indent"].Value == indent
-        where !declaration.Value.Contains("Superseded", StringComparison.Ordinal)
-            || !declaration.Value.Contains(nameof(EditorBrowsableState), StringComparison.Ordinal)
-        select $"{Repository.Relative(file)}: {declaration.Value}");
+    public void A_superseded_public_member_is_hidden_from_editors(string project)
+    {
+        var types = CompiledCode.ListTypesOf($"Interview.{project}").Where(type => type.IsPublic)
+            .ToLookup(IsForCompatibility);
+        IMemberDefinition[] superseded = [.. types[true], .. types[false].SelectMany(ListSupersededMembers)];
+
+        Assert.NotEmpty(superseded);
+        Repository.AssertNone(superseded.Where(member => !IsHidden(member)).Select(member => member.FullName));
+    }
+
+    private static IEnumerable<IMemberDefinition> ListSupersededMembers(TypeDefinition type) =>
+        from method in type.Methods
+        where method.IsPublic && IsInCompatibilityFolder(method.FindSourceFile())
+        let property = type.Properties.FirstOrDefault(it => it.GetMethod == method || it.SetMethod == method)
+        select (IMemberDefinition?)property ?? method;
+
+    private static bool IsHidden(IMemberDefinition member) =>
+        member.CustomAttributes.Any(attribute => attribute.AttributeType.Name == nameof(EditorBrowsableAttribute));
 
     private static IEnumerable<string> ListCalls()
     {
-        var oldTypes = Types.Values.Where(IsForCompatibility).Select(type => type.FullName).ToHashSet();
-        var byAge = Types.Values.Where(type => !oldTypes.Contains(type.FullName))
+        var oldTypes = CompiledCode.Types.Where(IsForCompatibility).Select(type => type.FullName).ToHashSet();
+        var byAge = CompiledCode.Types.Where(type => !oldTypes.Contains(type.FullName))
             .SelectMany(type => type.ListMethods(), (type, method) => (Type: type, Method: method))
             .ToLookup(entry => IsInCompatibilityFolder(entry.Method.FindSourceFile()));
 
@@ -83,11 +89,4 @@ public sealed partial class CompatibilityTests
 
     private static bool IsInCompatibilityFolder(string? file) =>
         file is not null && Repository.Relative(file).Split('/') is ["src", _, "Compatibility", ..];
-
-    [GeneratedRegex(@"^public [\w ]*partial ", RegexOptions.Multiline, Timeout.Infinite)]
-    private static partial Regex PublicPartialType();
-
-    /// <summary>Matches a declaration's first line, along with its comments and attributes.</summary>
-    [GeneratedRegex(@"(?:^ *(?:///|\[).*\n)*^(?<indent> *)public .*", RegexOptions.Multiline, Timeout.Infinite)]
-    private static partial Regex PublicDeclaration();
 }

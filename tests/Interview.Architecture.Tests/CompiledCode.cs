@@ -1,16 +1,24 @@
 using Mono.Cecil;
+using Mono.Cecil.Cil;
 
 namespace Interview.Architecture.Tests;
 
 /// <summary>The product's assemblies, with the source files and the references of their types.</summary>
+/// <remarks>Mono.Cecil isn't thread-safe, so this project's tests run one at a time.</remarks>
 internal static class CompiledCode
 {
-    /// <summary>The types that aren't nested, by full name.</summary>
-    public static Dictionary<string, TypeDefinition> LoadTypes() => Repository.Files("src", "*.csproj")
-        .Select(project => Path.Combine(AppContext.BaseDirectory, $"{Path.GetFileNameWithoutExtension(project)}.dll"))
-        .SelectMany(path => ModuleDefinition.ReadModule(path, new() { ReadSymbols = true, InMemory = true }).Types)
-        .Where(type => type.Namespace.StartsWith("Interview.", StringComparison.Ordinal))
-        .ToDictionary(type => type.FullName);
+    /// <summary>The types that aren't nested.</summary>
+    public static IReadOnlyList<TypeDefinition> Types { get; } =
+    [
+        .. from project in Repository.Files("src", "*.csproj")
+           let path = Path.Combine(AppContext.BaseDirectory, $"{Path.GetFileNameWithoutExtension(project)}.dll")
+           from type in ModuleDefinition.ReadModule(path, new() { ReadSymbols = true, InMemory = true }).Types
+           where type.Namespace.StartsWith("Interview.", StringComparison.Ordinal)
+           select type,
+    ];
+
+    public static IEnumerable<TypeDefinition> ListTypesOf(string project) =>
+        Types.Where(type => type.Module.Assembly.Name.Name == project);
 
     /// <summary>Lists a type's methods, including its lambdas and state machines.</summary>
     public static IEnumerable<MethodDefinition> ListMethods(this TypeDefinition type) =>
@@ -20,8 +28,12 @@ internal static class CompiledCode
     public static string? FindSourceFile(this MethodDefinition method) =>
         method.DebugInformation.SequencePoints.FirstOrDefault(point => !point.IsHidden)?.Document.Url;
 
+    /// <summary>Lists the members, types, and constants that a method's body refers to.</summary>
+    public static IEnumerable<object> ListOperands(this MethodDefinition method) =>
+        method.Body?.Instructions.Select(instruction => instruction.Operand).OfType<object>() ?? [];
+
     public static IEnumerable<MemberReference> ListReferences(this MethodDefinition method) =>
-        method.Body?.Instructions.Select(instruction => instruction.Operand).OfType<MemberReference>() ?? [];
+        method.ListOperands().OfType<MemberReference>();
 
     /// <summary>Lists the outermost types that a reference names, including its type arguments.</summary>
     public static IEnumerable<TypeReference> ListTypes(MemberReference reference) => reference switch
@@ -33,4 +45,25 @@ internal static class CompiledCode
         TypeReference { DeclaringType: null } type => [type],
         _ => ListTypes(reference.DeclaringType),
     };
+
+    /// <summary>Includes the type's using directives, because a constant leaves no reference behind.</summary>
+    public static IEnumerable<string> ListUsedNamespaces(this TypeDefinition type)
+    {
+        var methods = type.ListMethods().ToList();
+        MemberReference?[] references =
+        [
+            type.BaseType,
+            .. type.Interfaces.Select(implemented => implemented.InterfaceType),
+            .. type.Fields.Select(field => field.FieldType),
+            .. methods.Select(method => method.ReturnType),
+            .. methods.SelectMany(method => method.Parameters).Select(parameter => parameter.ParameterType),
+            .. methods.SelectMany(ListReferences),
+        ];
+        return references.OfType<MemberReference>().SelectMany(ListTypes).Select(used => used.Namespace)
+            .Union(methods.SelectMany(method => ListImports(method.DebugInformation.Scope?.Import)));
+    }
+
+    private static IEnumerable<string> ListImports(ImportDebugInformation? scope) => scope is null
+        ? []
+        : scope.Targets.Select(target => target.Namespace ?? target.Type.Namespace).Concat(ListImports(scope.Parent));
 }

@@ -1,3 +1,5 @@
+using Mono.Cecil;
+
 namespace Interview.Architecture.Tests;
 
 /// <summary>A restore repeats only logged deletions, so code that deletes rows logs them, or says why not.</summary>
@@ -27,15 +29,26 @@ public sealed class DeletionLogTests
         "SiteStates.cs", "WebhookEvents.cs", "WriteCheck.cs",
 
         // These are part of a restore.
-        "CredentialRevocations.cs", "RevocationReplay.cs", "TeamRevocations.cs",
+        "CredentialRevocations.cs", "DeletedRows.cs", "RevocationReplay.cs", "TeamRevocations.cs",
     ];
 
     [Fact]
-    public void Code_that_deletes_rows_logs_the_deletion() => Repository.AssertNone(
-        from file in Repository.Files("src/Interview.Data", "*.cs")
-        let code = File.ReadAllText(file)
-        where code.Contains("ExecuteDeleteAsync", StringComparison.Ordinal)
-        where !code.Contains("DeletionKind", StringComparison.Ordinal)
-        where !FilesWithoutLog.Contains(Path.GetFileName(file), StringComparer.Ordinal)
-        select $"{Repository.Relative(file)}: call DeletionLog.Add, or list the file in {nameof(DeletionLogTests)}");
+    public void Code_that_deletes_rows_logs_the_deletion()
+    {
+        var files = (
+            from method in CompiledCode.ListTypesOf("Interview.Data").SelectMany(CompiledCode.ListMethods)
+            from called in method.ListReferences().OfType<MethodReference>()
+            group called by Path.GetFileName(method.FindSourceFile()) into calls
+            where calls.Any(called => called.Name == "ExecuteDeleteAsync")
+            select (Name: calls.Key, HasLog: calls.Any(TakesDeletionKind))).ToList();
+
+        Assert.Contains(files, file => file.HasLog);
+        Repository.AssertNone(
+            from file in files
+            where !file.HasLog && !FilesWithoutLog.Contains(file.Name)
+            select $"{file.Name}: call DeletionLog.Add, or list the file in {nameof(DeletionLogTests)}");
+    }
+
+    private static bool TakesDeletionKind(MethodReference method) =>
+        method.Parameters.Any(parameter => parameter.ParameterType.Name == "DeletionKind");
 }

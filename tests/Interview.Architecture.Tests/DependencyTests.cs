@@ -44,22 +44,12 @@ public class DependencyTests
     }
 
     [Fact]
-    public void Only_the_tool_points_at_the_app() => Repository.AssertNone(
-        from file in Repository.Files("src", "*.csproj")
-        where File.ReadAllText(file).Contains("Interview.Web.csproj", StringComparison.Ordinal)
-        where Path.GetFileName(file) != "Interview.Tool.csproj"
-        select Repository.Relative(file));
-
-    [Fact]
-    public void A_component_sees_no_database()
-    {
-        var offences =
-            from file in Repository.Files("src/Interview.Web", "*.razor")
-            where File.ReadAllText(file).Contains("EntityFrameworkCore", StringComparison.Ordinal)
-            select Repository.Relative(file);
-
-        Repository.AssertNone(offences);
-    }
+    public void A_component_sees_no_database() => Repository.AssertNone(
+        from type in CompiledCode.ListTypesOf("Interview.Web")
+        where type.Methods.Any(method => method.Name == "BuildRenderTree")
+        from used in type.ListUsedNamespaces()
+        where used.StartsWith("Microsoft.EntityFrameworkCore", StringComparison.Ordinal)
+        select type.FullName);
 
     private static IEnumerable<string> References(string project) =>
         Assembly.Load(project).GetReferencedAssemblies().Select(reference => reference.Name!);

@@ -77,7 +77,7 @@ public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTe
     public async Task Where_a_candidate_says_who_they_are()
     {
         await using var services = Services();
-        var team = await HiringTeam.Create(services, HiringTeam.Terms, "replication/quorum-overlap");
+        var team = await HiringTeam.Create(services, TeamSetup.Terms, "replication/quorum-overlap");
 
         var fields = await new BadInput(Page).FillAll($"/assess/{await team.OpenToAll(most: 3)}");
 
@@ -88,7 +88,7 @@ public sealed class BadInputTests(Chromium chromium, AppProcess app) : BrowserTe
     public async Task Where_a_team_edits_a_set_an_assessment_and_a_question()
     {
         await using var services = Services();
-        var team = await HiringTeam.Create(services, HiringTeam.Terms, "replication/quorum-overlap");
+        var team = await HiringTeam.Create(services, TeamSetup.Terms, "replication/quorum-overlap");
         await new AccountPages(Page, App) { Email = team.Email }.SignIn(HiringTeam.Password);
         await Expect(Page.Locator("h1")).ToHaveTextAsync("Account");
         await Page.GotoAsync($"{team.Address}/items/new?tab=markdown");

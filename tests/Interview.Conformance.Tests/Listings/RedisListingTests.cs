@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Conformance.Tests.Servers;
+using Interview.Data.Tests.Databases;
 
 namespace Interview.Conformance.Tests.Listings;
 
@@ -31,7 +32,7 @@ public class RedisListingTests
     {
         await using var server = new RedisServer
         {
-            Settings = ["--cluster-enabled", "yes", "--cluster-port", $"{ServerProcess.FindFreePort()}"],
+            Settings = ["--cluster-enabled", "yes", "--cluster-port", $"{LoopbackPort.FindFree()}"],
         };
 
         await AssertTranscript(server, listing);

@@ -1,3 +1,4 @@
+using Interview.Data.Tests.Databases;
 using MySqlConnector;
 
 namespace Interview.Conformance.Tests.Servers;
@@ -88,7 +89,7 @@ public sealed class MySqlServer : SqlServer
         await File.WriteAllTextAsync(
             script, $"ALTER USER root@localhost IDENTIFIED BY '{_password}';", CancellationToken.None);
 
-        var port = ServerProcess.FindFreePort();
+        var port = LoopbackPort.FindFree();
         await _process.Start(
             program,
             [.. settings, $"--init-file={script}", "--bind-address=127.0.0.1", $"--port={port}", "--socket="],

@@ -1,3 +1,5 @@
+using Interview.Data.Tests.Databases;
+
 namespace Interview.Conformance.Tests.Servers;
 
 /// <summary>A throwaway Redis on loopback. Using it starts it, or skips the test if it's not installed.</summary>
@@ -38,7 +40,7 @@ public sealed class RedisServer : IAsyncDisposable
 
     private async Task<int> Start()
     {
-        var port = ServerProcess.FindFreePort();
+        var port = LoopbackPort.FindFree();
         await _process.Start(
             Executables.Require("redis-server"),
             ["--save", "", .. Settings, "--bind", "127.0.0.1", "--port", $"{port}", "--dir", _process.Folder],

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 
 namespace Interview.Conformance.Tests.Servers;
 
@@ -12,13 +10,6 @@ internal sealed class ServerProcess(string name) : IAsyncDisposable
     private Process? _process;
 
     public string Folder => _folder.Value.FullName;
-
-    public static int FindFreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 
     /// <summary>Starts the server, and waits until it logs that it's ready.</summary>
     public async Task Start(string program, string[] arguments, string readyMessage)

@@ -10,7 +10,6 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Partners;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams;
 using Interview.Mocks.Rounds;

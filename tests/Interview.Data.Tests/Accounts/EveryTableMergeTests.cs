@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Interview.Data.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Accounts;
 

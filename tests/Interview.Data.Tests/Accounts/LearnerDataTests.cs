@@ -2,7 +2,6 @@ using System.Text.Json;
 using Interview.Data.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;

@@ -1,7 +1,6 @@
 using Interview.Data.Preferences;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Planning;

@@ -1,6 +1,5 @@
 using Interview.Data.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 

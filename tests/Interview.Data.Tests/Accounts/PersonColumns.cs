@@ -1,5 +1,5 @@
 using Interview.Data.Model;
-using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Databases;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
 

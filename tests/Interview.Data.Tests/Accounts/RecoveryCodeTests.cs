@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Accounts;
 

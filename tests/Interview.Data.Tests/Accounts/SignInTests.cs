@@ -1,5 +1,4 @@
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Accounts;
 

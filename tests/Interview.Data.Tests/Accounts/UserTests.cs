@@ -4,7 +4,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;
 using Interview.Practice.Planning;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,6 @@
 using Interview.Data.Bookmarks;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Bookmarks;
 

@@ -7,7 +7,6 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;
 using Interview.Judge;
 using Interview.Questions;

@@ -2,7 +2,6 @@ using Interview.Data.Accounts;
 using Interview.Data.Code;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Judge;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Tests;

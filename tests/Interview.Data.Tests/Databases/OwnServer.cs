@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using Interview.Data.Tests.Databases;
 using Npgsql;
 
@@ -120,7 +118,7 @@ public sealed class OwnServer : IAsyncDisposable
     {
         await CreateFolder();
         await Run(
-            _programs + "/initdb", "-D", _folder + "/data", "-U", User, "-N",
+            _programs + "/initdb", "-D", _folder + "/data", "-U", User, "-N", "--no-locale", "-E", "UTF8",
             "-A", "scram-sha-256", "--pwfile", _folder + "/password");
         await Resume();
     }
@@ -137,7 +135,7 @@ public sealed class OwnServer : IAsyncDisposable
         }
 
         _folder = folder;
-        Port = FreePort();
+        Port = LoopbackPort.FindFree();
     }
 
     private Task Run(string program, params string[] arguments) =>
@@ -189,11 +187,4 @@ public sealed class OwnServer : IAsyncDisposable
             .OrderDescending(StringComparer.Ordinal)
             .Select(version => Path.Combine(version, "bin"))
         : [];
-
-    private static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 }

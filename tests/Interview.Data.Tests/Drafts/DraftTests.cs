@@ -2,7 +2,6 @@ using System.Runtime.CompilerServices;
 using Interview.Data.Drafts;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Practice;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;

@@ -5,7 +5,6 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

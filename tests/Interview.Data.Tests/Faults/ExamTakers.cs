@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Faults;

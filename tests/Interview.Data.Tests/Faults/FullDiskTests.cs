@@ -3,7 +3,6 @@ using Interview.Data.Accounts;
 using Interview.Data.Model;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,4 @@
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Faults;

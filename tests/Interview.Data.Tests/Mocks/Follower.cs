@@ -1,5 +1,5 @@
 using Interview.Data.Mocks;
-using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Databases;
 
 namespace Interview.Data.Tests.Mocks;
 

@@ -1,6 +1,5 @@
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Tests.Mocks;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Tests.Mocks;

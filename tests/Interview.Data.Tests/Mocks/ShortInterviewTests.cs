@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;
 using Microsoft.Extensions.DependencyInjection;
 

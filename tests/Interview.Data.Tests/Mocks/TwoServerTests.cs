@@ -1,7 +1,6 @@
 using Interview.Data.Live;
 using Interview.Data.Mocks;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Model;

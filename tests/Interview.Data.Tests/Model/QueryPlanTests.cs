@@ -7,7 +7,6 @@ using Interview.Data.Problems;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams;
 using Interview.Practice.Planning;
 using Microsoft.Data.Sqlite;

@@ -1,5 +1,4 @@
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Practice.Planning;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,6 +1,5 @@
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
 

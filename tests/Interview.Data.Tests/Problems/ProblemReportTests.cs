@@ -1,6 +1,5 @@
 using Interview.Data.Problems;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Problems;
 

@@ -2,7 +2,6 @@ using Interview.Data.Questions;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;

@@ -2,7 +2,6 @@ using Interview.Data.Emails;
 using Interview.Data.Preferences;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams.Messages;
 
 namespace Interview.Data.Tests.Reminders;

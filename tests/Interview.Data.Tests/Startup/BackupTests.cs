@@ -1,6 +1,5 @@
 using Interview.Data.Operating;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,5 @@
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;

@@ -2,7 +2,6 @@ using Interview.Data.Model;
 using Interview.Data.Startup;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
-using Interview.Data.Tests.Sessions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Startup;

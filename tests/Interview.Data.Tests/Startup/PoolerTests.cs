@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using Interview.Data.Live;
 using Interview.Data.Startup;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.Extensions.Logging;
 using Npgsql;
 

@@ -1,7 +1,6 @@
 using Interview.Data.Backups;
 using Interview.Data.Operating;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;

@@ -1,7 +1,6 @@
 using System.Text;
 using Interview.Data.Startup;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Writing;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;

@@ -1,7 +1,6 @@
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Teams;

@@ -3,7 +3,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
-using Interview.Data.Tests.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams;

@@ -5,7 +5,6 @@ using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Writing;
 using Interview.Questions;

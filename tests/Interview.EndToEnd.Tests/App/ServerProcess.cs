@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
+using Interview.Data.Tests.Databases;
 
 namespace Interview.EndToEnd.Tests.App;
 
@@ -24,12 +23,7 @@ internal sealed class ServerProcess
     }
 
     /// <summary>Returns a URL with an unused port.</summary>
-    public static Uri FreeAddress()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return new Uri($"http://{listener.LocalEndpoint}/");
-    }
+    public static Uri FreeAddress() => new($"http://127.0.0.1:{LoopbackPort.FindFree()}/");
 
     /// <summary>Creates a client that trusts only the given certificate, and doesn't follow redirects.</summary>
     public static HttpClient CreateClient(string? thumbprint)

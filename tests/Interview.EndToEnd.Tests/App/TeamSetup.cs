@@ -2,6 +2,7 @@ using Interview.Data;
 using Interview.Data.Accounts;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Shortcuts;
@@ -17,13 +18,16 @@ internal static class TeamSetup
 {
     private const string PublicQuestion = "replication/quorum-overlap";
 
+    /// <summary>The usual terms, for an app process, which is on the real clock.</summary>
+    public static AssessmentTerms Terms => HiringTeam.GetTerms(DateTimeOffset.UtcNow);
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Stores a team with a set of one question, and returns its owner and its URLs.</summary>
     public static async Task<(string Email, string TeamUrl, string SetUrl)> CreateTeamWithSet(this AppProcess app)
     {
         await using var services = CreateServices(app);
-        var team = await HiringTeam.Create(services, HiringTeam.Terms, PublicQuestion);
+        var team = await HiringTeam.Create(services, Terms, PublicQuestion);
         return (team.Email, team.Address, $"{team.Address}/sets/{team.Set}");
     }
 
@@ -32,7 +36,7 @@ internal static class TeamSetup
         this AppProcess app, params string[] prompts)
     {
         await using var services = CreateServices(app);
-        var team = await HiringTeam.Create(services, HiringTeam.Terms, PublicQuestion);
+        var team = await HiringTeam.Create(services, Terms, PublicQuestion);
         var teamId = Guid.Parse(team.Address.Split('/')[^1]);
         var owner = (await services.GetRequiredService<UserManager<Account>>().FindByEmailAsync(team.Email))!.Id;
         var questions = services.GetRequiredService<OwnQuestions>();

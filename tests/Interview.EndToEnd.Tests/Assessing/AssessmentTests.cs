@@ -35,7 +35,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
     [Fact]
     public async Task A_candidate_gets_through_a_cut_connection_and_on_to_another_device_without_losing_an_answer()
     {
-        var team = await Team(HiringTeam.Terms);
+        var team = await Team(TeamSetup.Terms);
         var invited = await team.Invite();
         using var line = new CutLine(App.Address);
         await Page.GotoAsync($"{line.Address}assess/{invited.Key}");
@@ -74,7 +74,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
     public async Task A_click_on_next_counts_while_the_typed_answer_is_being_saved()
     {
         var team = await HiringTeam.Create(
-            _services, HiringTeam.Terms, "concurrency/redlock-validity", "replication/quorum-overlap");
+            _services, TeamSetup.Terms, "concurrency/redlock-validity", "replication/quorum-overlap");
         var invited = await team.Invite();
         await Page.GotoAsync($"/assess/{invited.Key}");
         var quiz = await Start(Page);
@@ -89,7 +89,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
     [Fact]
     public async Task The_team_learns_that_a_candidate_left_and_how_much_was_pasted()
     {
-        var team = await Team(HiringTeam.Terms with { RecordsFocus = true, RecordsPastes = true });
+        var team = await Team(TeamSetup.Terms with { RecordsFocus = true, RecordsPastes = true });
         var invited = await team.Invite();
         await Page.GotoAsync($"/assess/{invited.Key}");
         var quiz = await Start(Page);
@@ -114,7 +114,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
     [Fact]
     public async Task No_page_of_an_assessment_has_a_finding()
     {
-        var team = await Team(HiringTeam.Terms with { Shows = CandidateView.Score });
+        var team = await Team(TeamSetup.Terms with { Shows = CandidateView.Score });
         var invited = await team.Invite();
         await Page.GotoAsync($"/assess/{await team.OpenToAll(most: 1)}");
         await RunAxe("public link");
@@ -142,7 +142,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
     public async Task A_candidate_tries_code_and_what_stands_in_the_editor_at_the_end_counts()
     {
         var exercise = Repository.Bank.Exercises[0];
-        var team = await HiringTeam.Create(_services, HiringTeam.Terms, exercise.Id);
+        var team = await HiringTeam.Create(_services, TeamSetup.Terms, exercise.Id);
         var invited = await team.Invite();
         await Page.GotoAsync($"/assess/{invited.Key}");
         var quiz = await Start(Page);
@@ -166,7 +166,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
     [Fact]
     public async Task A_candidate_on_another_page_is_found_by_typing_and_the_forms_follow_the_list()
     {
-        var team = await Team(HiringTeam.Terms);
+        var team = await Team(TeamSetup.Terms);
         await new AccountPages(Page, App) { Email = team.Email }.SignIn(HiringTeam.Password);
         await Expect(Heading(Page)).ToHaveTextAsync("Account");
         await Page.GotoAsync($"{team.Address}/assessments/{team.Assessment}/invite");

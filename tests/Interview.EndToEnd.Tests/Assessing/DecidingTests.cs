@@ -57,7 +57,7 @@ public sealed class DecidingTests(Chromium chromium, AppProcess app) : BrowserTe
             .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={App.Database.File}"))
             .BuildServiceProvider();
         var team = await HiringTeam.Create(
-            services, HiringTeam.Terms, Repository.Bank.Questions.OfType<OpenQuestion>().First().Id);
+            services, TeamSetup.Terms, Repository.Bank.Questions.OfType<OpenQuestion>().First().Id);
         var seats = services.GetRequiredService<AssessmentSeats>();
         var sessions = services.GetRequiredService<QuizSessions>();
         foreach (var link in new[] { await team.Invite(), await team.Invite() })

@@ -94,7 +94,7 @@ public abstract class IncidentTests(Chromium chromium, AppProcess app) : Browser
 
     private protected async Task<Attempt> Start(string question, Uri site)
     {
-        var team = await HiringTeam.Create(_services, HiringTeam.Terms, question, "replication/quorum-two-down");
+        var team = await HiringTeam.Create(_services, TeamSetup.Terms, question, "replication/quorum-two-down");
         var link = await team.Invite();
         var visitor = await CreateVisitor();
         visitor.ExpectLostServer();

@@ -94,7 +94,7 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
             .AddSingleton(Repository.Bank)
             .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={App.Database.File}"))
             .BuildServiceProvider();
-        var team = await HiringTeam.Create(services, HiringTeam.Terms, "replication/quorum-overlap");
+        var team = await HiringTeam.Create(services, TeamSetup.Terms, "replication/quorum-overlap");
         await new AccountPages(Page, App) { Email = team.Email }.SignIn(HiringTeam.Password);
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Account", Exact = true })).ToBeVisibleAsync();
         await Page.GotoAsync($"{team.Address}/sets/{team.Set}/interviews");

@@ -32,7 +32,7 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
             .AddSingleton(Repository.Bank)
             .AddInterviewData(new(DatabaseProvider.PostgreSQL, ((PostgreSqlAppProcess)App).Connection))
             .BuildServiceProvider();
-        _team = await HiringTeam.Create(_otherNode, HiringTeam.Terms, "replication/quorum-overlap");
+        _team = await HiringTeam.Create(_otherNode, TeamSetup.Terms, "replication/quorum-overlap");
         await new AccountPages(Page, App) { Email = _team.Email }.SignIn(HiringTeam.Password);
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Account", Exact = true })).ToBeVisibleAsync();
     }

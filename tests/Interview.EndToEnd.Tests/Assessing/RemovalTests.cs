@@ -68,7 +68,7 @@ public sealed class RemovalTests(Chromium chromium, AppProcess app) : BrowserTes
             .AddSingleton(Repository.Bank)
             .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={App.Database.File}"))
             .BuildServiceProvider();
-        var team = await HiringTeam.Create(services, HiringTeam.Terms, "replication/quorum-overlap");
+        var team = await HiringTeam.Create(services, TeamSetup.Terms, "replication/quorum-overlap");
         var id = Guid.Parse(team.Address.Split('/')[^1]);
         var user = (await services.GetRequiredService<UserManager<Account>>().FindByEmailAsync(team.Email))!.Id;
         await services.GetRequiredService<ApiKeys>().Create(user, id, "Tracker", ApiScopes.ReadResults, Cancel);

@@ -220,7 +220,7 @@ internal sealed partial class Tour(IServiceProvider services)
         await sets.Save(_owner, _team, set, "Senior", new SetDefinition([section], []), Cancel);
         Assert.Empty((await sets.Publish(_owner, _team, set, Cancel))!.Faults);
         _assessment = (await GetService<Assessments>().Create(
-            _owner, _team, set, 1, HiringTeam.Terms, Cancel)).Value;
+            _owner, _team, set, 1, TeamSetup.Terms, Cancel)).Value;
         var marked = await Answer();
         var unmarked = await Answer();
         Assert.Equal(

@@ -10,8 +10,7 @@ namespace Interview.Web.Tests.Accounts;
 /// <summary>Emails about due reviews, sent to a mail server of the test's own.</summary>
 public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
 {
-    private static readonly DateTimeOffset Tomorrow =
-        new(DateOnly.FromDateTime(DateTime.UtcNow).AddDays(1), new TimeOnly(12, 0), TimeSpan.Zero);
+    private static readonly DateTimeOffset Tomorrow = TestClock.Start.AddDays(1);
 
     private readonly HttpClient _browser = app.CreateClient();
 

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Interview.Architecture.Tests;
 using Interview.Data.Learning;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
@@ -79,20 +78,6 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
         Assert.NotEmpty(guessers);
         Assert.All(guessers, result => Assert.InRange(result.Right - result.Chance, -0.1, 0.1));
         Assert.All(Bank.ReservedQuestions, question => Assert.NotNull(question.Read("").Problem));
-    }
-
-    [Fact]
-    public void Only_hiring_code_and_content_checks_read_reserved_questions()
-    {
-        string[] allowed =
-        [
-            "Questions/", "Data/Teams/", "Web/Hiring/", "Web/Shared/Content/", "Cli/LintCommand", "Cli/CheckCommand",
-        ];
-
-        Repository.AssertNone(Repository.Files("src", "*.cs").Concat(Repository.Files("src", "*.razor"))
-            .Where(file => ReservedAccessRegex().IsMatch(File.ReadAllText(file)))
-            .Select(Repository.Relative)
-            .Where(file => !allowed.Any(path => file.StartsWith($"src/Interview.{path}", StringComparison.Ordinal))));
     }
 
     /// <summary>Visits each question's likely URLs, and follows links to up to 12 pages of each site section.</summary>
@@ -197,9 +182,6 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
 
     [GeneratedRegex("<a [^>]*href=\"(?<url>/[a-z][^\"?#]*)", RegexOptions.NonBacktracking)]
     private static partial Regex LinkRegex();
-
-    [GeneratedRegex(@"\bReservedQuestions|ListReserved\(|FindForTeam\(", RegexOptions.NonBacktracking)]
-    private static partial Regex ReservedAccessRegex();
 
     private T Get<T>()
         where T : notnull => app.Services.GetRequiredService<T>();

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
@@ -31,7 +32,7 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
 
         await app.Services.GetRequiredService<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel);
         var (body, headers) = await NextFinished();
-        new StandardWebhook(secret).Verify(body, headers);
+        AssertSigned(secret, body, headers);
         Assert.Contains($"{candidate}", body, StringComparison.Ordinal);
 
         var delivery = (await owner.Browser.Page(page))
@@ -71,7 +72,7 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
             page, "#test", ("webhook", form.QuerySelector("button[form=test]")!.GetAttribute("value")!));
 
         var (body, headers) = await receiver.Next();
-        new StandardWebhook(form.QuerySelector("#webhook-secret")!.GetAttribute("value")!).Verify(body, headers);
+        AssertSigned(form.QuerySelector("#webhook-secret")!.GetAttribute("value")!, body, headers);
         var shown = (await owner.Browser.Page(sent.Target()!)).QuerySelector("main")!.TextContent;
         Assert.Contains("webhook.test", body, StringComparison.Ordinal);
         Assert.Contains(said, shown, StringComparison.Ordinal);
@@ -151,5 +152,16 @@ public sealed class WebhookTests(WebhookApp app) : IClassFixture<WebhookApp>
         var seats = services.GetRequiredService<AssessmentSeats>();
         var candidate = (await seats.Start(links!.Single().Key, browser, Cancel))!.Value;
         return (candidate, (await seats.Find(browser, candidate, Cancel))!);
+    }
+
+    /// <summary>Checks what the library's <c>Verify</c> does, but on the app's clock instead of the real one.</summary>
+    private void AssertSigned(string secret, string body, IHeaderDictionary headers)
+    {
+        var seconds = long.Parse(headers["webhook-timestamp"]!, CultureInfo.InvariantCulture);
+        var sentAt = DateTimeOffset.FromUnixTimeSeconds(seconds);
+
+        Assert.Equal(app.Clock.GetUtcNow(), sentAt, TimeSpan.FromMinutes(5));
+        Assert.Equal(
+            new StandardWebhook(secret).Sign(headers["webhook-id"]!, sentAt, body), $"{headers["webhook-signature"]}");
     }
 }

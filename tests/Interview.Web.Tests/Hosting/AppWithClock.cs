@@ -5,22 +5,17 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hosting;
 
-/// <summary>The app with a clock that tests can advance. It starts at noon to avoid day boundaries.</summary>
+/// <summary>The app, for tests that move its clock.</summary>
 public class AppWithClock : App
 {
     private Uri? _address;
-
-    public AppWithClock()
-    {
-        ResetClock();
-    }
 
     public DateTimeOffset Now => Clock.GetUtcNow();
 
     public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
 
-    /// <summary>Sets the clock to noon tomorrow, wherever an earlier test left it.</summary>
-    public void ResetClock() => Clock.Offset = TimeSpan.FromHours(36) - DateTimeOffset.UtcNow.TimeOfDay;
+    /// <summary>Undoes the moves of earlier tests.</summary>
+    public void ResetClock() => Clock.Offset = TimeSpan.Zero;
 
     public void Pass(int days) => Pass(TimeSpan.FromDays(days));
 

@@ -1,4 +1,5 @@
 using System.Net;
+using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using AngleSharp.Html.Parser;
 
@@ -21,6 +22,10 @@ internal static class Browsing
     /// <summary>Parses a response as HTML.</summary>
     public static async Task<IHtmlDocument> Page(this HttpResponseMessage answer) =>
         await new HtmlParser().ParseDocumentAsync(await answer.Content.ReadAsStringAsync(Cancel), Cancel);
+
+    /// <summary>Returns an element's text, with single spaces.</summary>
+    public static string Read(this IParentNode page, string selector) => string.Join(
+        ' ', page.QuerySelector(selector)!.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     /// <summary>Returns the stylesheet, image, and script URLs in a page's head and at its end.</summary>
     public static string[] Files(this IHtmlDocument page) =>

@@ -235,7 +235,7 @@ public sealed partial class EveryKindTests(TeamApp app)
         var sessions = Get<QuizSessions>();
         var id = await sessions.Start(user, quiz, mode, asksConfidence: false, Cancel);
         var session = await sessions.Find(user, id, Cancel);
-        return new QuizRun(sessions, Get<TypedAnswers>(), Get<PracticeSessions>(), TimeProvider.System, user, session!);
+        return new QuizRun(sessions, Get<TypedAnswers>(), Get<PracticeSessions>(), app.Clock, user, session!);
     }
 
     private T Get<T>()

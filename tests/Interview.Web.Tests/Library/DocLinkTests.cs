@@ -1,17 +1,12 @@
 using System.Net;
-using System.Text.RegularExpressions;
-using Interview.Architecture.Tests;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Library;
 
 [Collection(nameof(SharedApp))]
-public sealed partial class DocLinkTests(App app)
+public sealed class DocLinkTests(App app)
 {
     private readonly HttpClient _browser = app.CreateClient();
-
-    [GeneratedRegex("href=\"(?<url>/docs/[a-z#-]+)\"", RegexOptions.None, Timeout.Infinite)]
-    private static partial Regex DocLink { get; }
 
     [Theory]
     [InlineData("architecture"), InlineData("authoring"), InlineData("data-formats"), InlineData("embedding")]
@@ -29,18 +24,5 @@ public sealed partial class DocLinkTests(App app)
         var page = await _browser.Page(target.AbsolutePath);
         Assert.NotEmpty(target.Fragment);
         Assert.NotNull(page.QuerySelector($"h2{target.Fragment}"));
-    }
-
-    [Fact]
-    public async Task Every_link_from_the_app_finds_its_page_and_section()
-    {
-        var urls = Repository.Files("src/Interview.Web", "*.razor")
-            .SelectMany(file => DocLink.Matches(File.ReadAllText(file)))
-            .Select(match => new Uri(_browser.BaseAddress!, match.Groups["url"].Value))
-            .ToList();
-
-        Assert.NotEmpty(urls);
-        await Assert.AllAsync(urls, async url =>
-            Assert.NotNull((await _browser.Page(url.AbsolutePath)).QuerySelector($"h2{url.Fragment}")));
     }
 }

@@ -37,7 +37,8 @@ public sealed class CookieTests(App app)
         var cookies = await Cookies("https://interview.example");
 
         var visitor = cookies.Single(cookie => GetName(cookie) == "__Host-interview");
-        Assert.InRange(visitor.Expires!.Value - DateTimeOffset.UtcNow, TimeSpan.FromDays(399), TimeSpan.FromDays(400));
+        var lifetime = visitor.Expires!.Value - app.Clock.GetUtcNow();
+        Assert.InRange(lifetime, TimeSpan.FromDays(399), TimeSpan.FromDays(400));
     }
 
     [Fact]

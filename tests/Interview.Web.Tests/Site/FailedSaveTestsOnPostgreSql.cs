@@ -70,7 +70,8 @@ public sealed class FailedSaveTestsOnPostgreSql(OwnServer server)
     private static async Task<Seat> StartAttempt(OperatedApp app, HttpClient browser)
     {
         var written = ShippedContent.Bank.Questions.OfType<Questions.Kinds.Open.OpenQuestion>().First();
-        var team = await HiringTeam.Create(app.Services, HiringTeam.Terms, written.Id);
+        var terms = HiringTeam.GetTerms(app.Services.GetRequiredService<TimeProvider>().GetUtcNow());
+        var team = await HiringTeam.Create(app.Services, terms, written.Id);
         var link = await team.Invite();
         var user = await Member.FindByEmail(app, browser, OperatedApp.Operator);
         var seats = app.Services.GetRequiredService<AssessmentSeats>();

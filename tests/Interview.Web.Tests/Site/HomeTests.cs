@@ -99,7 +99,7 @@ public sealed class HomeTests(App app) : IClassFixture<App>
 
     /// <summary>Returns a date relative to the current study day, which ends at 4 AM.</summary>
     private static string Date(int days) =>
-        DateOnly.FromDateTime(DateTime.UtcNow.AddHours(-4)).AddDays(days).ToString("O", CultureInfo.InvariantCulture);
+        DateOnly.FromDateTime(TestClock.Start.Date).AddDays(days).ToString("O", CultureInfo.InvariantCulture);
 
     private Task<HttpResponseMessage> Start(string date, params (string Name, string Value)[] more) =>
         _browser.Submit(Plan, $"form[action='{Plan}/start']", [("date", date), .. more]);

@@ -8,7 +8,6 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams.Lines;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Kinds.Open;

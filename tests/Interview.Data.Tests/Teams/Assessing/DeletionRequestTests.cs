@@ -3,7 +3,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Teams.Assessing;
 

@@ -8,7 +8,6 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams.Messages;
 using Microsoft.EntityFrameworkCore;

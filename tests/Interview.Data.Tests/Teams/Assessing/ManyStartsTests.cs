@@ -2,7 +2,6 @@ using Interview.Data.Crash;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 

@@ -2,7 +2,6 @@ using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Questions;
 
 namespace Interview.Data.Tests.Teams.Items;

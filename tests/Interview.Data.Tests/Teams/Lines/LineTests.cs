@@ -3,7 +3,6 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Practice.Tests.Hiring;
 using Interview.Questions;
 

@@ -4,7 +4,7 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
-using Interview.Data.Tests.Sessions;
+using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;

@@ -4,7 +4,6 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams.Lines;
 
 namespace Interview.Data.Tests.Teams.Marking;

@@ -2,7 +2,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Teams.Members;
 

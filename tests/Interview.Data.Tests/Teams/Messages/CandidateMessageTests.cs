@@ -7,7 +7,6 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Messages;

@@ -8,7 +8,6 @@ using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -6,7 +6,6 @@ using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Microsoft.Extensions.DependencyInjection;

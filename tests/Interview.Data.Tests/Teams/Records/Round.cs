@@ -5,7 +5,6 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;

@@ -5,7 +5,6 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Mocks;
-using Interview.Data.Tests.Sessions;
 using Interview.Mocks.Rounds;
 
 namespace Interview.Data.Tests.Teams.Reports;

@@ -3,7 +3,6 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Startup;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;

@@ -3,7 +3,6 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
-using Interview.Data.Tests.Sessions;
 using Interview.Questions.Kinds.Open;
 using Microsoft.Extensions.DependencyInjection;
 

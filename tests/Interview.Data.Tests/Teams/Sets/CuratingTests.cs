@@ -2,7 +2,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Teams.Updates;
 
 namespace Interview.Data.Tests.Teams.Sets;

@@ -4,7 +4,6 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -3,7 +3,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Teams.Sets;

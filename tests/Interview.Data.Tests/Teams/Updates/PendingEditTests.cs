@@ -6,7 +6,6 @@ using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Teams.Updates;

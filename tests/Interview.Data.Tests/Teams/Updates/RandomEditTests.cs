@@ -1,6 +1,5 @@
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Questions.Kinds;
 
 namespace Interview.Data.Tests.Teams.Updates;

@@ -5,7 +5,6 @@ using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Teams.Updates;

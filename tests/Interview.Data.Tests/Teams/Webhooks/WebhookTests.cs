@@ -5,7 +5,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Sessions;
 
 namespace Interview.Data.Tests.Teams.Webhooks;
 

@@ -8,6 +8,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
+using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -42,17 +43,20 @@ internal sealed class HiringTeam
     /// <summary>The id of the assessment.</summary>
     public Guid Assessment { get; }
 
-    /// <summary>Terms for a one-hour assessment that's open for a week.</summary>
-    public static AssessmentTerms Terms => new()
-    {
-        Title = "Senior backend engineer",
-        OpensAt = DateTimeOffset.UtcNow.AddDays(-2),
-        ClosesAt = DateTimeOffset.UtcNow.AddDays(7),
-        KeepUntil = DateTimeOffset.UtcNow.AddDays(90),
-        Minutes = 60,
-    };
+    /// <summary>The usual terms, for an app on the test clock.</summary>
+    public static AssessmentTerms Terms => GetTerms(TestClock.Start);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    /// <summary>Returns the terms of a one-hour assessment that's open for a week.</summary>
+    public static AssessmentTerms GetTerms(DateTimeOffset now) => new()
+    {
+        Title = "Senior backend engineer",
+        OpensAt = now.AddDays(-2),
+        ClosesAt = now.AddDays(7),
+        KeepUntil = now.AddDays(90),
+        Minutes = 60,
+    };
 
     /// <summary>Makes a team that asks some questions, for a point each.</summary>
     public static async Task<HiringTeam> Create(

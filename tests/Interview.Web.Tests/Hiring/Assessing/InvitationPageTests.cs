@@ -54,7 +54,7 @@ public sealed class InvitationPageTests(SmallApp app)
         var terms = HiringTeam.Terms with { DaysToStart = 2 };
         var team = await CreateTeam(terms);
         await team.Invite();
-        var opening = new DateTimeOffset(DateTime.UtcNow.Date).AddDays(7);
+        var opening = new DateTimeOffset(TestClock.Start.Date, TimeSpan.Zero).AddDays(7);
 
         Assert.Equal(
             TeamOutcome.Succeeded, await team.Change(terms with { OpensAt = opening, ClosesAt = opening.AddDays(7) }));

@@ -10,6 +10,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
 using Interview.Web.Hiring.TeamQuestions;
+using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring.Reports;
@@ -72,7 +73,7 @@ internal sealed class HiringTeam
     public async Task<string> Assesses(params string[] questions)
     {
         var set = await Publishes(questions);
-        var now = DateTimeOffset.UtcNow;
+        var now = TestClock.Start;
         var terms = new AssessmentTerms
         {
             Title = "Senior engineer",

@@ -17,7 +17,7 @@ public sealed class LiveInterviewTests(TeamApp app)
     [Fact]
     public async Task The_link_is_a_page_of_the_team_that_says_what_is_kept()
     {
-        var when = DateTime.UtcNow.AddDays(2).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
+        var when = TestClock.Start.AddDays(2).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
         var (_, interview) = await Open(("when", when));
 
         var page = await interview.Candidate.Page(interview.Link);

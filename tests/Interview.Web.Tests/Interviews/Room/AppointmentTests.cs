@@ -15,15 +15,15 @@ public sealed class AppointmentTests(App app)
     [Fact]
     public async Task Both_get_a_calendar_file_that_does_not_tell_what_to_design()
     {
-        var room = await _browser.StartMock(("partner", "interviewer"), ("when", "2027-01-05T18:00"));
+        var room = await _browser.StartMock(("partner", "interviewer"), ("when", "2040-01-12T18:00"));
         var file = (await _browser.Page(room)).QuerySelector(Link)!.GetAttribute("href")!;
 
         using var answer = await app.CreateClient().GetAsync(new Uri(file, UriKind.Relative), Cancel);
 
         Assert.Equal("text/calendar", answer.Content.Headers.ContentType!.MediaType);
         var text = await answer.Content.ReadAsStringAsync(Cancel);
-        Assert.Contains("DTSTART:20270105T180000Z", text, StringComparison.Ordinal);
-        Assert.Contains("DTEND:20270105T184500Z", text, StringComparison.Ordinal);
+        Assert.Contains("DTSTART:20400112T180000Z", text, StringComparison.Ordinal);
+        Assert.Contains("DTEND:20400112T184500Z", text, StringComparison.Ordinal);
         Assert.Contains(await _browser.Invitation(room), text, StringComparison.Ordinal);
         Assert.DoesNotContain("limiter", text, StringComparison.OrdinalIgnoreCase);
     }

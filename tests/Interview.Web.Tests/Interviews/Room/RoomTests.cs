@@ -1,7 +1,6 @@
 using System.Net;
 using Interview.Mocks.Rounds;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.Interviews.Solo;
 
 namespace Interview.Web.Tests.Interviews.Room;
 

@@ -1,7 +1,9 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
 using Interview.Mocks.Tests;
+using Interview.Questions;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -16,6 +18,13 @@ internal static class StoredRounds
 
     public static async Task<Guid> FindCandidate(this App app, string room) => Guid.Parse((string)(await app.Query(
         "SELECT candidate_id FROM mock_sessions WHERE upper(id) = upper($id)", ("$id", $"{GetId(room)}")))!);
+
+    public static async Task<SoloRound> LoadSolo(this App app, string room)
+    {
+        var session = await app.Services.GetRequiredService<MockSessions>()
+            .Find(await app.FindCandidate(room), GetId(room), Cancel);
+        return SoloRound.Of(Round.Of(app.Services.GetRequiredService<QuestionBank>(), session!))!;
+    }
 
     /// <summary>Stores a conversation in which nothing has been said, and returns its URL.</summary>
     public static async Task<string> StartConversation(this App app, HttpClient browser, string mock = Rehearsal.Slug)

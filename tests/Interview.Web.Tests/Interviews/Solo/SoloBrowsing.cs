@@ -1,13 +1,8 @@
 using AngleSharp.Html.Dom;
-using Interview.Data.Mocks;
-using Interview.Mocks.Conversation;
 using Interview.Mocks.Designs;
-using Interview.Mocks.Solo;
-using Interview.Questions;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Interviews.Solo;
 
@@ -59,16 +54,5 @@ internal static class SoloBrowsing
         var drawing = BoardWriter.Write([chain], answer: null);
         using var saved = await browser.Send($"{room}/papers/Board", ("text", drawing));
         saved.EnsureSuccessStatusCode();
-    }
-
-    /// <summary>Returns an element's text, with single spaces.</summary>
-    public static string Read(this IHtmlDocument page, string selector) => string.Join(
-        ' ', page.QuerySelector(selector)!.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-
-    public static async Task<SoloRound> LoadSolo(this App app, string room)
-    {
-        var session = await app.Services.GetRequiredService<MockSessions>()
-            .Find(await app.FindCandidate(room), StoredRounds.GetId(room), TestContext.Current.CancellationToken);
-        return SoloRound.Of(Round.Of(app.Services.GetRequiredService<QuestionBank>(), session!))!;
     }
 }

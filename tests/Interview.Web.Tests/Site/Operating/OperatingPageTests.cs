@@ -20,13 +20,15 @@ public sealed class OperatingPageTests : IAsyncDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     private static string Tomorrow =>
-        DateTime.UtcNow.AddDays(1).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
+        TestClock.Start.AddDays(1).ToString("yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture);
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
     [Fact]
     public async Task An_operator_sees_how_the_app_is_doing()
     {
+        // The backup command records the real time.
+        _app.Clock.Offset = DateTimeOffset.UtcNow - TestClock.Start;
         await _app.CreateClient().Answer("replication/quorum-overlap", ("answer", "0"));
         await _app.CreateClient().StartQuiz();
         var browser = await _app.OperatorsBrowser();

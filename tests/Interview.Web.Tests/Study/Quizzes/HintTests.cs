@@ -76,7 +76,7 @@ public sealed class HintTests(App app)
         var id = await Of<QuestionPicker>().Start(user, wishes, asksConfidence: false);
         var session = await Of<QuizSessions>().Find(user, id!.Value, cancel);
         return new QuizRun(
-            Of<QuizSessions>(), Of<TypedAnswers>(), Of<PracticeSessions>(), TimeProvider.System, user, session!);
+            Of<QuizSessions>(), Of<TypedAnswers>(), Of<PracticeSessions>(), app.Clock, user, session!);
     }
 
     private T Of<T>()

@@ -221,7 +221,7 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
         var typed = app.Services.GetRequiredService<TypedAnswers>();
         var practice = app.Services.GetRequiredService<PracticeSessions>();
         var found = await sessions.Find(user, session, Cancel);
-        return new QuizRun(sessions, typed, practice, time ?? TimeProvider.System, user, found!)
+        return new QuizRun(sessions, typed, practice, time ?? app.Clock, user, found!)
         {
             AskNext = sofar => picker.AskNext(user, sofar),
         };
@@ -232,12 +232,14 @@ public sealed class QuizRunTests(SmallApp app) : IClassFixture<SmallApp>
     {
         private int _readings;
 
-        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddSeconds(40 * _readings++);
+        public override DateTimeOffset GetUtcNow() => TestClock.Start.AddSeconds(40 * _readings++);
     }
 
     /// <summary>A clock whose timers fire when the repair callback completes, regardless of their due time.</summary>
     private sealed class RepairClock(Func<Task> repair) : TimeProvider
     {
+        public override DateTimeOffset GetUtcNow() => TestClock.Start;
+
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
             _ = Repair();

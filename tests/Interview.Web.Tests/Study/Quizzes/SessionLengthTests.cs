@@ -130,7 +130,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
     private async Task<QuizRun> Open(Guid user, Guid id)
     {
         var session = await Sessions.Find(user, id, Cancel);
-        return new QuizRun(Sessions, Get<TypedAnswers>(), Get<PracticeSessions>(), TimeProvider.System, user, session!)
+        return new QuizRun(Sessions, Get<TypedAnswers>(), Get<PracticeSessions>(), app.Clock, user, session!)
         {
             AskNext = current => Get<QuestionPicker>().AskNext(user, current),
         };

@@ -1,0 +1,5 @@
+using Interview.Web.Tests.Hosting;
+
+// Starting the app takes longer than a journey, so they take turns on one.
+[assembly: AssemblyFixture(typeof(App))]
+[assembly: CollectionBehavior(DisableTestParallelization = true)]

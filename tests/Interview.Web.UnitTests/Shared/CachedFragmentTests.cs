@@ -1,0 +1,103 @@
+using System.Globalization;
+using Bunit;
+using Interview.Playback.Formatting;
+using Interview.Web.Shared.Fragments;
+using Microsoft.AspNetCore.Antiforgery;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Forms;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Interview.Web.UnitTests.Shared;
+
+public sealed class CachedFragmentTests : BunitContext
+{
+    private readonly object _content = new();
+    private readonly CultureInfo _before = CultureInfo.CurrentUICulture;
+    private int _rendered;
+
+    public CachedFragmentTests()
+    {
+        Services.AddSingleton<FragmentCache>();
+    }
+
+    [Fact]
+    public void A_fragment_is_rendered_once()
+    {
+        Assert.Equal("<b>0.5</b>", Show(_content));
+        Assert.Equal("<b>0.5</b>", Show(_content));
+
+        Assert.Equal(1, _rendered);
+    }
+
+    [Fact]
+    public void Other_content_another_part_and_what_is_not_shared_are_rendered_anew()
+    {
+        Show(_content);
+        Show(new object());
+        Show(_content, part: "second");
+        Show(_content, isShared: false);
+
+        Assert.Equal(4, _rendered);
+    }
+
+    [Fact]
+    public void Each_language_has_its_own_numbers()
+    {
+        Show(_content);
+        CultureInfo.CurrentUICulture = new CultureInfo("de-DE");
+
+        Assert.Equal("<b>0,5</b>", Show(_content));
+    }
+
+    [Fact]
+    public void A_form_has_the_token_of_whoever_gets_the_page()
+    {
+        var tokens = new Tokens();
+        Services.AddSingleton<AntiforgeryStateProvider>(tokens).AddOptions<AntiforgeryOptions>();
+
+        var first = Form();
+        tokens.Token = "second";
+        var second = Form();
+
+        Assert.Equal("first", first.Find("input").GetAttribute("value"));
+        Assert.Equal("second", second.Find("input").GetAttribute("value"));
+        Assert.Equal(first.Markup.Replace("first", "second", StringComparison.Ordinal), second.Markup);
+    }
+
+    protected override void Dispose(bool disposing)
+    {
+        CultureInfo.CurrentUICulture = _before;
+        base.Dispose(disposing);
+    }
+
+    private string Show(object content, string part = "", bool isShared = true)
+    {
+        RenderFragment number = page =>
+        {
+            _rendered++;
+            page.AddMarkupContent(0, $"<b>{Numbers.Format(0.5)}</b>");
+        };
+        return Render<CachedFragment>(parameters => parameters
+            .Add(fragment => fragment.Of, content)
+            .Add(fragment => fragment.Part, part)
+            .Add(fragment => fragment.IsShared, isShared)
+            .Add(fragment => fragment.ChildContent, number)).Markup;
+    }
+
+    private IRenderedComponent<CachedFragment> Form() => Render<CachedFragment>(parameters => parameters
+        .Add(fragment => fragment.Of, _content)
+        .Add(fragment => fragment.ChildContent, page =>
+        {
+            page.OpenElement(0, "form");
+            page.OpenComponent<AntiforgeryToken>(1);
+            page.CloseComponent();
+            page.CloseElement();
+        }));
+
+    private sealed class Tokens : AntiforgeryStateProvider
+    {
+        public string Token { get; set; } = "first";
+
+        public override AntiforgeryRequestToken GetAntiforgeryToken() => new(Token, "token");
+    }
+}

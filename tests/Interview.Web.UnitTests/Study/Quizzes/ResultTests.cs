@@ -1,0 +1,53 @@
+using Bunit;
+using Interview.Data.Sessions;
+using Interview.Practice;
+using Interview.Web.Study.Results;
+using Interview.Web.UnitTests.Shared;
+
+namespace Interview.Web.UnitTests.Study.Quizzes;
+
+public sealed class ResultTests : ReadPage
+{
+    // Scores (right, wrong) by confidence: low (1, 0), middle (2, -2), high (3, -6). With one of two answers right, any
+    // single level averages at most 0.5. The bonus is a tenth of the difference.
+    [Theory]
+    [InlineData(Certainty.High, Certainty.Low, "with the bonus, 60%.")] // 1.5 on average
+    [InlineData(Certainty.Low, Certainty.High, "after the penalty, 20%.")] // -2.5
+    [InlineData(Certainty.High, Certainty.Middle, "changes nothing.")] // 0.5
+    public void Knowing_what_one_knows_is_a_second_figure(Certainty ofRight, Certainty ofWrong, string says)
+    {
+        var calibration = Show((1, ofRight), (0, ofWrong));
+
+        Assert.Equal("50%", calibration.Find("p strong").TextContent);
+        Assert.Contains(says, calibration.Find("p").TextContent, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Each_level_says_how_its_answers_compare_with_what_it_pays_for()
+    {
+        var calibration = Show((1, Certainty.Low), (0, Certainty.High), (0, Certainty.High));
+
+        Assert.Equal(
+            [
+                "1 · not sure|1|100%|under 67%|slightly underconfident",
+                "3 · very sure|2|0%|over 80%|overconfident",
+            ],
+            calibration.FindAll("tbody tr").Select(row =>
+                string.Join('|', row.Children.Select(cell => cell.TextContent.Trim()))));
+    }
+
+    [Fact]
+    public void The_score_counts_whole_questions_and_treats_partial_credit_as_a_miss()
+    {
+        var result = new SessionResult(Sessions.Of(QuizMode.Exam, null, 0, 0.5, 0.8, 1));
+
+        Assert.Equal((1, 5, 1), (result.Score, result.Total, result.Unanswered));
+    }
+
+    [Theory, InlineData(QuizMode.Practice, new[] { 1 }), InlineData(QuizMode.Exam, new[] { 1, 2 })]
+    public void An_unanswered_question_is_a_mistake_only_in_an_exam(QuizMode mode, int[] mistakes) =>
+        Assert.Equal(mistakes, new SessionResult(Sessions.Of(mode, 1, 0, null)).Mistakes.Select(item => item.Index));
+
+    private IRenderedComponent<CalibrationReport> Show(params (double Score, Certainty Level)[] answers) =>
+        Render<CalibrationReport>(it => it.Add(shown => shown.Summary, CertaintyMarking.Summarize(answers)!));
+}

@@ -1,0 +1,123 @@
+using Interview.Architecture.Tests;
+using Interview.Practice.Coaching;
+using Interview.Practice.Estimates;
+using Interview.Questions;
+using Interview.Web.Study.Today;
+
+namespace Interview.Web.UnitTests.Study.Today;
+
+/// <summary>Seeded learners live through plans of 1 to 60 days on the shipped bank.</summary>
+[Trait("Category", "Sampled")]
+public sealed class PlanProperties
+{
+    private static readonly DateOnly Start = new(2026, 6, 1);
+    private static readonly BankSyllabus Syllabuses = new(ShippedContent.Bank);
+
+    private static readonly string[] Basics =
+    [
+        "concurrency/race-condition", "concurrency/distributed-lock", "replication/single-leader", "replication/quorum",
+        "failures/cap", "consensus/raft-log-replication",
+    ];
+
+    public static MatrixTheoryData<string, int, double, bool> Learners =>
+        new(Enum.GetNames<RoundKind>(), Goal.MinutesOffered, [0.3, 0.9], [false, true]);
+
+    [Theory, MemberData(nameof(Learners))]
+    public void A_plan_keeps_its_rules(string round, int minutes, double accuracy, bool skipsDays) =>
+        Assert.All(Enumerable.Range(1, 10).Concat(Sweep.Sample(Enumerable.Range(11, 50))), days =>
+        {
+            var kind = Enum.Parse<RoundKind>(round);
+            var goal = new Goal(Start, [Start.AddDays(days)], 3, minutes) { IsDesignRound = kind == RoundKind.Design };
+            var progress = new StudyProgress(Syllabuses.WithOwnQuestions([], round: kind), goal);
+
+            var (offered, done) = Live(progress, new Random((days * 1000) + minutes), accuracy, skipsDays);
+
+            Assert.All(offered, list => Assert.InRange(list.Minutes, 0, minutes));
+            var guides = done.SelectMany(list => list.Items).SelectMany(item => item.ToRead);
+            Assert.All(guides.CountBy(topic => topic), guide => Assert.InRange(guide.Value, 1, 2));
+            if (days >= 5)
+            {
+                AssertFixedItem(Activity.Exam, offered, done, minutes);
+                AssertFixedItem(Activity.TimedDesign, offered, done, minutes);
+            }
+
+            if (kind == RoundKind.Distributed && !skipsDays)
+            {
+                Assert.Empty(Basics.Except(done.SelectMany(list => list[Activity.NewTopics]?.Subjects ?? [])));
+            }
+        });
+
+    /// <summary>It's offered until it's done. In 45 minutes, a late exam and the mock can't share a day.</summary>
+    private static void AssertFixedItem(Activity activity, List<DayList> offered, List<DayList> done, int minutes)
+    {
+        var last = offered.FindLast(list => list[activity] is not null);
+        Assert.NotNull(last);
+        var gaveWayToMock = minutes == 45 && last == offered[^2] && offered[^1][Activity.TimedDesign] is not null;
+        Assert.True(done.Contains(last) || last == offered[^1] || gaveWayToMock, $"{activity} didn't move.");
+    }
+
+    private static (List<DayList> Offered, List<DayList> Done) Live(
+        StudyProgress progress, Random random, double accuracy, bool skipsDays)
+    {
+        var countdown = Countdown.Of(progress.Goal, Start);
+        List<DayList> offered = [];
+        List<DayList> done = [];
+        foreach (var day in countdown.Days)
+        {
+            var list = DayPlanner.Plan(day, progress, countdown);
+            offered.Add(list);
+            if (skipsDays && random.Next(3) == 0)
+            {
+                continue;
+            }
+
+            done.Add(list);
+            foreach (var item in list.Items)
+            {
+                Do(day, item, progress, () => random.NextDouble() < accuracy);
+            }
+        }
+
+        return (offered, done);
+    }
+
+    private static void Do(DateOnly day, DayItem item, StudyProgress progress, Func<bool> isRight)
+    {
+        var isExam = item.Activity == Activity.Exam;
+        var questions = isExam
+            ? progress.ExamTopics.Take(30).Select(topic => Lesson.DrawQuestion(topic, progress))
+            : item.ToAnswer;
+        foreach (var question in questions)
+        {
+            var topic = progress.Syllabus.FindTopic(progress.Syllabus.TopicOf(question)!)!;
+            if (item.Activity == Activity.NewTopics)
+            {
+                Assert.DoesNotContain(topic.Prerequisites, slug => !progress.HasStarted(slug));
+            }
+
+            Answer(new DayAnswer(day, question, isRight()) { IsInExam = isExam }, topic.Slug, progress);
+        }
+
+        var action = item.Lessons.IsEmpty ? CompletionChecker.GetActionKind(item.Activity) : StudyActionKind.Read;
+        foreach (var subject in item.Lessons.IsEmpty ? item.Subjects : item.ToRead)
+        {
+            progress.Apply(new StudyAction(day, action, subject));
+        }
+    }
+
+    private static void Answer(DayAnswer answer, string topic, StudyProgress progress)
+    {
+        var before = progress.Estimates.Copy();
+
+        progress.Apply(answer);
+
+        var after = progress.Estimates;
+        Assert.Null(progress.Answers.Keys.FirstOrDefault(
+            other => other != topic && after.GetStanding(other) != before.GetStanding(other)));
+        if (answer.IsRight)
+        {
+            var old = before.GetStanding(topic);
+            Assert.True(after.GetStanding(topic) >= (old == TopicStanding.New ? TopicStanding.CorrectSoFar : old));
+        }
+    }
+}
