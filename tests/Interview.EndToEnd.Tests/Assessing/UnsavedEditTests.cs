@@ -185,11 +185,15 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
     [Fact]
     public async Task A_member_who_may_no_longer_edit_still_sees_what_they_typed()
     {
+        var (toServer, _) = await SocketGate.Attach(Page);
         var set = await SetPage.Create(Page, App);
+
+        // After the demotion, any message reloads the page without its fields, so the typing has to come first.
+        toServer.Pause();
+        await set.Prompt.FillAsync(Mine);
         App.Database.Execute(
             $"UPDATE members SET role = 'Reviewer' WHERE upper(organization_id) = upper('{GetTeamId(set)}')");
-
-        await set.Prompt.FillAsync(Mine);
+        toServer.Resume();
 
         await Expect(set.Field("Your unsaved text")).ToHaveValueAsync(Mine);
         await Expect(set.Titles.First).ToHaveTextAsync(SetPage.First);
