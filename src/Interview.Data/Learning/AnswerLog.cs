@@ -1,16 +1,14 @@
-using System.Data.Common;
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using Interview.Data.Code;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
-using Interview.Practice;
 using Interview.Practice.Learning;
-using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Kinds.Open;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Learning;
@@ -18,6 +16,8 @@ namespace Interview.Data.Learning;
 /// <summary>Reads a learner's answer history, from which all progress data is derived.</summary>
 public sealed class AnswerLog
 {
+    private static readonly DateTimeOffset EndOfTime = new(9999, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly LearnerStates _states;
     private readonly QuestionSnapshots _questions;
@@ -78,19 +78,29 @@ public sealed class AnswerLog
         return asked is UnreadableQuestion ? null : (asked.Draw(unchecked((ulong)counted.Seed)), counted.Response);
     }
 
+    /// <summary>Reads the answers whose first try is in a period.</summary>
+    public async Task<AnswerBatch> ReadBetween(
+        Guid user, DateTimeOffset start, DateTimeOffset end, CancellationToken cancel = default)
+    {
+        var range = await Read(user, start, end, cancel);
+        return new AnswerBatch([.. range.WholeAnswers], range.Sittings);
+    }
+
     /// <summary>Reads the answers from a given time on.</summary>
-    /// <remarks>Only practice sessions have <see cref="SessionRow.Wishes"/>, so the others are quizzes.</remarks>
-    internal async Task<AnswerRange> ReadFrom(Guid user, DateTimeOffset start, CancellationToken cancel)
+    internal Task<AnswerRange> ReadFrom(Guid user, DateTimeOffset start, CancellationToken cancel) =>
+        Read(user, start, EndOfTime, cancel);
+
+    private async Task<AnswerRange> Read(Guid user, DateTimeOffset start, DateTimeOffset end, CancellationToken cancel)
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var now = _time.GetNow();
-        var sessions = db.Attempts.Where(row => row.UserId == user && row.At >= start).Select(row => row.SessionId);
-        var quizzes = await db.Sessions
-            .Where(row => row.UserId == user && row.Wishes == null && sessions.Contains(row.Id))
-            .ToDictionaryAsync(row => row.Id, cancel);
+
+        // The attempts are read first, so that none of them can belong to a session that started in between.
+        var attempts = await LoadAttempts(db, user, start, end, cancel);
+        var quizzes = await db.LoadQuizSessions(user, start, end, cancel);
         var undecided = await LoadUndecidedItems(db, quizzes.Values.Where(row => row.Mode == QuizMode.Exam), cancel);
-        var range = new AnswerRange();
-        foreach (var attempt in await LoadAttempts(db, user, start, cancel))
+        var range = new AnswerRange { Sittings = await db.LoadSittings(quizzes.Values, now, cancel) };
+        foreach (var attempt in attempts)
         {
             if (attempt.Session is not { } session)
             {
@@ -100,7 +110,7 @@ public sealed class AnswerLog
 
             var item = (session, attempt.Index);
             var quiz = quizzes.GetValueOrDefault(session);
-            var answer = quiz is null ? attempt.Answer : attempt.Answer with { Quiz = quiz.Quiz };
+            var answer = quiz is null ? attempt.Answer : attempt.Answer with { Quiz = quiz.Quiz, Session = session };
             if (quiz is not { Mode: QuizMode.Exam })
             {
                 range.AddInSession(answer, attempt.Try, item);
@@ -121,24 +131,42 @@ public sealed class AnswerLog
         return range;
     }
 
-    /// <summary>Loads attempts, with the threshold of their question's kind wherever that could matter.</summary>
+    /// <summary>Loads attempts, each with its kind, and with that kind's threshold wherever it could matter.</summary>
     private async Task<IEnumerable<LoggedAttempt>> LoadAttempts(
-        InterviewDb db, Guid user, DateTimeOffset start, CancellationToken cancel)
+        InterviewDb db, Guid user, DateTimeOffset start, DateTimeOffset end, CancellationToken cancel)
     {
-        var attempts = await ReadAttempts(db, user, start, cancel).Where(IsPublic).ToListAsync(cancel);
-        var keys = attempts.Where(IsPartial).Select(attempt => (attempt.Answer.Question, attempt.ContentHash));
-        var questions = await _questions.LoadAll(db, keys.Distinct(), cancel);
-        return attempts.Select(attempt => IsPartial(attempt) ? AddThreshold(attempt) : attempt);
+        var attempts = await AttemptReader.Read(db, user, start, end, cancel).Where(IsPublic).ToListAsync(cancel);
+        var keys = attempts.Where(attempt => FindCurrent(attempt) is null)
+            .Select(attempt => (attempt.Answer.Question, attempt.ContentHash));
+        var snapshots = await _questions.LoadAll(db, keys.Distinct(), cancel);
+        return attempts.Select(attempt => Describe(attempt, FindCurrent(attempt) ?? snapshots[attempt.ContentHash]));
 
-        static bool IsPartial(LoggedAttempt attempt) =>
-            attempt.Answer.FirstScore is >= SkillRecord.DefaultMinCorrectScore and < 1;
-
-        LoggedAttempt AddThreshold(LoggedAttempt attempt)
-        {
-            var kind = QuestionKinds.Get(questions[attempt.ContentHash]);
-            return attempt with { Answer = attempt.Answer with { MinCorrectScore = kind.MinCorrectScore } };
-        }
+        // Reading snapshots is slow, so the bank's version stands in, unless the score is near the threshold.
+        Question? FindCurrent(LoggedAttempt attempt) =>
+            IsPartial(attempt) ? null : _questions.FindCurrent(attempt.Answer.Question);
     }
+
+    private static bool IsPartial(LoggedAttempt attempt) =>
+        attempt.Answer.FirstScore is >= SkillRecord.DefaultMinCorrectScore and < 1;
+
+    private static LoggedAttempt Describe(LoggedAttempt attempt, Question question)
+    {
+        var answer = attempt.Answer with { Kind = GetKind(question) };
+        if (IsPartial(attempt))
+        {
+            answer = answer with { MinCorrectScore = QuestionKinds.Get(question).MinCorrectScore };
+        }
+
+        return attempt with { Answer = answer };
+    }
+
+    private static AnswerKind GetKind(Question question) => question switch
+    {
+        OpenQuestion => AnswerKind.SelfCheck,
+        CodeQuestion => AnswerKind.Code,
+        DrillQuestion => AnswerKind.Drill,
+        _ => AnswerKind.Question,
+    };
 
     /// <summary>Loads the items whose code is neither correct nor incorrect. Only teams put code in exams.</summary>
     private static async Task<ILookup<(Guid Session, int Index), string>> LoadUndecidedItems(
@@ -166,101 +194,4 @@ public sealed class AnswerLog
     /// questions into reviews or progress.
     /// </summary>
     private static bool IsPublic(LoggedAttempt attempt) => !QuestionIds.IsReserved(attempt.Answer.Question);
-
-    /// <summary>
-    /// Reads attempts in the order of their index (see <c>InterviewDb</c>). Uses raw SQL because there are
-    /// thousands, and EF Core would take three times as long.
-    /// </summary>
-    private static async IAsyncEnumerable<LoggedAttempt> ReadAttempts(
-        InterviewDb db, Guid user, DateTimeOffset start, [EnumeratorCancellation] CancellationToken cancel)
-    {
-        await db.Database.OpenConnectionAsync(cancel);
-        try
-        {
-            await foreach (var attempt in ExecuteAttemptsQuery(db, user, start, cancel))
-            {
-                yield return attempt;
-            }
-        }
-        finally
-        {
-            // Otherwise, this pooled context's later users hold their connection between queries, and can deadlock.
-            await db.Database.CloseConnectionAsync();
-        }
-    }
-
-    /// <summary>Runs the query for attempts on an open connection.</summary>
-    /// <remarks>
-    /// A missing confidence is read as 0, and a missing duration as -1. The first CASE expression builds
-    /// <see cref="PastAnswer.Miss"/>: the content hash and the response, if it's short and not fully correct.
-    /// </remarks>
-    private static async IAsyncEnumerable<LoggedAttempt> ExecuteAttemptsQuery(
-        InterviewDb db, Guid user, DateTimeOffset start, [EnumeratorCancellation] CancellationToken cancel)
-    {
-        await using var command = db.Database.GetDbConnection().CreateCommand();
-        command.CommandText =
-            """
-            SELECT session_id, COALESCE(place, 0), question_id, at, score, COALESCE(certainty, 0),
-                COALESCE(took_ms, -1), moves_schedule, try,
-                CASE WHEN score < 1 AND LENGTH(response) BETWEEN 1 AND 40
-                    THEN content_hash || ' ' || response ELSE '' END,
-                hints, seed, CASE WHEN score > 0 AND score < 1 THEN content_hash ELSE '' END
-            FROM attempts
-            WHERE user_id = @user AND at >= @start
-            ORDER BY at, session_id, place, try
-            """;
-        AddParameter(command, "@user", user);
-        AddParameter(command, "@start", db.ToColumnValue(start));
-        await using var reader = await command.ExecuteReaderAsync(cancel);
-        while (await reader.ReadAsync(cancel))
-        {
-            var session = reader.IsDBNull(0) ? (Guid?)null : reader.GetGuid(0);
-            yield return new LoggedAttempt(
-                session,
-                Index: reader.GetInt32(1),
-                Try: reader.GetInt32(8),
-                ReadAnswer(db, reader),
-                ContentHash: reader.GetString(12));
-        }
-    }
-
-    private static PastAnswer ReadAnswer(InterviewDb db, DbDataReader reader)
-    {
-        var question = reader.GetString(2);
-        var at = db.ReadTime(reader, 3);
-        var score = reader.GetDouble(4);
-        var confidence = reader.GetInt32(5);
-        var tookMs = reader.GetInt32(6);
-        var movesSchedule = reader.GetBoolean(7);
-        var hashAndResponse = reader.GetString(9).Split(' ', 2);
-        var hints = reader.GetInt32(10);
-        var seed = reader.GetInt64(11);
-        return new PastAnswer(
-            question,
-            at,
-            score,
-            FirstTry.ToScore(score, hints),
-            confidence > 0 ? (Certainty)confidence : null,
-            tookMs >= 0 ? TimeSpan.FromMilliseconds(tookMs) : null,
-            movesSchedule)
-        {
-            Seed = unchecked((ulong)seed),
-            IsHinted = hints > 0,
-            Miss = hashAndResponse is [var hash, var response] ? (response, hash) : null,
-        };
-    }
-
-    private static void AddParameter(DbCommand command, string name, object value)
-    {
-        var parameter = command.CreateParameter();
-        parameter.ParameterName = name;
-        parameter.Value = value;
-        command.Parameters.Add(parameter);
-    }
-
-    /// <summary>An attempt, treated as if it were the only one. A standalone question has no session.</summary>
-    /// <param name="ContentHash">Empty unless the score is partial.</param>
-    [StructLayout(LayoutKind.Auto)]
-    private readonly record struct LoggedAttempt(
-        Guid? Session, int Index, int Try, PastAnswer Answer, string ContentHash);
 }

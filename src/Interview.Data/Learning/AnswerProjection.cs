@@ -1,4 +1,3 @@
-using Interview.Practice.Learning;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Data.Learning;
@@ -19,11 +18,11 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
     /// <param name="inputs">Everything else that the state depends on. If it changes, the state is rebuilt.</param>
     /// <param name="empty">The state before any answer.</param>
     /// <param name="apply">Returns a new state with more answers.</param>
-    public async Task<(TState State, IReadOnlyList<PastAnswer> Recent)> Read(
+    public async Task<(TState State, AnswerBatch Recent)> Read(
         Guid user,
         object inputs,
         TState empty,
-        Func<TState, IReadOnlyList<PastAnswer>, TState> apply,
+        Func<TState, AnswerBatch, TState> apply,
         CancellationToken cancel = default)
     {
         // The revision is read first, so that a concurrent change invalidates what is built here.
@@ -31,7 +30,7 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
         if (await log.GetRevision(user) is not { } revision)
         {
             _checkpoints.Remove(user);
-            return (empty, []);
+            return (empty, new AnswerBatch([], []));
         }
 
         var initial = new Checkpoint((revision, inputs), DateTimeOffset.UnixEpoch, empty);
@@ -52,13 +51,13 @@ public sealed class AnswerProjection<TState>(AnswerLog log, TimeProvider time, F
         var (end, count) = range.FindSettled(recentCutoff);
         if (count == 0)
         {
-            return (start.State, range.Answers);
+            return (start.State, new AnswerBatch(range.Answers, range.Sittings));
         }
 
-        var state = apply(start.State, range.Answers[..count]);
+        var state = apply(start.State, new AnswerBatch(range.Answers[..count], range.Sittings));
         var options = new MemoryCacheEntryOptions { Size = getSize(state), SlidingExpiration = TimeSpan.FromDays(2) };
         _checkpoints.Set(user, new Checkpoint(start.Key, end, state), options);
-        return (state, range.Answers[count..]);
+        return (state, new AnswerBatch(range.Answers[count..], range.Sittings));
     }
 
     /// <inheritdoc/>

@@ -8,10 +8,17 @@ internal sealed class AnswerRange
 {
     private readonly List<(DateTimeOffset First, DateTimeOffset Last)> _times = [];
     private readonly Dictionary<(Guid Session, int Index), (int Index, int LastTry)> _indexes = [];
+    private readonly List<int> _firstTries = [];
     private DateTimeOffset? _firstUnsettled;
 
     /// <summary>The answers, oldest first.</summary>
     public List<PastAnswer> Answers { get; } = [];
+
+    /// <summary>The quizzes and exams that have answers in the range, or that ended after its start.</summary>
+    public IReadOnlyList<LoggedSitting> Sittings { get; init; } = [];
+
+    /// <summary>The answers that have their first try in the range.</summary>
+    public IEnumerable<PastAnswer> WholeAnswers => Answers.Where((_, index) => _firstTries[index] == 1);
 
     /// <summary>Whether an answer's first try may lie before the range.</summary>
     public bool LacksFirstTry { get; private set; }
@@ -58,7 +65,9 @@ internal sealed class AnswerRange
         var isLatest = tryNumber > lastTry;
         if (FirstTry.Counts(tryNumber, isLatest, attempt.IsInExam))
         {
-            Answers[index] = isLatest ? attempt with { At = answer.At } : attempt with { Score = answer.Score };
+            Answers[index] = isLatest
+                ? attempt with { At = answer.At, ChangedAt = attempt.At }
+                : attempt with { Score = answer.Score };
         }
         else if (isLatest)
         {
@@ -66,6 +75,7 @@ internal sealed class AnswerRange
         }
 
         _times[index] = (_times[index].First, attempt.At);
+        _firstTries[index] = Math.Min(_firstTries[index], tryNumber);
         _indexes[item] = (index, Math.Max(lastTry, tryNumber));
     }
 
@@ -89,6 +99,7 @@ internal sealed class AnswerRange
     {
         LacksFirstTry |= tryNumber > 1;
         Answers.Add(attempt);
+        _firstTries.Add(tryNumber);
         _times.Add((attempt.At, attempt.At));
     }
 }

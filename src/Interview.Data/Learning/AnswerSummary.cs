@@ -1,11 +1,10 @@
 using Interview.Data.Preferences;
-using Interview.Practice;
 using Interview.Practice.Learning;
 using Interview.Practice.Memory;
 
 namespace Interview.Data.Learning;
 
-/// <summary>An immutable aggregate of a learner's answers by question, day, and confidence.</summary>
+/// <summary>An immutable aggregate of a learner's answers by question.</summary>
 /// <param name="settings">The learner's settings.</param>
 /// <param name="days">The learner's time zone history.</param>
 /// <param name="timeZone">The time zone for dates, if that history is empty.</param>
@@ -13,8 +12,6 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
 {
     private Dictionary<string, SkillRecord> _skills = new(StringComparer.Ordinal);
     private OrderedDictionary<string, QuestionHistory> _questions = new(StringComparer.Ordinal);
-    private Dictionary<DateOnly, Tally> _byDay = [];
-    private Dictionary<Certainty, Tally> _byConfidence = [];
 
     /// <summary>The number of answers.</summary>
     public int Count { get; private init; }
@@ -25,12 +22,6 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
     /// <summary>The latest result and the review state of each answered question, by ID.</summary>
     public IReadOnlyDictionary<string, SkillRecord> Skills => _skills;
 
-    /// <summary>The correct first tries of each day.</summary>
-    public IReadOnlyDictionary<DateOnly, Tally> ByDay => _byDay;
-
-    /// <summary>The correct first tries at each level of confidence.</summary>
-    public IReadOnlyDictionary<Certainty, Tally> ByConfidence => _byConfidence;
-
     /// <summary>The spaced repetition scheduler.</summary>
     public SpacedRepetition Schedule { get; } = new(FsrsParameters.Default, settings.DesiredRetention);
 
@@ -38,7 +29,7 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
     public object Inputs => (settings.DesiredRetention, settings.TimeZone, days.Source, timeZone.Id);
 
     /// <summary>The total number of entries, used for cache sizing.</summary>
-    public int Size => _skills.Count + _questions.Count + _byDay.Count;
+    public int Size => _skills.Count + _questions.Count;
 
     /// <summary>Gets the learner's date at a moment.</summary>
     public DateOnly GetDay(DateTimeOffset at) => days.GetDay(at, timeZone);
@@ -51,8 +42,6 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
             Count = Count + answers.Count,
             _skills = new(_skills, StringComparer.Ordinal),
             _questions = new(_questions, StringComparer.Ordinal),
-            _byDay = new(_byDay),
-            _byConfidence = new(_byConfidence),
         };
         var savedZone = TimeZones.Find(settings.TimeZone) ?? TimeZoneInfo.Utc;
         foreach (var answer in answers)
@@ -63,13 +52,6 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
         return next;
     }
 
-    private static Tally AddTo(Tally? tally, PastAnswer answer)
-    {
-        var count = tally?.Count ?? 0;
-        var sum = tally?.Sum ?? 0;
-        return new Tally(count + 1, answer.WasKnown ? sum + 1 : sum);
-    }
-
     private void Apply(PastAnswer answer)
     {
         var id = answer.Question;
@@ -77,10 +59,5 @@ public sealed class AnswerSummary(LearnerSettings settings, LearnerDays days, Ti
         _skills[id] = SkillRecord.After(_skills.GetValueOrDefault(id), answer, Schedule);
         var history = Questions.GetValueOrDefault(id) ?? new QuestionHistory(answer);
         _questions[id] = history.Add(answer, day);
-        _byDay[day] = AddTo(_byDay.GetValueOrDefault(day), answer);
-        if (answer.Certainty is { } confidence)
-        {
-            _byConfidence[confidence] = AddTo(_byConfidence.GetValueOrDefault(confidence), answer);
-        }
     }
 }

@@ -20,8 +20,8 @@ public sealed class Learners : IDisposable
         var (settings, days) = await _settings.Load(user, cancel);
         var empty = new AnswerSummary(settings, days, TimeZones.Find(settings.TimeZone) ?? TimeZoneInfo.Utc);
         var (earlier, recent) =
-            await _projection.Read(user, empty.Inputs, empty, (summary, added) => summary.Add(added), cancel);
-        return new Learner(settings, earlier.Add(recent));
+            await _projection.Read(user, empty.Inputs, empty, (summary, added) => summary.Add(added.Answers), cancel);
+        return new Learner(settings, earlier.Add(recent.Answers));
     }
 
     /// <inheritdoc/>

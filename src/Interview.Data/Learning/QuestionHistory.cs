@@ -6,9 +6,6 @@ namespace Interview.Data.Learning;
 /// <param name="First">The first answer.</param>
 public sealed record QuestionHistory(PastAnswer First)
 {
-    /// <summary>Whether any answer earned full credit.</summary>
-    public bool HasFullScore { get; private init; }
-
     /// <summary>The number of reviews.</summary>
     public int Reviews { get; private init; }
 
@@ -25,13 +22,12 @@ public sealed record QuestionHistory(PastAnswer First)
 
     internal QuestionHistory Add(PastAnswer answer, DateOnly day)
     {
-        var next = this with { HasFullScore = HasFullScore || answer.Score >= 1 };
         if (!answer.MovesSchedule)
         {
-            return next;
+            return this;
         }
 
-        next = next with
+        var next = this with
         {
             Reviews = Reviews + 1,
             WasEverKnown = WasEverKnown || answer.WasKnown,

@@ -1,7 +1,6 @@
 using Interview.Data.Code;
 using Interview.Data.Model;
 using Interview.Data.Outages;
-using Interview.Data.Reading;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Writing;
 using Interview.Questions;
@@ -18,7 +17,6 @@ public sealed class QuizSessions
     private readonly ITransactionRunner _transactions;
     private readonly SessionStarter _starter;
     private readonly SessionReader _reader;
-    private readonly HistoryReader _history;
     private readonly AnswerRecorder _recorder;
     private readonly SessionCode _code;
     private readonly SiteHeartbeat _heartbeat;
@@ -28,7 +26,6 @@ public sealed class QuizSessions
     internal QuizSessions(
         ITransactionRunner transactions,
         IDbContextFactory<InterviewDb> contexts,
-        IQueryRunner queries,
         IQuestionSource bank,
         SessionCode code,
         SiteHeartbeat heartbeat,
@@ -39,7 +36,6 @@ public sealed class QuizSessions
         _transactions = transactions;
         _starter = new SessionStarter(transactions, questions, time);
         _reader = new SessionReader(contexts, questions, time);
-        _history = new HistoryReader(contexts, queries, questions, time);
         _recorder = new AnswerRecorder(transactions, questions, heartbeat, time);
         _code = code;
         _heartbeat = heartbeat;
@@ -75,8 +71,8 @@ public sealed class QuizSessions
         _reader.FindRunning(user, quiz, cancel);
 
     /// <summary>Returns the running session that a learner most recently answered or started, or null.</summary>
-    public Task<HistoryEntry?> FindLatestRunning(Guid user, CancellationToken cancel = default) =>
-        _history.FindLatestRunning(user, cancel);
+    public Task<Session?> FindLatestRunning(Guid user, CancellationToken cancel = default) =>
+        _reader.FindLatestRunning(user, cancel);
 
     /// <summary>Validates and commits an answer, and returns the outcome.</summary>
     /// <param name="submission">The unvalidated submission.</param>
@@ -120,21 +116,6 @@ public sealed class QuizSessions
 
         return outcome;
     }
-
-    /// <summary>Returns a page of a learner's session history.</summary>
-    /// <param name="page">The one-based page number.</param>
-    /// <param name="size">The page size, from 1 to 100.</param>
-    public Task<HistoryPage> GetHistory(
-        Guid user, HistoryFilter filter, int page, int size, CancellationToken cancel = default) =>
-        _history.LoadPage(user, filter, page, size, cancel);
-
-    /// <summary>Lists the IDs of a session's questions that the learner had already answered elsewhere.</summary>
-    public Task<IReadOnlySet<string>> ListSeenBefore(Guid user, Session session, CancellationToken cancel = default) =>
-        _history.ListSeenBefore(user, session, cancel);
-
-    /// <summary>Returns the quizzes that a learner has taken, as a map from slug to the latest run's title.</summary>
-    public Task<IReadOnlyDictionary<string, string>> ListQuizzesTaken(Guid user, CancellationToken cancel = default) =>
-        _history.ListQuizzesTaken(user, cancel);
 
     private Task<T> SaveProgress<T>(Guid session, Func<InterviewDb, Task<T>> work, CancellationToken cancel) =>
         _saves.Run(session, SaveKind.Progress, () => _transactions.Run(work, cancel));

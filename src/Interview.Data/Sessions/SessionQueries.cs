@@ -39,18 +39,6 @@ internal static class SessionQueries
             && later.Place == attempt.Place
             && later.Try > attempt.Try));
 
-    /// <summary>Queries the items that count toward a session's total: all but retries.</summary>
-    public static IQueryable<SessionItemRow> QueryScoredItems(this InterviewDb db) =>
-        db.SessionItems.Where(item => item.Reason == null || item.Reason != ChosenQuestion.RetryReason);
-
-    /// <summary>Queries the last attempt at each item that counts toward a session's total.</summary>
-    public static IQueryable<AttemptRow> QueryScoredAttempts(this InterviewDb db)
-    {
-        var items = db.QueryScoredItems();
-        return db.QueryLatestAttempts()
-            .Where(attempt => items.Any(item => item.SessionId == attempt.SessionId && item.Place == attempt.Place));
-    }
-
     /// <summary>Converts an attempt to what the learner sees of it.</summary>
     public static GivenAnswer ToGivenAnswer(this AttemptRow attempt) =>
         new(attempt.Try, attempt.Response, attempt.Score, attempt.Certainty, attempt.At)

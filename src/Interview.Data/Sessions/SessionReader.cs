@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Interview.Data.Drafts;
 using Interview.Data.Model;
 using Interview.Practice.Scoring;
@@ -20,18 +21,6 @@ internal sealed class SessionReader(
             return null;
         }
 
-        var items = await db.SessionItems
-            .Where(item => item.SessionId == session)
-            .OrderBy(item => item.Place)
-            .ToListAsync(cancel);
-        var attempts = await db.Attempts
-            .Where(attempt => attempt.SessionId == session && attempt.Response != AttemptRow.GaveUp)
-            .OrderBy(attempt => attempt.Try)
-            .ToListAsync(cancel);
-        var tries = attempts.ToLookup(attempt => attempt.Place);
-        var questionsByHash = await questions.LoadAll(db, items, cancel);
-        var sessionItems = items.Select(
-            item => ToSessionItem(row.Mode, item, questionsByHash[item.ContentHash], [.. tries[item.Place]]));
         return new Session(
             row.Id,
             row.Quiz,
@@ -42,11 +31,32 @@ internal sealed class SessionReader(
             row.Deadline,
             row.EndedAt(time.GetNow()),
             row.Position,
-            [.. sessionItems])
+            await LoadItems(db, row, questions, cancel))
         {
             Wishes = row.Wishes is { } options ? PracticeOptions.FromJson(options) : null,
             Paused = TimeSpan.FromSeconds(row.PausedSeconds),
         };
+    }
+
+    /// <summary>Loads a session's items, in order, each with its tries.</summary>
+    public static async Task<ImmutableArray<SessionItem>> LoadItems(
+        InterviewDb db, SessionRow row, QuestionSnapshots questions, CancellationToken cancel)
+    {
+        var items = await db.SessionItems
+            .Where(item => item.SessionId == row.Id)
+            .OrderBy(item => item.Place)
+            .ToListAsync(cancel);
+        var attempts = await db.Attempts
+            .Where(attempt => attempt.SessionId == row.Id && attempt.Response != AttemptRow.GaveUp)
+            .OrderBy(attempt => attempt.Try)
+            .ToListAsync(cancel);
+        var tries = attempts.ToLookup(attempt => attempt.Place);
+        var questionsByHash = await questions.LoadAll(db, items, cancel);
+        return
+        [
+            .. items.Select(
+                item => ToSessionItem(row.Mode, item, questionsByHash[item.ContentHash], [.. tries[item.Place]])),
+        ];
     }
 
     /// <summary>Returns the ID of a learner's latest running session for a quiz, or null if there's none.</summary>
@@ -57,6 +67,24 @@ internal sealed class SessionReader(
             .WhereRunning(user, time.GetNow())
             .Where(session => session.Quiz == quiz)
             .OrderByDescending(session => session.StartedAt)
+            .Select(session => (Guid?)session.Id)
+            .FirstOrDefaultAsync(cancel);
+    }
+
+    /// <summary>Finds the open session that the learner most recently answered or started, or returns null.</summary>
+    public async Task<Session?> FindLatestRunning(Guid user, CancellationToken cancel)
+    {
+        var id = await FindLatestRunningId(user, cancel);
+        return id is null ? null : await Find(user, id.Value, cancel);
+    }
+
+    private async Task<Guid?> FindLatestRunningId(Guid user, CancellationToken cancel)
+    {
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        return await db.Sessions.WhereRunning(user, time.GetNow())
+            .OrderByDescending(session => db.Attempts
+                .Where(attempt => attempt.SessionId == session.Id)
+                .Max(attempt => (DateTimeOffset?)attempt.At) ?? session.StartedAt)
             .Select(session => (Guid?)session.Id)
             .FirstOrDefaultAsync(cancel);
     }

@@ -55,18 +55,11 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
             return new(SessionOutcome.StillRunning);
         }
 
-        var correct = await db.QueryCorrectAttempts(
-            db.Sessions.Where(row => row.Id == session), questions, CancellationToken.None);
-        var correctIndexes = correct
-            .Where(attempt => attempt.SessionId == session)
-            .Select(attempt => attempt.Place);
-        var missedItems = await db.QueryScoredItems()
-            .Where(item => item.SessionId == session && !correctIndexes.Contains(item.Place))
-            .OrderBy(item => item.Place)
-            .ToListAsync();
-        var questionsByHash = await questions.LoadAll(db, missedItems, CancellationToken.None);
-        missedItems.RemoveAll(
-            item => questionsByHash[item.ContentHash] is CodeQuestion || QuestionIds.IsReserved(item.QuestionId));
+        var items = await SessionReader.LoadItems(db, ended, questions, CancellationToken.None);
+        var missedItems = items
+            .Where(item => item is { IsRetry: false, IsCorrect: false, Question: not CodeQuestion })
+            .Where(item => !QuestionIds.IsReserved(item.Question.Id))
+            .ToList();
         if (missedItems.Count == 0)
         {
             return new(SessionOutcome.NoQuestionsLeft);
@@ -100,12 +93,13 @@ internal sealed class SessionStarter(ITransactionRunner transactions, QuestionSn
     /// <summary>
     /// Uses the current version of the question, which may have been corrected, or its snapshot if it was removed.
     /// </summary>
-    private PlannedQuestion ToRetryQuestion(SessionItemRow item)
+    private PlannedQuestion ToRetryQuestion(SessionItem item)
     {
-        var current = questions.FindCurrent(item.QuestionId);
+        var asked = item.Question;
+        var current = questions.FindCurrent(asked.Id);
         if (current is null)
         {
-            return new PlannedQuestion(item.Section, item.SectionTitle, item.QuestionId, item.ContentHash, null);
+            return new PlannedQuestion(item.Section, item.SectionTitle, asked.Id, asked.ContentHash, null);
         }
 
         return new PlannedQuestion(item.Section, item.SectionTitle, current.Id, current.ContentHash, current);

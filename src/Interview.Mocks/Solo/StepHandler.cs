@@ -169,6 +169,7 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
                 Headline: "", after.Score.Right, after.Score.Total, [.. SoloAdvice.List(after)], IsPlanned: true)
             {
                 IsFirstTries = true,
+                Missed = after.Score.Missed,
                 IsRetake = solo.Plan.IsRepeat || !session.OtherRounds.IsEmpty,
                 IsDrillsOnly = solo.Plan.Mode == SoloMode.Drills,
             };

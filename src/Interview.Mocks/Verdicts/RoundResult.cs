@@ -23,6 +23,9 @@ internal sealed record RoundResult(
     /// <summary>Whether another round had shown some of its answers, before it or while it ran.</summary>
     public bool IsRetake { get; init; }
 
+    /// <summary>How many of the first tries were missed. Null up to data format 7.</summary>
+    public int? Missed { get; init; }
+
     /// <summary>What has to be said beside the score, such as ", drills only". Usually empty.</summary>
     public string Qualifier => (IsDrillsOnly ? ", drills only" : "") + (IsRetake ? ", retake" : "");
 

@@ -25,8 +25,6 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
 
     public TopicEstimates Estimates { get; private init; } = new();
 
-    public DailyScores Scores { get; private set; } = new();
-
     public DateOnly? LastExamOn { get; private set; }
 
     /// <summary>The answers on each topic that has an estimate.</summary>
@@ -101,7 +99,6 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         _studiedOn = [.. _studiedOn],
         Pace = Pace.Copy(),
         Estimates = Estimates.Copy(),
-        Scores = Scores,
         LastExamOn = LastExamOn,
     };
 
@@ -130,11 +127,6 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         if (syllabus.TopicOf(answer.Question) is not { } subject)
         {
             return;
-        }
-
-        if (familiarity != Familiarity.SeenToday)
-        {
-            Scores = Scores.Add(answer);
         }
 
         if (!answer.IsCrammed)

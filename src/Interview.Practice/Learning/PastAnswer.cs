@@ -29,6 +29,14 @@ public sealed record PastAnswer(
     /// <summary>The slug of the quiz or exam that asked it, or null.</summary>
     internal string? Quiz { get; init; }
 
+    /// <summary>The ID of that quiz's or exam's session, or null.</summary>
+    internal Guid? Session { get; init; }
+
+    /// <summary>When an exam's answer was last changed, or null if it wasn't.</summary>
+    internal DateTimeOffset? ChangedAt { get; init; }
+
+    internal AnswerKind Kind { get; init; }
+
     /// <summary>The seed that drew the question's values.</summary>
     internal ulong Seed { get; init; }
 

@@ -21,6 +21,9 @@ public sealed partial record SkillRecord(int Answers, DateTimeOffset LastAt, dou
     /// <summary>The highest score of any answer, from 0 to 1.</summary>
     public double BestScore => EarlierBestScore ?? LastScore;
 
+    /// <summary>Whether the learner graded the last answer, which makes it neither correct nor missed.</summary>
+    internal bool IsSelfChecked { get; private init; }
+
     /// <summary>The score of an earlier answer, if it's higher than the last one's.</summary>
     private double? EarlierBestScore { get; init; }
 
@@ -43,6 +46,7 @@ public sealed partial record SkillRecord(int Answers, DateTimeOffset LastAt, dou
         return new SkillRecord(answerCount, answer.At, answer.Score, memory)
         {
             MinCorrectScore = answer.MinCorrectScore,
+            IsSelfChecked = answer.Kind == AnswerKind.SelfCheck,
             FirstTryScore = answer.FirstScore == answer.Score ? null : answer.FirstScore,
             EarlierBestScore = earlierBest > answer.Score ? earlierBest : null,
         };

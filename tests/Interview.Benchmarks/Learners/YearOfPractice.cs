@@ -1,3 +1,6 @@
+using System.Text.Json;
+using Interview.Data.Sessions;
+using Interview.Practice.Choosing;
 using Interview.Questions;
 
 namespace Interview.Benchmarks.Learners;
@@ -15,7 +18,7 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
     private const int Bookmarks = 20;
 
     private const string SessionColumns =
-        "id, user_id, quiz, title, mode, asks_certainty, started_at, deadline, finished_at, position";
+        "id, user_id, quiz, title, mode, asks_certainty, started_at, deadline, finished_at, position, wishes";
 
     private const string ItemColumns =
         "session_id, place, section, section_title, question_id, content_hash, seed, is_flagged, hints, is_shown";
@@ -67,10 +70,11 @@ internal sealed class YearOfPractice(QuestionBank bank, DateTimeOffset end)
         var sessions = Enumerable.Range(1, days).Select(ago => end.AddDays(-ago)).Reverse()
             .Select(start => (Id: NextId(), Start: start))
             .ToArray();
+        var options = JsonSerializer.Serialize(new PracticeOptions(Wish.Best, AnswersPerDay, Modules: [], Kinds: []));
         await database.Add("sessions", SessionColumns, sessions.Select(session => new object?[]
         {
             session.Id, learner, "practice", "Practice", "Practice", true, session.Start, null,
-            session.Start.AddMinutes(AnswersPerDay), AnswersPerDay - 1,
+            session.Start.AddMinutes(AnswersPerDay), AnswersPerDay - 1, options,
         }), cancel);
 
         var asked = (

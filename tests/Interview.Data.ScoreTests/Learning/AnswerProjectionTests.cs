@@ -157,9 +157,7 @@ public abstract class AnswerProjectionTests(Database database)
             await database.Ratings.Read(Cancel));
         var actual = await database.Services.GetRequiredService<Learners>().Read(user, Cancel);
         Assert.Equal(expected.Skills, actual.Answers.Skills);
-        Assert.Equal(
-            replay.CountBy(answer => days.GetDay(answer.At, TimeZoneInfo.Utc)).ToDictionary(),
-            actual.Answers.ByDay.ToDictionary(day => day.Key, day => day.Value.Count));
+        Assert.Equal(replay.Count, actual.Answers.Count);
     }
 
     private AnswerProjection<PastAnswer[]> CreateProjection() =>
@@ -168,11 +166,12 @@ public abstract class AnswerProjectionTests(Database database)
     private async Task<PastAnswer[]> Read(AnswerProjection<PastAnswer[]> projection, Guid user)
     {
         var (earlier, recent) = await projection.Read(user, inputs: "", empty: [], Apply, Cancel);
-        return [.. earlier, .. recent];
+        return [.. earlier, .. recent.Answers];
     }
 
-    private PastAnswer[] Apply(PastAnswer[] state, IReadOnlyList<PastAnswer> answers)
+    private PastAnswer[] Apply(PastAnswer[] state, AnswerBatch batch)
     {
+        var answers = batch.Answers;
         _applied += answers.Count;
         return [.. state, .. answers];
     }

@@ -18,7 +18,7 @@ public abstract class MergeTests(Database database)
 
         await database.Register(visitor.User);
 
-        Assert.Equal(1, Assert.Single((await visitor.GetHistory()).Entries).Answered);
+        Assert.Equal(1, Assert.Single(await visitor.ListSessions()).Answered);
     }
 
     [Fact]
@@ -35,7 +35,7 @@ public abstract class MergeTests(Database database)
 
         await database.SignIn(owner.User, visitor.User);
 
-        Assert.Equal([1, 2], (await owner.GetHistory()).Entries.Select(run => run.Answered).Order());
+        Assert.Equal([1, 2], (await owner.ListSessions()).Select(run => run.Answered).Order());
         Assert.Equal(4, await Answers(owner.User));
         Assert.False(await database.Visitors.Exists(visitor.User, Learner.Cancel));
     }
@@ -159,7 +159,7 @@ public abstract class MergeTests(Database database)
         await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => database.SignIn(owner.User, visitor.User)));
 
         Assert.Equal(1, await Answers(owner.User));
-        Assert.Equal(2, (await owner.GetHistory()).Total);
+        Assert.Equal(2, (await owner.ListSessions()).Count);
     }
 
     [Fact]
@@ -196,8 +196,8 @@ public abstract class MergeTests(Database database)
 
         await database.SignIn(second.User, first.User);
 
-        Assert.Equal(1, (await first.GetHistory()).Total);
-        Assert.Equal(1, (await second.GetHistory()).Total);
+        Assert.Single(await first.ListSessions());
+        Assert.Single(await second.ListSessions());
     }
 
     [Fact]

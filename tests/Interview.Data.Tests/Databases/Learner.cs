@@ -2,13 +2,14 @@ using Interview.Data.Crash;
 using Interview.Data.Sessions;
 using Interview.Practice;
 using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Databases;
 
 /// <summary>A test driver for a learner with a four-question session.</summary>
 public sealed class Learner
 {
-    private Learner(Database database, Guid user, Guid session)
+    internal Learner(Database database, Guid user, Guid session)
     {
         Database = database;
         User = user;
@@ -54,6 +55,13 @@ public sealed class Learner
 
     public Task<SessionOutcome> Finishes() => Database.Sessions.Finish(User, Session, Cancel);
 
-    public Task<HistoryPage> GetHistory(int page = 1, int size = 10, HistoryFilter? filter = null) =>
-        Database.Sessions.GetHistory(User, filter ?? new HistoryFilter(), page, size, Cancel);
+    /// <summary>Loads all of the learner's sessions, oldest first.</summary>
+    public async Task<IReadOnlyList<Session>> ListSessions()
+    {
+        await using var db = Database.Context();
+        var ids = await db.Sessions.Where(row => row.UserId == User).OrderBy(row => row.StartedAt)
+            .Select(row => row.Id)
+            .ToListAsync(Cancel);
+        return [.. await Task.WhenAll(ids.Select(async id => (await Database.Sessions.Find(User, id, Cancel))!))];
+    }
 }

@@ -155,11 +155,12 @@ public abstract class DataFormatTests
 
         var running = await database.Sessions.Find(owner, shown.Run.Session, Cancel);
         await database.Sessions.Finish(owner, shown.Run.Session, Cancel);
-        var history =
-            await database.Sessions.GetHistory(owner, new HistoryFilter(Mode: QuizMode.Practice), 1, 9, Cancel);
+        var sessions = await new Learner(database, owner, shown.Run.Session).ListSessions();
+        var scores = sessions.Where(session => session.Mode != QuizMode.Exam)
+            .Select(session => session.Questions.Count(item => item.IsCorrect));
 
         Assert.Equal([true, true, true], running!.Items.Where(item => item.WasMissed).Select(item => item.IsSettled));
-        Assert.Equal([1, 0], history.Entries.Select(entry => entry.Score));
+        Assert.Equal([0, 1], scores);
     }
 
     [Fact]

@@ -81,7 +81,7 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel);
         database.Bank.Remove((await learner.GetSession()).Items[1].Question.Id);
         await learner.GetSession();
-        await learner.GetHistory();
+        await database.Sessions.FindLatestRunning(learner.User, Learner.Cancel);
         await database.FirstRuns.ListScores("four", ["a/b"], Learner.Cancel);
         await database.Log.ListForUser(learner.User, Learner.Cancel);
         await database.Log.ListSeeds(learner.User, "a/b", Learner.Cancel);

@@ -95,9 +95,8 @@ public sealed partial class EveryKindTests
 
     private async Task<(bool, int?, TopicStanding)> ReadOutcome(Guid user, QuizRun run)
     {
-        var history = await Get<QuizSessions>().GetHistory(user, new HistoryFilter(), page: 1, size: 1, Cancel);
         var day = await Get<DayReader>().Load(user, Cancel);
         var standing = day!.Coached.Progress.Estimates.GetStanding("replication/quorum");
-        return (run.Item.IsCorrect, history.Entries[0].Score, standing);
+        return (run.Item.IsCorrect, day.AnswerScores.Rows[0].Score.Correct, standing);
     }
 }

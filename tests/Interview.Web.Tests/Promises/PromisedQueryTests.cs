@@ -12,7 +12,6 @@ using Interview.Web.Hiring.Sets;
 using Interview.Web.Interviews.Room;
 using Interview.Web.Interviews.Solo;
 using Interview.Web.Library.Search;
-using Interview.Web.Study.History;
 using Interview.Web.Study.Progress;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Components;
@@ -41,9 +40,10 @@ public sealed class PromisedQueryTests(App app)
         "/scenarios/lost-update?said=2", "/scenarios/lost-update?seed=7",
     ];
 
-    /// <summary>Team pages that redirect with their query, and the components that read it now.</summary>
+    /// <summary>Pages that redirect with their query, and the components that read it now.</summary>
     private static readonly (string Route, Type Reader)[] Moved =
     [
+        ("/history", typeof(ProgressPage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(InvitePage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(CandidatesPage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/estimate", typeof(GradingPage)),
@@ -89,15 +89,7 @@ public sealed class PromisedQueryTests(App app)
         select $"{route}?{JsonNamingPolicy.CamelCase.ConvertName(query.Name ?? property.Name)}=";
 
     /// <summary>The components that read a page's parameters for it.</summary>
-    private static Type[] ListQueryReaders(Type page)
-    {
-        if (page == typeof(RoomPage))
-        {
-            return [typeof(SoloRunner)];
-        }
-
-        return page == typeof(ProgressPage) || page == typeof(SessionsPage) ? [typeof(SessionHistory)] : [];
-    }
+    private static Type[] ListQueryReaders(Type page) => page == typeof(RoomPage) ? [typeof(SoloRunner)] : [];
 
     private static IEnumerable<Type> Ancestry(Type? type)
     {

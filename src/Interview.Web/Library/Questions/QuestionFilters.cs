@@ -24,11 +24,10 @@ internal static class QuestionFilters
 
     /// <summary>Lists the question statuses, with their counts if provided.</summary>
     public static IEnumerable<FilterOption> ListStatuses(IReadOnlyDictionary<QuestionStatus, int>? counts = null) =>
-        Enum.GetValues<QuestionStatus>().Select(status =>
-            new FilterOption(
-                SearchQuery.ToQueryValue(status),
-                QuestionStatuses.GetLabel(status),
-                counts?.GetValueOrDefault(status)));
+        from status in Enum.GetValues<QuestionStatus>()
+        let count = counts?.GetValueOrDefault(status)
+        where status != QuestionStatus.SelfChecked || count != 0
+        select new FilterOption(SearchQuery.ToQueryValue(status), QuestionStatuses.GetLabel(status), count);
 
     private static IEnumerable<FilterOption> ListModuleOptions(Module module, IEnumerable<Topic> topics) => topics
         .Select(topic => new FilterOption(topic.Slug, topic.Title))

@@ -103,6 +103,7 @@ public sealed record QuestionList(
             QuestionStatus.Due => " due for review",
             QuestionStatus.Missed => " you missed",
             QuestionStatus.Solved => " you answered correctly",
+            QuestionStatus.SelfChecked => " you checked yourself",
             _ => "",
         };
         return $"{number} {subject}{status}";

@@ -17,26 +17,35 @@ public enum QuestionStatus
 
     /// <summary>Right the last time.</summary>
     Solved,
+
+    /// <summary>Graded by the learner, which makes it neither correct nor missed.</summary>
+    SelfChecked,
 }
 
 /// <summary>Computes, labels, and ranks question statuses.</summary>
 internal static class QuestionStatuses
 {
     /// <summary>Gets a status's display name.</summary>
-    public static string GetLabel(QuestionStatus status) => status == QuestionStatus.Solved ? "Correct" : $"{status}";
+    public static string GetLabel(QuestionStatus status) => status switch
+    {
+        QuestionStatus.Solved => "Correct",
+        QuestionStatus.SelfChecked => "Self-checked",
+        _ => $"{status}",
+    };
 
     /// <summary>Derives the statuses from a learner's skill, which is null before the first answer.</summary>
     /// <remarks>A question stays new, correct, or missed while it's due.</remarks>
-    public static ImmutableArray<QuestionStatus> Compute(SkillRecord? skill, bool isDue) =>
-        (skill, isDue) switch
+    public static ImmutableArray<QuestionStatus> Compute(SkillRecord? skill, bool isDue)
+    {
+        var status = skill switch
         {
-            (null, false) => [QuestionStatus.New],
-            (null, true) => [QuestionStatus.New, QuestionStatus.Due],
-            ({ WasRemembered: true }, false) => [QuestionStatus.Solved],
-            ({ WasRemembered: true }, true) => [QuestionStatus.Solved, QuestionStatus.Due],
-            (_, false) => [QuestionStatus.Missed],
-            (_, true) => [QuestionStatus.Missed, QuestionStatus.Due],
+            null => QuestionStatus.New,
+            { IsSelfChecked: true } => QuestionStatus.SelfChecked,
+            { WasRemembered: true } => QuestionStatus.Solved,
+            _ => QuestionStatus.Missed,
         };
+        return isDue ? [status, QuestionStatus.Due] : [status];
+    }
 
     /// <summary>Ranks by what a learner should do next: reviews, misses, new questions, then solved ones.</summary>
     public static int GetSortRank(ImmutableArray<QuestionStatus> statuses) => statuses switch

@@ -44,6 +44,10 @@ internal static class ChallengeEndpoints
         if (solved.Count > 0)
         {
             var user = await context.EnsureVisitor(visitors);
+
+            // Marking a challenge again would move its score to today.
+            var marked = await savedItems.GetReadTimes(user);
+            solved.RemoveAll(marked.ContainsKey);
             await savedItems.MarkRead(user, [.. solved, SearchEntry.ScenarioPrefix + id], isRead: true);
         }
 

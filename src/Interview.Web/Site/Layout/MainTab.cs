@@ -19,7 +19,7 @@ internal sealed record MainTab(PathString[] Paths, string Name, string Icon)
         new(["/scenarios", "/try"], "Scenarios", "play"),
         new(["/mock", "/designs", "/partners", "/code"], "Mocks", "clock"),
         new(["/guides", "/glossary", "/sources", "/lookup"], "Guides", "book"),
-        new(["/progress", "/history"], "Progress", "progress"),
+        new(["/progress"], "Progress", "progress"),
     ];
 
     /// <summary>Lists a page's tabs. Someone who only hires sees all study tabs once they open one.</summary>

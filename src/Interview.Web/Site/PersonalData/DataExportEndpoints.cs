@@ -7,8 +7,11 @@ using System.Text.Json.Serialization.Metadata;
 using CsvHelper;
 using Interview.Data.Accounts;
 using Interview.Data.Teams.Records;
+using Interview.Questions;
 using Interview.Web.Hiring.Records;
 using Interview.Web.Shared.Visitors;
+using Interview.Web.Study.Scores;
+using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace Interview.Web.Site.PersonalData;
@@ -68,7 +71,22 @@ internal static class DataExportEndpoints
         IServiceProvider services, Guid learner, CancellationToken cancel)
     {
         var data = services.GetRequiredService<LearnerData>();
-        return new(data.Export(learner), StringComparer.Ordinal) { ["assessments"] = ReadAssessments() };
+        return new(data.Export(learner), StringComparer.Ordinal)
+        {
+            ["assessments"] = ReadAssessments(),
+            ["scores"] = ReadScores(),
+        };
+
+        async IAsyncEnumerable<object> ReadScores()
+        {
+            var day = (await services.GetRequiredService<DayReader>().Load(learner, cancel))!;
+            var scores = await services.GetRequiredService<ScoreReader>().Load(day, cancel);
+            var text = new ScoreText(services.GetRequiredService<QuestionBank>(), day);
+            foreach (var row in scores.Rows)
+            {
+                yield return ExportedScore.Of(row, text);
+            }
+        }
 
         async IAsyncEnumerable<object> ReadAssessments()
         {

@@ -7,14 +7,24 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Study.Practice;
 
-/// <summary>Handles the form that starts a practice session.</summary>
+/// <summary>Handles the forms that start a practice session.</summary>
 internal static class PracticeEndpoints
 {
     /// <summary>The default number of questions in a session.</summary>
     public const int DefaultLength = 10;
 
-    public static void MapPracticeStart(this IEndpointRouteBuilder routes) =>
+    public static void MapPracticeStart(this IEndpointRouteBuilder routes)
+    {
         routes.MapPost("/practice/start", Start);
+        routes.MapPost("/practice/weak-topics", StartOnWeakTopics);
+    }
+
+    private static async Task<IResult> StartOnWeakTopics(
+        [FromForm] string? _, WeakTopicPractice practice, HttpContext context)
+    {
+        var session = await practice.Start(context.User.GetVisitorId());
+        return TypedResults.LocalRedirect(session is null ? "/practice" : $"/quiz/{PracticeSessions.Slug}/{session}");
+    }
 
     private static async Task<IResult> Start(
         [FromForm] FormValue[] module,

@@ -1,8 +1,8 @@
 using Interview.Web.Shared.Content;
-using Interview.Web.Study.Progress;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Reminders;
 using Interview.Web.Study.Results;
+using Interview.Web.Study.Scores;
 
 namespace Interview.Web.Study.Practice;
 
@@ -13,6 +13,8 @@ internal static class PracticeServices
         .AddPerBank<QuestionPicker>()
         .AddPerBank<ExamGenerator>()
         .AddPerBank<ScoreComparer>()
-        .AddPerBank<StudyDayReader>()
+        .AddPerBank<ScoreReader>()
+        .AddPerBank<MockScoreReader>()
+        .AddPerBank<WeakTopicPractice>()
         .AddReminders();
 }

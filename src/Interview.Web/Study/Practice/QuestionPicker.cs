@@ -46,6 +46,9 @@ internal sealed class QuestionPicker(
     /// <summary>The modules of <see cref="Questions"/>, in teaching order.</summary>
     public IReadOnlyList<Module> Modules => field ??= [.. Questions.Select(GetModule).Distinct()];
 
+    public static PracticeCandidate ToCandidate(Question question) =>
+        new(question.Id, question.Topic, question.Level, AnswerDisplays.Get(question));
+
     /// <summary>Lists the questions that a learner can be asked: the bank's and their own.</summary>
     /// <param name="user">The learner, or null before there is one.</param>
     public async Task<ImmutableArray<Question>> ListQuestions(Guid? user, CancellationToken cancel = default) =>
@@ -233,9 +236,6 @@ internal sealed class QuestionPicker(
 
         Choice? ChooseFrom(IEnumerable<Question> pool) => chooser.Choose(pool.Select(ToCandidate), options.Wish);
     }
-
-    private static PracticeCandidate ToCandidate(Question question) =>
-        new(question.Id, question.Topic, question.Level, AnswerDisplays.Get(question));
 
     /// <summary>Choosing a topic or a kind of session wins over the plan.</summary>
     private static bool FollowsPlan(PracticeOptions options) => options is { Wish: Wish.Best, Modules.IsEmpty: true };

@@ -1,99 +1,151 @@
 using System.Globalization;
-using Interview.Data.Sessions;
-using Interview.Web.Study.History;
+using Interview.Practice.Scoring;
 using Interview.Web.Study.Quizzes;
-using Interview.Web.Study.Today;
+using Interview.Web.Study.Scores;
 
 namespace Interview.Web.Study.Progress;
 
-/// <summary>The latest sittings and the forecast, side by side on one scale.</summary>
-/// <param name="Goal">The exam's goal, or null if there's neither an exam nor a forecast. A quiz has its own.</param>
-internal sealed record ScoreChart(IReadOnlyList<ScoreColumn> Columns, int? Goal)
+/// <summary>Lays out the bars of a learner's latest days. Positions are in widths of a pale bar.</summary>
+internal sealed class ScoreChart
 {
-    /// <summary>More columns don't fit on a phone.</summary>
-    private const int MaxColumns = 5;
+    /// <summary>Earlier days are in the list.</summary>
+    private const int MaxDays = 30;
 
-    /// <summary>The room above and below the scores, for their labels.</summary>
-    private const int Margin = 3;
+    /// <summary>With fewer days, the bars are wide, and the next one is suggested.</summary>
+    private const int ManyDays = 5;
 
-    public string Description
+    /// <summary>Beyond this span, weekdays repeat, so days get their dates.</summary>
+    private const int WeekdaySpan = 7;
+
+    private const double TestWidth = 1.6;
+    private const double BarGap = 0.08;
+    private const double DayGap = 0.3;
+    private const double FewDaysGap = 0.9;
+
+    /// <summary>Keeps a few bars from filling the whole card.</summary>
+    private const double MinWidth = 8.5;
+
+    private const double MaxWidthForLabels = 11;
+
+    private readonly ProgressReport _report;
+    private readonly bool _hasFewDays;
+    private readonly bool _showsWeekdays;
+    private double _end;
+
+    private ScoreChart(ProgressReport report, List<ScoreDay> days)
     {
-        get
+        _report = report;
+        _hasFewDays = days.Count < ManyDays;
+        _showsWeekdays = report.Day.Date.DayNumber - days[0].Date.DayNumber <= WeekdaySpan;
+        foreach (var (index, day) in days.Index())
         {
-            var columns = string.Join(' ', Columns.Select(column => column.Description));
-            return Goal is null ? columns : $"{columns} Exam goal: {Goal}.";
+            var startsMonth = index == 0 || days[index - 1].Date.Month != day.Date.Month;
+            AddDay([.. day.Bars.Select(bar => CreateBar(day.Date, bar))], FormatDay(day.Date, startsMonth));
+        }
+
+        if (_hasFewDays && !report.Scores.Rows.Any(row => row.Kind == ScoreKind.Exam))
+        {
+            AddDay([SuggestNext()], ("Next", null));
         }
     }
 
-    private IEnumerable<int> Scores =>
-        Columns.SelectMany(column => new[] { column.From, column.To }).Append(Goal ?? Columns[0].From);
+    public List<ChartBar> Bars { get; } = [];
 
-    /// <summary>Returns null if there's only one score to show.</summary>
-    /// <param name="sittings">The complete sittings of the main quiz and of exams, oldest first.</param>
-    public static ScoreChart? Create(IReadOnlyList<HistoryEntry> sittings, DailyPlan day)
+    public List<(double Center, string Name, string? Month)> Days { get; } = [];
+
+    public double Width => Math.Max(MinWidth, _end + Gap);
+
+    /// <summary>Whether a phone has no room for all labels.</summary>
+    public bool IsDense => Width > MaxWidthForLabels;
+
+    public (Score Before, Score After)? Rise => _report.Scores.Trend.Rise;
+
+    private double Gap => _hasFewDays ? FewDaysGap : DayGap;
+
+    /// <summary>Returns null until there's a second bar.</summary>
+    public static ScoreChart? Create(ProgressReport report)
     {
-        var columns = sittings.Select((sitting, index) => CreateColumn(sitting, sittings.Take(index), day)).ToList();
-        if (day.Coached.ExamRange is { } range)
-        {
-            columns.Add(new ScoreColumn("Forecast", "Today", range.From, range.To, Sitting: null));
-        }
-
-        if (columns.Count < 2)
-        {
-            return null;
-        }
-
-        var shown = columns.TakeLast(MaxColumns).ToList();
-        var hasExamOrForecast = shown.Exists(column => column.Sitting is not { Quiz: MainQuiz.Slug });
-        return new ScoreChart(shown, hasExamOrForecast ? ExamGenerator.GetTargetScore(day.Level) : null);
+        var days = report.Scores.Days.Where(day => day.Bars.Any()).Take(MaxDays).Reverse().ToList();
+        return days.Sum(day => day.Bars.Count()) < 2 ? null : new ScoreChart(report, days);
     }
 
-    /// <summary>Lists the pairs of columns that a line joins: exams that follow each other on one round.</summary>
-    /// <remarks>A quiz and an exam ask different things, and a retake asks what the learner has seen.</remarks>
-    public IEnumerable<(int From, int To)> ListLines()
+    /// <summary>Formats a position as a percentage of the chart's width, with the bars centered in it.</summary>
+    public string FormatX(double position) => FormatWidth(position + ((Width - _end - Gap) / 2));
+
+    public string FormatWidth(double width) => (100 * width / Width).ToString(@"0.##\%", CultureInfo.InvariantCulture);
+
+    private static string GetName(ScoreRow test) => test switch
     {
-        var exams = Enumerable.Range(0, Columns.Count)
-            .Where(index => Columns[index].Sitting is { Quiz: ExamGenerator.Slug })
-            .ToList();
-        return exams.Zip(exams.Skip(1))
-            .Where(pair => CompleteRuns.AreComparable(Columns[pair.First].Sitting!, Columns[pair.Second].Sitting!));
-    }
+        { IsUnfinished: true } => "Partial",
+        { IsRetake: true } => "Retake",
+        _ => $"{test.Kind}",
+    };
 
-    /// <summary>Gets the center of a column, in percent from the left.</summary>
-    public string FormatX(int column) => Format(100 * (column + 0.5) / Columns.Count);
-
-    /// <summary>Gets the position of a score, in percent from the top.</summary>
-    public string FormatY(int score)
+    private void AddDay(List<ChartBar> bars, (string Name, string? Month) label)
     {
-        var top = Scores.Max() + Margin;
-        var bottom = Scores.Min() - Margin;
-        return Format(100.0 * (top - score) / (top - bottom));
-    }
-
-    private static string Format(double percent) => percent.ToString("0.#", CultureInfo.InvariantCulture);
-
-    private static ScoreColumn CreateColumn(HistoryEntry sitting, IEnumerable<HistoryEntry> earlier, DailyPlan day)
-    {
-        var date = ProgressText.FormatDay(day.Learner.Answers.GetDay(sitting.FinishedAt!.Value), day.Date);
-        var column = new ScoreColumn(ExamGenerator.Title, date, sitting.Score!.Value, sitting.Score.Value, sitting);
-        if (sitting.Quiz == ExamGenerator.Slug)
+        var start = _end + Gap;
+        var left = start;
+        foreach (var bar in bars)
         {
-            return column;
+            var width = _hasFewDays || bar.Name is not null ? TestWidth : 1;
+            Bars.Add(bar with { Left = left, Width = width });
+            _end = left + width;
+            left = _end + BarGap;
         }
 
-        var isRetake = earlier.Any(other => other.Quiz == sitting.Quiz);
-        return column with { Label = isRetake ? "Quiz again" : "Quiz", IsRetake = isRetake };
+        Days.Add(((start + _end) / 2, label.Name, label.Month));
+    }
+
+    private ChartBar CreateBar(DateOnly date, ScoreBar bar)
+    {
+        var day = _report.Text.FormatDay(date);
+        var score = $"{ScoreText.Format(bar.Score)}, {bar.Score.Percent}%";
+        if (bar.Test is not { } test)
+        {
+            return new ChartBar("practice", bar.Score, $"{day}, practice: {score}");
+        }
+
+        var name = string.Join(", ", ScoreText.ListRemarks(test).Prepend($"{test.Kind}")).ToLowerInvariant();
+        return new ChartBar(test.IsRetake ? "retake" : "test", bar.Score, $"{day}, {name}: {score}")
+        {
+            Name = GetName(test),
+            Url = _report.Text.FindUrl(test),
+        };
+    }
+
+    private ChartBar SuggestNext()
+    {
+        var bar = new ChartBar("next", Score: null, Description: null);
+        return _report.Latest is null
+            ? bar with { Name = "Quiz", Url = MainQuiz.Url }
+            : bar with { Name = ExamGenerator.Title, Url = $"/quiz/{ExamGenerator.Slug}" };
+    }
+
+    private (string Name, string? Month) FormatDay(DateOnly date, bool startsMonth)
+    {
+        var culture = CultureInfo.InvariantCulture;
+        if (_showsWeekdays)
+        {
+            return (date == _report.Day.Date ? "Today" : date.ToString("ddd", culture), null);
+        }
+
+        return (date.Day.ToString(culture), startsMonth ? date.ToString("MMM", culture) : null);
     }
 }
 
-/// <summary>A sitting's score, or the forecast's range.</summary>
-/// <param name="Sitting">Null for the forecast.</param>
-internal sealed record ScoreColumn(string Label, string Date, int From, int To, HistoryEntry? Sitting)
+/// <summary>A bar of the chart, or the outline of the one to earn next.</summary>
+/// <param name="Style">The bar's CSS class.</param>
+/// <param name="Score">Null for the outline, as is <paramref name="Description"/>.</param>
+internal sealed record ChartBar(string Style, Score? Score, string? Description)
 {
-    public bool IsRetake { get; init; }
+    /// <summary>What a quiz, exam, or mock is called above its bar.</summary>
+    public string? Name { get; init; }
 
-    public string Score => From == To ? $"{From}" : $"{From} to {To}";
+    public string? Url { get; init; }
 
-    public string Description =>
-        IsRetake ? $"{Label}, {Date}: {Score}, on questions seen before." : $"{Label}, {Date}: {Score}.";
+    public double Left { get; init; }
+
+    public double Width { get; init; }
+
+    public double Center => Left + (Width / 2);
 }

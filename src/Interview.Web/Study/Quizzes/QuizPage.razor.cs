@@ -1,9 +1,9 @@
 using Interview.Data.Sessions;
-using Interview.Mocks.Rounds;
 using Interview.Playback.Answers;
 using Interview.Questions;
 using Interview.Web.Shared.Visitors;
-using Interview.Web.Study.History;
+using Interview.Web.Study.Results;
+using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Study.Quizzes;
@@ -13,8 +13,7 @@ public sealed partial class QuizPage
 {
     private Quiz? _quiz;
     private Session? _running;
-    private IReadOnlyList<HistoryEntry> _sittings = [];
-    private InterviewLevel _level = InterviewLevel.Senior;
+    private ScoreComparison? _latest;
 
     [Parameter] public required string Slug { get; set; }
 
@@ -24,6 +23,10 @@ public sealed partial class QuizPage
     [Inject] private QuestionBank Bank { get; set; } = null!;
     [Inject] private QuizSessions Sessions { get; set; } = null!;
     [Inject] private CurrentLearner Learner { get; set; } = null!;
+
+    [Inject] private VisitorDay VisitorDay { get; set; } = null!;
+
+    [Inject] private ScoreComparer Comparer { get; set; } = null!;
 
     private bool SuggestsExam => Mode == "exam";
 
@@ -50,10 +53,9 @@ public sealed partial class QuizPage
             _running = await Sessions.Find(state.User, id);
         }
 
-        _sittings = await CompleteRuns.List(Sessions, Bank, state.User, Slug);
-        if (state.Settings.Level is { } level)
+        if (state.HasAnswers && await VisitorDay.Day is { } day)
         {
-            _level = level;
+            _latest = await Comparer.CompareLatest(day, Slug);
         }
     }
 

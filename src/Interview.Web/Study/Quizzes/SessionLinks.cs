@@ -7,10 +7,6 @@ namespace Interview.Web.Study.Quizzes;
 /// <summary>The URLs of the pages around a session.</summary>
 internal static class SessionLinks
 {
-    /// <summary>Gets the URL of a session's result, or of the session while it runs.</summary>
-    public static string GetUrl(HistoryEntry run) =>
-        run.FinishedAt is null ? $"/quiz/{run.Quiz}/{run.Id}" : GetResultUrl(run.Quiz, run.Id);
-
     public static string GetResultUrl(string quiz, Guid session) => $"/quiz/{quiz}/{session}/result";
 
     /// <summary>Gets the URL of a finished session's review.</summary>

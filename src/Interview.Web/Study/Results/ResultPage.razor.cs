@@ -4,11 +4,9 @@ using Interview.Data.Sessions;
 using Interview.Data.Teams.Sets;
 using Interview.Mocks.Rounds;
 using Interview.Playback.Formatting;
-using Interview.Questions;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
 using Interview.Web.Shared.Visitors;
-using Interview.Web.Study.History;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Components;
@@ -16,8 +14,7 @@ using Microsoft.AspNetCore.Components;
 namespace Interview.Web.Study.Results;
 
 /// <summary>Loads a finished session, and what its score is compared with.</summary>
-public sealed partial class ResultPage(
-    QuestionBank bank, QuizSessions sessions, SessionCode code, SavedSettings settings)
+public sealed partial class ResultPage(QuizSessions sessions, SessionCode code, SavedSettings settings)
 {
     private Guid _user;
     private Session? _session;
@@ -38,8 +35,15 @@ public sealed partial class ResultPage(
     [Inject] private VisitorDay VisitorDay { get; set; } = null!;
     [Inject] private ScoreComparer Comparer { get; set; } = null!;
 
-    private static IEnumerable<SelectOption> Levels =>
-        Enum.GetValues<InterviewLevel>().Select(level => new SelectOption($"{level}", LevelLabels.GetLabel(level)));
+    private IEnumerable<SelectOption> Levels
+    {
+        get
+        {
+            var levels = Enum.GetValues<InterviewLevel>()
+                .Select(level => new SelectOption($"{level}", LevelLabels.GetLabel(level)));
+            return _comparison?.Level is null ? levels.Prepend(new SelectOption("", "Not chosen")) : levels;
+        }
+    }
 
     private NextStep Next => NextStep.Find(_session!, _day);
 
@@ -86,15 +90,15 @@ public sealed partial class ResultPage(
         }
 
         _day = await VisitorDay.Day;
-        if (CompleteRuns.IsComplete(bank, _session))
+        if (_day is not null)
         {
-            _comparison = await Comparer.Compare(_user, _result);
+            _comparison = await Comparer.Compare(_day, _session);
         }
     }
 
     private static string DescribeSitting(SessionResult result)
     {
-        var mode = RunHistoryText.GetModeLabel(result.Session.Mode);
+        var mode = result.Session.Mode == QuizMode.Exam ? "Timed" : "Practice";
         return result.Hints == 0 ? mode : $"{mode}, with {Numbers.Pluralize(result.Hints, "hint")}";
     }
 
@@ -103,6 +107,11 @@ public sealed partial class ResultPage(
         if (result.Unanswered > 0)
         {
             yield return $"You left {Numbers.Pluralize(result.Unanswered, "question")} unanswered.";
+        }
+
+        if (result.OpenAnswers > 0)
+        {
+            yield return $"The score leaves out {Numbers.Pluralize(result.OpenAnswers, "answer")} in your own words.";
         }
 
         if (result.Undecided > 0)

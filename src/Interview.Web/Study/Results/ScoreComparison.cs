@@ -1,73 +1,91 @@
+using Interview.Data.Sessions;
 using Interview.Mocks.Rounds;
 using Interview.Playback.Formatting;
+using Interview.Practice.Scoring;
 using Interview.Web.Study.Quizzes;
+using Interview.Web.Study.Scores;
 
 namespace Interview.Web.Study.Results;
 
-/// <summary>Compares a complete sitting with the one before it, and with the goal for a level.</summary>
+/// <summary>Compares a complete sitting with the one before it, and with the levels' goals.</summary>
 /// <param name="Previous">The previous complete sitting of the same quiz, if any.</param>
-/// <param name="SeenIds">The IDs of the questions that the learner had already answered elsewhere.</param>
-internal sealed record ScoreComparison(
-    SessionResult Result, SessionResult? Previous, IReadOnlySet<string> SeenIds, InterviewLevel Level)
+/// <param name="Level">The level that the learner chose, if any.</param>
+internal sealed record ScoreComparison(ScoreRow Row, Session Session, SessionResult? Previous, InterviewLevel? Level)
 {
-    public int Goal => QuizGoal.Compute(Result.Session.Questions.Select(item => item.Question), Level);
+    /// <summary>The goals to show. A score that doesn't show the learner's level has none.</summary>
+    public List<LevelGoal> Goals => NeedsNewQuestions ? [] : ListGoals();
 
-    /// <summary>Whether the score meets the goal only with answers that the learner may have remembered.</summary>
-    public bool NeedsNewQuestions => Result.Score >= Goal && ScoreOnNewQuestions < Goal;
+    /// <summary>Whether seen questions keep the score from saying anything about a goal.</summary>
+    public bool NeedsNewQuestions
+    {
+        get
+        {
+            var lowest = ListGoals()[0];
+            return !lowest.IsReached && (Row.IsRetake || IsMetWithSeenQuestions(lowest));
+        }
+    }
 
-    private int ScoreOnNewQuestions =>
-        Result.Session.Questions.Count(item => item.IsCorrect && !SeenIds.Contains(item.Question.Id));
+    /// <summary>Such as <c>Up from 14</c>, or null unless the gain is beyond chance.</summary>
+    public string? Rise
+    {
+        get
+        {
+            if (Previous is null || !Row.Score.IsClearlyAbove(new Score(Previous.Score, Previous.Total)))
+            {
+                return null;
+            }
 
+            return $"Up from {Previous.Score}";
+        }
+    }
+
+    public string ReviewUrl => SessionLinks.GetReviewUrl(Session.Quiz, Session.Id);
+
+    private string SeenQuestions => Row.Seen < Row.Answered.Total ? $"{Row.Seen} of these" : "these";
+
+    /// <summary>Says which goal the score reached.</summary>
     public string Describe()
     {
-        string?[] sentences = [DescribeChange(), DescribeSeen(), DescribeGoal()];
-        return string.Join(' ', sentences.OfType<string>());
-    }
-
-    private string? DescribeChange()
-    {
-        if (Previous is null)
-        {
-            return null;
-        }
-
-        var lastScore = Previous.Score;
-        if (Result.Score == lastScore)
-        {
-            return "Same as last time.";
-        }
-
-        return Result.Score > lastScore ? $"Up from {lastScore}." : $"Down from {lastScore}.";
-    }
-
-    private string? DescribeSeen()
-    {
-        if (SeenIds.Count == 0)
-        {
-            return null;
-        }
-
-        var which = SeenIds.Count < Result.Total ? $"{SeenIds.Count} of these questions" : "these questions";
-        return NeedsNewQuestions
-            ? $"You've seen {which} before, so this score doesn't show your level."
-            : $"You've seen {which} before.";
-    }
-
-    private string? DescribeGoal()
-    {
-        var goal = $"the {LevelLabels.GetInlineLabel(Level)} goal";
-        if (Result.Score < Goal)
-        {
-            return $"You're {Goal - Result.Score} short of {goal}.";
-        }
-
         if (NeedsNewQuestions)
         {
-            return null;
+            return Row.Kind == ScoreKind.Exam
+                ? $"You've seen {SeenQuestions} before, so this score doesn't show your level."
+                : $"You've seen {SeenQuestions} before. An exam shows your level.";
         }
 
-        return Result.Hints == 0
-            ? $"You've reached {goal}."
-            : $"You've reached {goal}, with {Numbers.Pluralize(Result.Hints, "hint")}.";
+        var goals = ListGoals();
+        var reached = goals.FindLast(goal => goal.IsReached);
+        var next = goals.Find(goal => !goal.IsReached);
+        if (reached is null)
+        {
+            return DescribeShortfall(next!);
+        }
+
+        var hints = Session.Questions.Sum(item => item.Hints);
+        var target = next is null ? $"{GetName(reached)} of {reached.Score}" : GetName(reached);
+        var sentence = hints == 0
+            ? $"You've reached the {target}."
+            : $"You've reached the {target}, with {Numbers.Pluralize(hints, "hint")}.";
+        return next is null ? sentence : $"{sentence} {DescribeNext(next)}";
+    }
+
+    private static string GetName(LevelGoal goal) => $"{LevelLabels.GetInlineLabel(goal.Level)} goal";
+
+    private List<LevelGoal> ListGoals() =>
+        LevelGoal.List(Session.Questions.Select(item => item.Question), Level, Row.CorrectOnNew);
+
+    private bool IsMetWithSeenQuestions(LevelGoal goal) => Row.Seen > 0 && Row.Score.Correct >= goal.Score;
+
+    /// <summary>No one falls short of a level that they didn't choose.</summary>
+    private string DescribeShortfall(LevelGoal goal) => Level is null
+        ? $"The {GetName(goal)} is {goal.Score}."
+        : $"You're {goal.Score - Row.Score.Correct} short of the {GetName(goal)}.";
+
+    private string DescribeNext(LevelGoal goal)
+    {
+        var label = LevelLabels.GetLabel(goal.Level);
+        return IsMetWithSeenQuestions(goal)
+            ? $"{label} is {goal.Score} on new questions, and you've seen {SeenQuestions} before."
+            : $"{label} is {goal.Score}.";
     }
 }

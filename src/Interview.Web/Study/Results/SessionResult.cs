@@ -1,13 +1,15 @@
 using System.Collections.Immutable;
 using Interview.Data.Sessions;
 using Interview.Practice;
+using Interview.Questions.Kinds.Open;
 
 namespace Interview.Web.Study.Results;
 
-/// <summary>The figures of a finished session. Only first tries count toward its score.</summary>
+/// <summary>The figures of a finished session. Only the first tries that the app graded count.</summary>
 public sealed class SessionResult(Session session)
 {
-    private readonly ImmutableArray<SessionItem> _items = session.Questions;
+    private readonly ImmutableArray<SessionItem> _items =
+        session.Questions.RemoveAll(item => item.Question is OpenQuestion);
 
     public Session Session => session;
 
@@ -18,6 +20,9 @@ public sealed class SessionResult(Session session)
     public int Hints => _items.Sum(item => item.Hints);
 
     public int Unanswered => _items.Count(item => !item.IsAnswered);
+
+    /// <summary>The number of answers to open questions, which are neither correct nor missed.</summary>
+    public int OpenAnswers => session.Questions.Count(item => item is { Question: OpenQuestion, IsAnswered: true });
 
     /// <summary>The number of code answers that the judge couldn't decide.</summary>
     public int Undecided => _items.Count(item => item.Answer is { IsUndecided: true });

@@ -2,12 +2,14 @@ using System.Diagnostics.CodeAnalysis;
 using Interview.Data.Learning;
 using Interview.Practice.Coaching;
 using Interview.Practice.Learning;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.TrueFalse;
 using Interview.Web.Library.Speaking;
+using Interview.Web.Study.Scores;
 
 namespace Interview.Web.Study.Today;
 
@@ -17,16 +19,15 @@ namespace Interview.Web.Study.Today;
 [SuppressMessage("Design", "CA1001", Justification = "The cache holds only memory, and is collected with its bank.")]
 internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken, AnswerLog log, TimeProvider time)
 {
-    private readonly AnswerProjection<State> _projection =
-        new(log, time, state => state.Summary.Size + state.Progress.SeenOn.Count + state.Activities.Count);
+    private readonly AnswerProjection<State> _projection = new(log, time, state => state.Size);
 
-    /// <summary>Reads the summary of all answers, and the history that follows from them.</summary>
+    /// <summary>Reads the summary of all answers, and the history and scores that follow from them.</summary>
     /// <param name="user">The learner.</param>
     /// <param name="empty">Their summary before any answer.</param>
     /// <param name="start">The learner's initial progress, before any answers.</param>
     /// <param name="planMadeAt">When they made their plan.</param>
     /// <param name="own">Their own questions.</param>
-    public async Task<(AnswerSummary Summary, StudyHistory History)> Read(
+    public async Task<(AnswerSummary Summary, StudyHistory History, ScoreList Scores)> Read(
         Guid user,
         AnswerSummary empty,
         StudyProgress start,
@@ -35,21 +36,26 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         CancellationToken cancel)
     {
         var inputs = (empty.Inputs, planMadeAt, GetInputs(start, own, empty.GetDay(time.GetUtcNow())));
-        var (earlier, recent) = await _projection.Read(user, inputs, new State(empty, start, []), Apply, cancel);
+        var initial = new State(empty, start, [], ScoreList.Empty);
+        var (earlier, latest) = await _projection.Read(user, inputs, initial, Apply, cancel);
+        var recent = latest.Answers;
         var activities = earlier.Activities.Concat(ListActivities(recent)).ToList();
         var coded = from answer in activities
                     let exercise = bank.Find(answer.Question) as CodeQuestion
                     where exercise is not null
                     select new StudyAction(answer.Day, StudyActionKind.Coded, exercise.Name);
         var history = new StudyHistory(ListReviews(recent), [.. spoken.ListActivities(activities), .. coded], []);
-        return (earlier.Summary.Add(recent), history with { Checkpoint = earlier.Progress });
+        var scores = earlier.Scores.Add(latest, bank, empty.GetDay);
+        return (earlier.Summary.Add(recent), history with { Checkpoint = earlier.Progress }, scores);
 
-        State Apply(State state, IReadOnlyList<PastAnswer> answers)
+        State Apply(State state, AnswerBatch batch)
         {
+            var answers = batch.Answers;
             var progress = state.Progress.Copy(start.Syllabus, start.Goal);
             ListReviews(answers).ForEach(progress.Apply);
             var compacted = Compact([.. state.Activities, .. ListActivities(answers)], start.Goal.First);
-            return new State(state.Summary.Add(answers), progress, compacted);
+            var rows = state.Scores.Add(batch, bank, empty.GetDay).WithoutTries();
+            return new State(state.Summary.Add(answers), progress, compacted, rows);
         }
 
         List<DayAnswer> ListReviews(IEnumerable<PastAnswer> answers) => [.. answers.Select(Convert)];
@@ -136,5 +142,9 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         return answer.Score >= 1 && bank.Find(answer.Question) is CodeQuestion;
     }
 
-    private sealed record State(AnswerSummary Summary, StudyProgress Progress, List<DayAnswer> Activities);
+    private sealed record State(
+        AnswerSummary Summary, StudyProgress Progress, List<DayAnswer> Activities, ScoreList Scores)
+    {
+        public int Size => Summary.Size + Progress.SeenOn.Count + Activities.Count + Scores.Size;
+    }
 }

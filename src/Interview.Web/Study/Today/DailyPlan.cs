@@ -3,8 +3,9 @@ using Interview.Data.Learning;
 using Interview.Data.Plans;
 using Interview.Mocks.Rounds;
 using Interview.Practice.Coaching;
+using Interview.Practice.Scoring;
 using Interview.Questions;
-using Interview.Web.Interviews.Report;
+using Interview.Web.Study.Scores;
 
 namespace Interview.Web.Study.Today;
 
@@ -33,14 +34,11 @@ internal sealed class DailyPlan
 
     public required CoachedDay Coached { get; init; }
 
-    /// <summary>The mock interviews that have ended.</summary>
-    public required ImmutableArray<MockSummary> Mocks { get; init; }
+    /// <summary>The scores of the answer log. <see cref="ScoreReader"/> adds all others.</summary>
+    public required ScoreList AnswerScores { get; init; }
 
     /// <summary>The timed designs that the learner has reviewed, oldest first.</summary>
     public required ImmutableArray<TimedDesign> Timed { get; init; }
-
-    /// <summary>The learner's mocks that have a score, newest first.</summary>
-    public required ImmutableArray<MockHistoryItem> ScoredMocks { get; init; }
 
     /// <summary>The advice from mock interviews that was added to the plan, oldest first.</summary>
     public ImmutableArray<MockAdvice> Advice { get; init; } = [];

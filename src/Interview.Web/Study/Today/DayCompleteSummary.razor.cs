@@ -1,29 +1,43 @@
-using Interview.Data.Mocks;
-using Interview.Playback.Formatting;
-using Interview.Practice.Coaching;
-using Interview.Web.Shared.Controls;
+using Interview.Practice.Scoring;
+using Interview.Questions;
+using Interview.Web.Study.Scores;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Loads a finished day's result, and words its lines.</summary>
-public sealed partial class DayCompleteSummary(ShortInterviews interviews)
+/// <summary>Loads a finished day's scores, and words its lines.</summary>
+public sealed partial class DayCompleteSummary(QuestionBank bank)
 {
-    private DayResult? _result;
+    private ScoreDay _today = null!;
+    private PracticeTrend _trend = null!;
+    private DayMistakes _mistakes = null!;
 
     [CascadingParameter] private DailyPlan Day { get; set; } = null!;
-    [Inject] private DayText Words { get; set; } = null!;
+
+    [Inject] private ScoreReader Reader { get; set; } = null!;
+
+    private ScoreText Text => field ??= new ScoreText(bank, Day);
 
     private bool IsLastDay => Day.Interview is not null && !Day.Coached.Countdown.Days.Any(day => day > Day.Date);
 
-    private int MistakeCount => _result?.Score?.Missed ?? 0;
-
-    private string? MistakesUrl =>
-        _result?.MissedQuestions.Count > 0 ? $"{DayItemUrls.MistakesUrl}/1" : _result?.MissedDrillUrl;
+    /// <summary>The rows besides the main score. A single row of questions or drills is that score.</summary>
+    private List<ScoreRow> OtherRows => field ??=
+        _today.Rows is [{ IsPractice: true }] ? [] : [.. _today.Rows.Where(row => row != _today.MainTest)];
 
     /// <inheritdoc/>
-    protected override async Task OnInitializedAsync() =>
-        _result = new DayResult(Day, await interviews.ListForUser(Day.User));
+    protected override async Task OnInitializedAsync()
+    {
+        var scores = await Reader.Load(Day);
+        _today = scores.GetDay(Day.Date);
+        _trend = scores.Trend;
+        _mistakes = new DayMistakes(_today, Text);
+    }
+
+    private string GetTitle(ScoreRow row)
+    {
+        var title = row.IsPractice ? $"{row.Kind}" : Text.GetTitle(row);
+        return string.Join(" · ", ScoreText.ListRemarks(row).Prepend(title));
+    }
 
     private string GetHeading()
     {
@@ -38,36 +52,6 @@ public sealed partial class DayCompleteSummary(ShortInterviews interviews)
         }
 
         return Day.Goal.IsOff(Day.Date) ? "You have today off" : "Nothing is due";
-    }
-
-    /// <summary>The first day has nothing to compare with, so it counts the topics instead.</summary>
-    private string? DescribeStart()
-    {
-        var topics = Day.Coached.Progress.ExamTopics;
-        var started = topics.Count(Day.Coached.Progress.Answers.ContainsKey);
-        return Day.Coached.Number == 1 && started > 0 ? $"· {started} of {topics.Count} topics started" : null;
-    }
-
-    private string? FindSpokenSubject()
-    {
-        if ((Day.List[Activity.TimedDesign] ?? Day.List[Activity.GuidedDesign]) is { IsDone: true } design)
-        {
-            return DayText.GetDesignSubject(Words.GetDesign(design));
-        }
-
-        return _result?.InterviewTopic is { } topic ? $"“{Words.GetTopicTitle(Day, topic)}”" : null;
-    }
-
-    private string? DescribeTomorrow()
-    {
-        if (Day.Coached.Preview.Find(list => !list.Items.IsEmpty) is not { } next)
-        {
-            return null;
-        }
-
-        var date = next.Day == Day.Date.AddDays(1) ? "Tomorrow" : TimeText.FormatShortDate(next.Day);
-        var minutes = Numbers.Pluralize(DayText.RoundMinutes(next.Minutes), "minute");
-        return $"{date}, {minutes}: {DayText.Summarize(next)}.";
     }
 
     /// <summary>The rest of today's list comes before anything new.</summary>

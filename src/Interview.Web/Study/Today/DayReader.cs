@@ -10,7 +10,6 @@ using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 using Interview.Practice.Coaching;
 using Interview.Questions;
-using Interview.Web.Interviews.Report;
 using Interview.Web.Library.Questions;
 using Interview.Web.Library.Search;
 using Interview.Web.Library.Speaking;
@@ -60,11 +59,11 @@ internal sealed class DayReader(
         var planLog = new PlanLog(plan);
         var today = emptySummary.GetDay(time.GetUtcNow());
         var rounds = await ListEndedMocks(user, cancel);
-        var (timed, advice, scored) = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
+        var (timed, advice) = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
         var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);
         var goal = ReadChoices(plan, planLog, settings).ToGoal(today) with { Schedule = emptySummary.Schedule };
         var start = new StudyProgress(ownSyllabus, goal);
-        var (answers, history) = await projection.Read(user, emptySummary, start, planLog.MadeAt, own, cancel);
+        var (answers, history, scores) = await projection.Read(user, emptySummary, start, planLog.MadeAt, own, cancel);
         var marks = await ListReadMarks(user, emptySummary.GetDay, cancel);
         history = history with
         {
@@ -79,8 +78,7 @@ internal sealed class DayReader(
             Plan = plan,
             Log = planLog,
             Own = own,
-            Mocks = rounds,
-            ScoredMocks = scored,
+            AnswerScores = scores,
             Timed = timed,
             Advice = advice,
             Syllabus = ownSyllabus,
@@ -164,7 +162,7 @@ internal sealed class DayReader(
         var asCandidate = rounds.RemoveAll(summary => summary.Role != MockRole.Candidate);
         if (asCandidate.IsEmpty)
         {
-            return new FinishedRounds([], [], []);
+            return new FinishedRounds([], []);
         }
 
         var received = await feedback.ListReceived(user, cancel);
@@ -184,14 +182,12 @@ internal sealed class DayReader(
             .Select(entry => MockAdvice.Of(dayOf(entry.At), entry.Feedback, IsStage(entry.Feedback.Subject)));
         var advice = fromReports.Concat(fromPartners)
             .Where(mockAdvice => IsStage(mockAdvice.Step.Subject) || HasGuide(mockAdvice.Step.Subject));
-        var scored = MockHistoryItem.BuildHistory(asCandidate, grades, bank).Where(item => item.Marked.Count > 0);
-        return new FinishedRounds([.. timed], [.. advice], [.. scored]);
+        return new FinishedRounds([.. timed], [.. advice]);
 
         bool IsStage(string subject) => spoken.FindStage(subject) is not null;
 
         bool HasGuide(string subject) => bank.Guides.Any(guide => guide.Topic == subject);
     }
 
-    private sealed record FinishedRounds(
-        ImmutableArray<TimedDesign> Timed, ImmutableArray<MockAdvice> Advice, ImmutableArray<MockHistoryItem> Scored);
+    private sealed record FinishedRounds(ImmutableArray<TimedDesign> Timed, ImmutableArray<MockAdvice> Advice);
 }

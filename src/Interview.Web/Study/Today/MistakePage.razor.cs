@@ -1,13 +1,14 @@
 using Interview.Data.Learning;
-using Interview.Data.Mocks;
 using Interview.Practice.Coaching;
+using Interview.Questions;
 using Interview.Web.Library.Answering;
+using Interview.Web.Study.Scores;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Shows a missed answer on the quiz's review screen: in a topic's review, or at the day's end.</summary>
-public sealed partial class MistakePage(AnswerLog log, ShortInterviews interviews)
+/// <summary>Shows a missed answer on the quiz's review screen: in a topic's review, or among a day's.</summary>
+public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
 {
     private QuestionCardState? _card;
     private Lesson? _lesson;
@@ -15,13 +16,23 @@ public sealed partial class MistakePage(AnswerLog log, ShortInterviews interview
     private int _count;
     private string? _heading;
     private string? _nextText;
-    private string? _nextUrl;
+    private DayMistakes? _mistakes;
 
-    /// <summary>The one-based position among today's mistakes. It's null in a topic's review.</summary>
+    /// <summary>The mistakes on another page that this step leads to, if it isn't a single answer.</summary>
+    private MistakeGroup? _group;
+
+    /// <summary>The one-based number of the step in the day's review. It's null in a topic's review.</summary>
     [Parameter] public int? Number { get; set; }
     [Parameter] public string? Module { get; set; }
     [Parameter] public string? Name { get; set; }
+    /// <summary>The date of the mistakes, if they were opened on Progress.</summary>
+    [SupplyParameterFromQuery] private string? Day { get; set; }
+
     [Inject] private VisitorDay VisitorDay { get; set; } = null!;
+
+    [Inject] private ScoreReader Reader { get; set; } = null!;
+
+    private string CloseUrl => _mistakes?.OriginUrl ?? "/";
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
@@ -31,7 +42,7 @@ public sealed partial class MistakePage(AnswerLog log, ShortInterviews interview
             return;
         }
 
-        var selected = Number is { } number ? await SelectTodaysMistake(day, number) : SelectLesson(day);
+        var selected = Number is { } number ? await SelectMistake(day, number) : SelectLesson(day);
         if (selected is not { } mistake)
         {
             return;
@@ -47,14 +58,23 @@ public sealed partial class MistakePage(AnswerLog log, ShortInterviews interview
         }
     }
 
-    private static string GetUrl(int number) => $"{DayItemUrls.MistakesUrl}/{number}";
-
     private static string FormatDay(DateOnly day, DateOnly today) => (today.DayNumber - day.DayNumber) switch
     {
         <= 0 => "Today",
         1 => "Yesterday",
         var days => $"{days} days ago,",
     };
+
+    private static string GetNextText(DayMistakes mistakes, int number)
+    {
+        if (number < mistakes.Answers.Count)
+        {
+            return "Next";
+        }
+
+        var next = mistakes.Groups.ElementAtOrDefault(number - mistakes.Answers.Count);
+        return next is null ? "Done" : $"Next: your {next.Name}";
+    }
 
     private DayAnswer? SelectLesson(DailyPlan day)
     {
@@ -77,23 +97,36 @@ public sealed partial class MistakePage(AnswerLog log, ShortInterviews interview
         return _lesson.Mistake;
     }
 
-    private async Task<DayAnswer?> SelectTodaysMistake(DailyPlan day, int number)
+    private async Task<DayAnswer?> SelectMistake(DailyPlan day, int number)
     {
-        var result = new DayResult(day, await interviews.ListForUser(day.User));
-        var questions = result.MissedQuestions;
-        if (number < 1 || number > questions.Count)
+        var date = PlanLog.ParseDate(Day);
+        var scores = (await Reader.Load(day)).GetDay(date ?? day.Date);
+        if (date is not null)
+        {
+            // On Progress, a quiz, exam, or mock has a row of its own, which leads to its mistakes.
+            scores = scores with { Rows = await Reader.LoadTries(day, [.. scores.Rows.Where(row => row.IsPractice)]) };
+        }
+
+        _mistakes = new DayMistakes(scores, new ScoreText(bank, day)) { ReturnsToProgress = date is not null };
+        var answers = _mistakes.Answers;
+        var groups = _mistakes.Groups;
+        if (number < 1 || number > answers.Count + groups.Count)
         {
             return null;
         }
 
-        _position = number;
-        _count = result.Score!.Missed;
-        (_nextText, _nextUrl) = result.MissedDrillUrl switch
+        _count = _mistakes.Count;
+        _nextText = GetNextText(_mistakes, number);
+        if (number > answers.Count)
         {
-            _ when number < questions.Count => ("Next", GetUrl(number + 1)),
-            { } url => ("Next: your interview", url),
-            _ => ("Done", "/"),
-        };
-        return questions[number - 1];
+            var index = number - answers.Count - 1;
+            _group = groups[index];
+            _position = answers.Count + groups.Take(index).Sum(group => group.Count) + 1;
+            return null;
+        }
+
+        _position = number;
+        var miss = answers[number - 1];
+        return new DayAnswer(miss.Day, miss.Question, IsRight: false) { At = miss.At, IsInExam = miss.IsTimed };
     }
 }

@@ -2,6 +2,7 @@ using Interview.Data.Learning;
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
 using Interview.Practice.Choosing;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds.SingleChoice;
 using Interview.Web.Study.Practice;
@@ -37,7 +38,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
             labels.Add(SessionText.FormatPosition(run.Session, run.Index));
             await Settle(run, () => moves[random.Next(moves.Length)]);
             var running = await Sessions.FindLatestRunning(user, Cancel);
-            Assert.Equal((Math.Min(labels.Count, length), length), (running!.Answered, running.Questions));
+            Assert.Equal((Math.Min(labels.Count, length), length), (running!.Answered, running.Length));
             await run.Proceed(run.Index, revealed: true);
         }
 
@@ -45,10 +46,10 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
         var retried = answers.Take(length).Where(answer => !answer.WasKnown && !wishes.SkipsRetries).ToList();
         Assert.Equal([.. Number("Question", length), .. Number("Retry", retried.Count)], labels);
         Assert.Equal(retried.Select(answer => answer.Question), answers.Skip(length).Select(answer => answer.Question));
-        var entry = Assert.Single((await Sessions.GetHistory(user, new HistoryFilter(), 1, 10, Cancel)).Entries);
-        var sections = new SessionResult(run.Session).Sections;
-        Assert.Equal((length, length), (entry.Questions, sections.Sum(section => section.Count())));
-        Assert.Equal(entry.Score, new SessionResult(run.Session).Score);
+        var result = new SessionResult(run.Session);
+        var scores = (await Get<DayReader>().Load(user, Cancel))!.AnswerScores;
+        Assert.Equal(length, result.Sections.Sum(section => section.Count()) + result.OpenAnswers);
+        Assert.Equal(new Score(result.Score, result.Total), Score.Sum(scores.Rows.Select(row => row.Score)));
     }
 
     [Fact]
@@ -61,7 +62,7 @@ public sealed class SessionLengthTests(AppWithClock app) : IClassFixture<AppWith
             $"UPDATE session_items SET reason = 'You missed this one.' WHERE lower(session_id) = '{id}' AND place = 2");
         var run = await Open(user, id);
         Assert.Equal("Question 3 of 3", SessionText.FormatPosition(run.Session, run.Index));
-        Assert.Equal(3, (await Sessions.FindLatestRunning(user, Cancel))!.Questions);
+        Assert.Equal(3, (await Sessions.FindLatestRunning(user, Cancel))!.Length);
 
         await Reveal(run, count: 2);
 

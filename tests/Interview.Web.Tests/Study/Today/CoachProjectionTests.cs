@@ -4,6 +4,7 @@ using Interview.Data.Preferences;
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
 using Interview.Practice.Coaching;
+using Interview.Practice.Scoring;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.SingleChoice;
@@ -81,7 +82,7 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
             .ToList();
         var replay = new StudyHistory(answers, [.. Get<SpokenQuestions>().ListActivities(answers)], []);
 
-        var (summary, history) = await Get<CoachProjection>()
+        var (summary, history, scores) = await Get<CoachProjection>()
             .Read(user, empty, new StudyProgress(syllabus, goal), planMadeAt: null, existing, Cancel);
 
         var expected = StudyProgress.Of(syllabus, goal, replay, day => day < app.Today);
@@ -89,7 +90,12 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
         Assert.NotEmpty(answers);
         Assert.Equal(answers.Count, summary.Count);
         Assert.Equal(expected.Cards, actual.Cards);
-        Assert.Equal(expected.Scores.ByDay, actual.Scores.ByDay);
+        Assert.Equal(
+            answers.Where(answer => Get<QuestionBank>().Find(answer.Question) is SingleChoiceQuestion)
+                .DistinctBy(answer => (answer.Day, answer.Question))
+                .GroupBy(answer => answer.Day, answer => answer.IsRight)
+                .Select(day => (day.Key, Score.Of(day))),
+            scores.Days.Reverse().Select(day => (day.Date, day.Practice)));
         Assert.Equal(expected.Mistakes, actual.Mistakes);
         Assert.Equal(ListChances(expected), ListChances(actual));
         Assert.Equal(expected.StudiedOn, actual.StudiedOn);

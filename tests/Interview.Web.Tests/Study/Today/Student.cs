@@ -31,6 +31,9 @@ internal sealed class Student(IServiceProvider services, Guid user)
     /// <summary>Whether a question that was shown before is always answered correctly.</summary>
     public bool RemembersAnswers { get; set; }
 
+    /// <summary>Called for each answer, with whether it's correct, and its exam or quiz if it has one.</summary>
+    public Action<Question, bool, Session?> OnAnswer { get; set; } = (_, _, _) => { };
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Returns the learner with the most recently started plan.</summary>
@@ -71,7 +74,9 @@ internal sealed class Student(IServiceProvider services, Guid user)
                 continue;
             }
 
-            if (isNew && !Knows(item.Question))
+            var isMissed = isNew && !Knows(item.Question);
+            OnAnswer(item.Question, !isMissed, null);
+            if (isMissed)
             {
                 await services.GetRequiredService<PracticeSessions>().Reveal(user, session.Id, item, Cancel);
             }
@@ -90,7 +95,9 @@ internal sealed class Student(IServiceProvider services, Guid user)
     public Task AnswerCard(string address)
     {
         var question = services.GetRequiredService<QuestionBank>().Find(address["/questions/".Length..])!.Draw(0);
-        var response = question is DrillQuestion ? null : Response(question, Knows(question));
+        var isRight = question is not DrillQuestion && Knows(question);
+        var response = question is DrillQuestion ? null : Response(question, isRight);
+        OnAnswer(question, isRight, null);
         return services.GetRequiredService<PracticeCards>().Answer(user, question, new CardAnswer(response, 0), Cancel);
     }
 
@@ -100,6 +107,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
         var session = await GetSession(address);
         foreach (var item in session.Items)
         {
+            OnAnswer(item.Question, item.Index >= wrong, session);
             await Answer(session, item, item.Index >= wrong, item.Index == 0 ? Certainty.High : Certainty.Low);
         }
 

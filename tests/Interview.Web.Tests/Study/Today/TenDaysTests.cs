@@ -1,6 +1,9 @@
+using System.Globalization;
+using AngleSharp.Dom;
 using Interview.Architecture.Tests;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
+using Interview.Web.Tests.Study.Progress;
 
 namespace Interview.Web.Tests.Study.Today;
 
@@ -11,8 +14,11 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
     private const int MissedDay = 5;
 
     private readonly List<string?> _items = [];
+    private readonly ScoreTally _tally = new();
     private Student _student = null!;
     private int _examMistakes;
+
+    private DateTimeOffset Now => App.Clock.GetUtcNow();
 
     [Theory, InlineData(true), InlineData(false)]
     public async Task With_a_missed_day_every_day_has_an_interview_and_ends(bool isStrong)
@@ -29,7 +35,8 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
             App.Pass(1);
         }
 
-        var solid = (await Browser.Page("/progress")).QuerySelectorAll(".topic-list li [data-standing=Solid]");
+        var progress = await Browser.Page("/progress");
+        var solid = progress.QuerySelectorAll(".subject .cells [data-standing=Solid]");
         Assert.Equal(isStrong, solid.Length > 20);
         Assert.Equal(9, _items.Count(item => item == "Interview"));
         Assert.Contains("Drill", _items, StringComparer.Ordinal);
@@ -40,6 +47,48 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
         Assert.Contains("Exam", _items, StringComparer.Ordinal);
         Assert.Contains("TimedDesign", _items, StringComparer.Ordinal);
         Assert.Contains("In your mock, ", string.Concat(mornings), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("improving", 0.3, 0.85, 7)]
+    [InlineData("strong", 0.9, 0.9, 3)]
+    [InlineData("guesser", 0.25, 0.25, 22)]
+    public async Task Every_evening_the_days_end_and_Progress_match_a_tally(
+        string learner, double firstChance, double lastChance, int examMistakes)
+    {
+        var random = new Random(1);
+        _student = await Start(10);
+        _student.OnAnswer = (question, isCorrect, exam) =>
+            _tally.Add(question, isCorrect, Now, App.Today, exam is null ? null : ("Exam", exam.Id));
+        _examMistakes = examMistakes;
+        var wasToldOfRise = false;
+
+        for (var day = 0; day < 10; day++, App.Pass(1))
+        {
+            var chance = firstChance + ((lastChance - firstChance) * day / 9);
+            _student.Misses = _ => random.NextDouble() >= chance;
+            await CompleteDay();
+            var evening = await Home();
+            var progress = await Browser.Page("/progress");
+
+            _tally.AssertMatches(progress);
+            AssertDayEnd(evening);
+            wasToldOfRise |= (Text(evening.Body) + Text(progress.Body)).Contains("up from", StringComparison.Ordinal);
+        }
+
+        Assert.Equal(learner == "improving", wasToldOfRise);
+    }
+
+    private void AssertDayEnd(IParentNode evening)
+    {
+        var rows = _tally.Rows.FindAll(row => row.Day == App.Today);
+        var tests = rows.FindAll(row => row.Kind is "Exam" or "Mock");
+        var lead = tests.Count > 0 ? [tests.MinBy(row => row.Kind, StringComparer.Ordinal)] : rows;
+        var mistakes = rows.Sum(row => row.Total - row.Correct);
+        var expected = $"{lead.Sum(row => row.Correct)} of {lead.Sum(row => row.Total)}";
+        Assert.Equal(expected, evening.QuerySelector(".day-end .score") is { } score ? Text(score) : "0 of 0");
+        var review = evening.QuerySelector(".day-end a:contains('Review my')");
+        Assert.Equal($"{mistakes}", review is null ? "0" : Text(review).Split(' ')[2]);
     }
 
     private async Task<string> ReadHeading() => Text((await Home()).QuerySelector("h1"));
@@ -72,17 +121,20 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
                 return await Next($"{path}/result");
             case ["quiz", "exam"]:
                 await _student.TakeExam(await Send(url, "form.ways"), _examMistakes);
-                return (await Home()).QuerySelector(".end") is not null ? "/" : await Open();
+                return (await Home()).QuerySelector(".day-end") is not null ? "/" : await Open();
             case ["mock", "sessions", _]:
                 await Browser.Step(await Browser.SkipTo(path, "estimate-1"), "end", ("text", "0"));
+                var total = Text((await Browser.Page($"{path}/report")).QuerySelector("h1")).Split(' ')[^1];
+                _tally.AddRow(App.Today, "Mock", correct: 0, int.Parse(total, CultureInfo.InvariantCulture));
                 return await Next($"{path}/report");
             case ["speak", "guide", ..]:
-                await Browser.CompleteInterview(url, ShippedContent.Bank, _student.Knows);
+                await TakeInterview(url);
                 return await Send(url, "[formaction='/today/open']");
             case ["speak", ..]:
                 return await Speak(url);
             case ["code", _]:
                 await _student.Solve(path);
+                _tally.AddRow(App.Today, "Code");
                 break;
             case ["questions", ..]:
                 await _student.AnswerCard(path);
@@ -90,6 +142,21 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
         }
 
         return await Next(url);
+    }
+
+    private async Task TakeInterview(string url)
+    {
+        var isCorrect = false;
+        await Browser.CompleteInterview(url, ShippedContent.Bank, question =>
+        {
+            isCorrect = _student.Knows(question);
+            _student.OnAnswer(question, isCorrect, null);
+            return isCorrect;
+        });
+        foreach (var _ in (await Browser.Page(url)).QuerySelectorAll("dt:contains('Prediction'), dt:contains('Fix')"))
+        {
+            _tally.AddInterviewDrill(isCorrect, Now, App.Today);
+        }
     }
 
     private async Task<string> Speak(string url)

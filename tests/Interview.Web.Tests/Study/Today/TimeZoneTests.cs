@@ -1,5 +1,4 @@
 using System.Net;
-using Interview.Data.Learning;
 using Interview.Practice.Coaching;
 using Interview.Web.Study.Today;
 using Interview.Web.Tests.Hosting;
@@ -101,8 +100,8 @@ public sealed class TimeZoneTests(AppWithClock app) : PlanTest(app), IAsyncLifet
             await _berlin.Page("/keys");
         }
 
-        var learner = await App.Services.GetRequiredService<Learners>().Read(_student.User, Cancel);
-        Assert.Equal([App.Today], learner.Answers.ByDay.Keys);
+        var day = await App.Services.GetRequiredService<DayReader>().Load(_student.User, Cancel);
+        Assert.Equal([App.Today], day!.AnswerScores.Days.Select(scores => scores.Date));
     }
 
     private static async Task<string> ReadDaysLeft(HttpClient device) =>

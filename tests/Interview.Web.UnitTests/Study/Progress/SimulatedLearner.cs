@@ -16,8 +16,8 @@ internal sealed class SimulatedLearner(string kind, int seed)
     public const string Guesser = "guesser";
     public const string Parrot = "parrot";
     public const string Diligent = "90%, every exercise on day 1";
+    public const string Improving = "learns, from 30%";
     private const string Uneven = "90% in half, 30% in the rest";
-    private const string Improving = "learns, from 30%";
     private const int Days = 10;
 
     private static readonly DateOnly Start = new(2026, 6, 1);
@@ -45,6 +45,9 @@ internal sealed class SimulatedLearner(string kind, int seed)
 
     /// <summary>The questions of the exams that the plan scheduled.</summary>
     public List<Question> ExamQuestions { get; } = [];
+
+    /// <summary>Every answer, oldest first.</summary>
+    public IReadOnlyList<DayAnswer> Answers => _answers;
 
     private static QuestionBank Bank => ShippedContent.Bank;
 

@@ -1,4 +1,6 @@
 using Interview.Practice.Estimates;
+using Interview.Practice.Learning;
+using Interview.Practice.Scoring;
 
 namespace Interview.Web.UnitTests.Study.Progress;
 
@@ -44,6 +46,38 @@ public sealed class SimulatedLearnerTests(ITestOutputHelper output)
             $"| {kind} | {GetShare(learners, TopicStanding.Solid):P0} | {GetShare(learners, TopicStanding.Weak):P0} "
             + $"| {GetShare(learners, TopicStanding.New):P0} | {inRange:P0} of {exams.Count} |");
         Assert.InRange(inRange, 0.7, 1);
+    }
+
+    /// <summary>All but the guesser get every repeat right. Each looks at Progress after every answer.</summary>
+    [Fact]
+    [Trait("Category", "Slow")]
+    public void At_most_five_percent_of_learners_who_do_not_improve_are_ever_told_that_they_rose()
+    {
+        string[] steady = [SimulatedLearner.Guesser, SimulatedLearner.Parrot, "35% right", "60% right", "85% right"];
+
+        var counts = steady.ToDictionary(
+            kind => kind, kind => Study(kind, 200).Count(IsEverTold), StringComparer.Ordinal);
+        var improving = Study(SimulatedLearner.Improving, 200).Count(IsEverTold);
+
+        output.WriteLine($"Of 200 each: {string.Join(", ", counts)}. Improving: {improving}.");
+        Assert.InRange(counts.Sum(kind => kind.Value), 0, 50);
+        Assert.True(improving > counts.Max(kind => kind.Value));
+    }
+
+    private static bool IsEverTold(SimulatedLearner learner)
+    {
+        var scores = ScoreList.Empty;
+        foreach (var (index, answer) in learner.Answers.Index().Where(entry => !entry.Item.IsInExam))
+        {
+            var at = DateTimeOffset.UnixEpoch.AddMinutes(index);
+            scores = scores.Add([new(answer.Question, AnswerKind.Question, at, answer.Day, answer.IsRight)], []);
+            if (scores.Trend.Rise is not null)
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private static List<SimulatedLearner> Study(string kind, int seeds = Seeds) =>

@@ -34,17 +34,5 @@ internal static class Sessions
         score is { } given ? new GivenAnswer(1, ResponseOf(given), given, confidence, Start.AddMinutes(1)) : null,
         IsSettled: score is not null);
 
-    /// <summary>Creates a history entry for the given day offset.</summary>
-    public static HistoryEntry Run(int day, int? score, int questions = 10) => new(
-        Guid.Empty,
-        "first",
-        "A first quiz",
-        QuizMode.Practice,
-        Start.AddDays(day),
-        score is null ? null : Start.AddDays(day).AddHours(1),
-        questions,
-        score is null ? 0 : questions,
-        score);
-
     private static string ResponseOf(double score) => score switch { 1 => "0,2", 0.5 => "0", 0 => "1", _ => "0,1,2" };
 }

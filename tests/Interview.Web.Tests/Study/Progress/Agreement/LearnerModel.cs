@@ -4,7 +4,6 @@ using Interview.Practice.Estimates;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
-using Interview.Questions.Kinds.Open;
 
 namespace Interview.Web.Tests.Study.Progress.Agreement;
 
@@ -57,9 +56,9 @@ internal sealed class LearnerModel
     /// <param name="question">The question, with the values that it was asked with.</param>
     public bool Answer(Question question, double firstTryCredit, int hints = 0)
     {
-        var isCorrect = firstTryCredit >= (question is OpenQuestion ? 0.8 : 1);
+        var isCorrect = firstTryCredit >= 1;
         _isCorrect[question.Id] = isCorrect;
-        if (question is CodeQuestion or OpenQuestion)
+        if (question is CodeQuestion)
         {
             return isCorrect;
         }

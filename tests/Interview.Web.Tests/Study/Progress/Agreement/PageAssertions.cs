@@ -60,33 +60,29 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
         var page = await browser.Page("/practice");
         Assert.Equal(model.Due.Count(), ReadCount(page, ".lead a"));
         Assert.Equal(model.Due.Count(), ReadCount(await browser.Page("/practice/due"), ".due"));
-        foreach (var quiz in bank.Quizzes)
-        {
-            var ids = quiz.Questions.Select(question => question.Id).ToHashSet(StringComparer.Ordinal);
-            Assert.Equal(
-                $"{model.Correct.Count(ids.Contains)} correct, {model.Missed.Count(ids.Contains)} missed",
-                page.QuerySelector($"a[href='/quiz/{quiz.Slug}'] .how-far")?.TextContent ?? "0 correct, 0 missed");
-        }
     }
 
     private async Task CheckProgress()
     {
-        var page = await browser.Page("/progress");
-        var standings = page.QuerySelectorAll(".topic-list li:has(.marks)").Select(row => KeyValuePair.Create(
-            row.Children[0].GetAttribute("href")!["/guides/".Length..], ReadStanding(row)));
-        Assert.Equal(
-            model.Standings.OrderBy(topic => topic.Key, StringComparer.Ordinal),
-            standings.OrderBy(topic => topic.Key, StringComparer.Ordinal));
-        Assert.Equal(model.DoneExercises.Count, ReadCount(page, ".hands-on p:contains('Coding')"));
-        var history = await browser.Page("/history");
-        foreach (var session in model.Sessions.TakeLast(10))
+        var page = await browser.Page("/progress?show=topics");
+        var standings = page.QuerySelectorAll(".subject li a:has(.standing)").Select(link => KeyValuePair.Create(
+            link.GetAttribute("href")!.Split('=')[1], ReadStanding(link)));
+
+        // While the main quiz is all there is, its parts stand in for the subjects.
+        if (page.QuerySelector(".totals") is not null)
         {
-            var link = $"a[href='{session.Url}/result']";
-            Assert.Equal(FormatScore(session), ReadText(history.QuerySelector(link)?.Closest("tr")?.LastElementChild));
-            if (page.QuerySelector($".study-days {link} span") is { } score)
-            {
-                Assert.Equal(FormatScore(session), ReadText(score));
-            }
+            Assert.Equal(
+                model.Standings.OrderBy(topic => topic.Key, StringComparer.Ordinal),
+                standings.OrderBy(topic => topic.Key, StringComparer.Ordinal));
+        }
+
+        Assert.Equal(model.DoneExercises.Count, ReadCount(page, ".totals a[href*='kind=code']"));
+        var quizzes = model.Sessions.Where(
+            session => !session.Url.StartsWith("/quiz/practice/", StringComparison.Ordinal));
+        foreach (var session in quizzes.Where(session => session.Questions.Exists(status => status != "unanswered")))
+        {
+            var row = page.QuerySelector($".score-row[href='{session.Url}/result']");
+            Assert.Equal(FormatScore(session), ReadText(row?.QuerySelector(".figure")));
         }
     }
 
@@ -127,7 +123,7 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
         var items = model.MorningList.Items;
         if (items.All(model.IsDone))
         {
-            Assert.NotNull(page.QuerySelector(".end"));
+            Assert.NotNull(page.QuerySelector(".day-end"));
             return;
         }
 

@@ -1,0 +1,44 @@
+namespace Interview.Practice.Scoring;
+
+/// <summary>A day's rows, and the bars that they make in the chart.</summary>
+/// <param name="Rows">The rows in the order of their kinds, and within a kind, the latest first.</param>
+internal sealed record ScoreDay(DateOnly Date, IReadOnlyList<ScoreRow> Rows)
+{
+    /// <summary>The day's questions and drills together.</summary>
+    public Score Practice => Score.Sum(Rows.Where(row => row.IsPractice).Select(row => row.Score));
+
+    /// <summary>The day's exam, or else its mock, or else its quiz. Null if none was finished.</summary>
+    public ScoreRow? MainTest
+    {
+        get
+        {
+            var complete = Rows.FirstOrDefault(row => row.IsComplete);
+            if (complete is { Kind: ScoreKind.Exam })
+            {
+                return complete;
+            }
+
+            var mocks = Rows.Where(row => row is { Kind: ScoreKind.Mock, IsUnfinished: false, IsInterviewer: false });
+            return mocks.MaxBy(mock => mock.Score.Total) ?? complete;
+        }
+    }
+
+    /// <summary>A bar for each quiz, exam, or mock with a score, and one for the rest, oldest first.</summary>
+    public IEnumerable<ScoreBar> Bars
+    {
+        get
+        {
+            var bars = Rows.Where(row => row.IsTest).Select(row => new ScoreBar(row.Score, row.At, row)).ToList();
+            if (Rows.Where(row => row.IsPractice).MaxBy(row => row.At) is { } practice)
+            {
+                bars.Add(new ScoreBar(Practice, practice.At, Test: null));
+            }
+
+            return bars.Where(bar => bar.Score.Total > 0).OrderBy(bar => bar.At);
+        }
+    }
+}
+
+/// <summary>One bar of the chart.</summary>
+/// <param name="Test">Its quiz, exam, or mock, or null for the rest of a day.</param>
+internal sealed record ScoreBar(Score Score, DateTimeOffset At, ScoreRow? Test);

@@ -1,0 +1,13 @@
+namespace Interview.Practice.Scoring;
+
+/// <summary>The kinds of row in a list of scores, in the order in which a day shows them.</summary>
+internal enum ScoreKind
+{
+    Exam,
+    Quiz,
+    Mock,
+    Questions,
+    Drills,
+    Challenge,
+    Code,
+}

@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+
+namespace Interview.Practice.Scoring;
+
+/// <summary>One line of a learner's scores.</summary>
+/// <param name="Id">Identifies it among the rows of its kind: a session, a round, a date, or what was solved.</param>
+/// <param name="Day">The day of its latest first try, or on which it was solved.</param>
+/// <param name="At">The time of that.</param>
+internal sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTimeOffset At)
+{
+    /// <summary>The title of its quiz, exam, or mock.</summary>
+    public string Title { get; init; } = "";
+
+    /// <summary>The first tries that were made.</summary>
+    public Score Answered { get; init; }
+
+    /// <summary>The questions that an ended sitting left unanswered. They earn nothing.</summary>
+    public int Unanswered { get; init; }
+
+    /// <summary>The score to show. It's empty for something solved, and for a mock that people graded.</summary>
+    public Score Score => Answered with { Total = Answered.Total + Unanswered };
+
+    /// <summary>How many mistakes there are to review, or null if an earlier release didn't record that.</summary>
+    public int? Mistakes { get; init; }
+
+    /// <summary>How many of the first tries were at questions that the learner had seen before.</summary>
+    public int Seen { get; init; }
+
+    /// <summary>The correct first tries at new questions. Only these count toward a goal.</summary>
+    public int CorrectOnNew { get; init; }
+
+    /// <summary>Whether the learner had seen most of a quiz, exam, or mock before.</summary>
+    public bool IsRetake { get; init; }
+
+    /// <summary>Whether it's still running, or was stopped with questions left.</summary>
+    public bool IsUnfinished { get; init; }
+
+    /// <summary>The sitting, if it's a quiz or an exam.</summary>
+    public Sitting? Sitting { get; init; }
+
+    /// <summary>What has to be said about a mock, such as that it had only drills, or a partner's points.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>Whether the learner was a mock's interviewer, so that they didn't take it.</summary>
+    public bool IsInterviewer { get; init; }
+
+    /// <summary>The first tries, oldest first. Those before <see cref="ScoreList.WithoutTries"/> are missing.</summary>
+    public ImmutableList<LearnerAnswer> Tries { get; init; } = [];
+
+    /// <summary>Whether it's a quiz, an exam, or a mock.</summary>
+    public bool IsTest => Kind is ScoreKind.Exam or ScoreKind.Quiz or ScoreKind.Mock;
+
+    /// <summary>Whether it's a day's questions or drills.</summary>
+    public bool IsPractice => Kind is ScoreKind.Questions or ScoreKind.Drills;
+
+    /// <summary>Whether it's a finished attempt at a whole quiz or exam, which can be compared with a goal.</summary>
+    public bool IsComplete => Sitting is { IsPartial: false } && !IsUnfinished;
+
+    /// <summary>Determines whether both are of the same quiz, or are exams on the same round and level.</summary>
+    public bool IsComparableWith(ScoreRow other) =>
+        Sitting?.Quiz == other.Sitting?.Quiz && (Kind != ScoreKind.Exam || Title == other.Title);
+
+    public ScoreRow WithTry(LearnerAnswer answer, bool isSeen) => this with
+    {
+        Day = answer.Day,
+        At = answer.At,
+        Answered = Answered.Add(answer.IsCorrect),
+        Mistakes = (Mistakes ?? 0) + (answer.IsCorrect ? 0 : 1),
+        Seen = isSeen ? Seen + 1 : Seen,
+        CorrectOnNew = answer.IsCorrect && !isSeen ? CorrectOnNew + 1 : CorrectOnNew,
+        Tries = Tries.Add(answer),
+    };
+
+    public ScoreRow WithoutTries() =>
+        this with { Tries = [], Sitting = Sitting is null ? null : Sitting with { Questions = [] } };
+
+    /// <summary>Updates what depends on the state of the row's sitting.</summary>
+    public ScoreRow WithSitting(Sitting sitting)
+    {
+        var hasEnded = sitting.EndedAt is not null;
+        var unanswered = hasEnded ? sitting.Questions.Length - Answered.Total : 0;
+        var missed = Answered.Total - Answered.Correct;
+
+        // Running out of time is part of a timed sitting, so its blanks are mistakes. Practice never showed them.
+        return this with
+        {
+            Sitting = sitting,
+            Title = sitting.Title,
+            Unanswered = unanswered,
+            Mistakes = sitting.IsTimed ? missed + unanswered : missed,
+            IsUnfinished = !hasEnded || (unanswered > 0 && !sitting.IsTimed),
+            IsRetake = 2 * Seen > Answered.Total,
+        };
+    }
+}

@@ -1,0 +1,24 @@
+using Interview.Practice.Scoring;
+using Interview.Web.Study.Scores;
+using Interview.Web.Study.Today;
+
+namespace Interview.Web.Site.PersonalData;
+
+/// <summary>A row of Progress, as a learner downloads it. Its members' names are released.</summary>
+/// <param name="Day">The date, as year, month, and day.</param>
+/// <param name="Correct">Null for a row without first tries, as is <paramref name="Total"/>.</param>
+/// <param name="Note">What the row has instead of a score, or beside it.</param>
+internal sealed record ExportedScore(string Day, string Kind, string Title, int? Correct, int? Total, string Note)
+{
+    public static ExportedScore Of(ScoreRow row, ScoreText text)
+    {
+        var day = PlanLog.FormatDate(row.Day);
+        if (row.Score.Total == 0)
+        {
+            return new(day, $"{row.Kind}", text.GetTitle(row), Correct: null, Total: null, ScoreText.FormatResult(row));
+        }
+
+        var remarks = string.Join(", ", ScoreText.ListRemarks(row));
+        return new(day, $"{row.Kind}", text.GetTitle(row), row.Score.Correct, row.Score.Total, remarks);
+    }
+}

@@ -1,0 +1,116 @@
+using Interview.Data.Mocks;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Reports;
+using Interview.Mocks.Rounds;
+using Interview.Mocks.Solo;
+using Interview.Mocks.Verdicts;
+using Interview.Practice;
+using Interview.Practice.Scoring;
+using Interview.Questions;
+using Interview.Web.Interviews.Report;
+
+namespace Interview.Web.Study.Scores;
+
+/// <summary>Loads the rows of a learner's mock interviews.</summary>
+/// <remarks>Only a solo round has first tries. Points that people gave are a note, and make no bar.</remarks>
+internal sealed class MockScoreReader(
+    QuestionBank bank, MockSummaries summaries, MockSessions sessions, MockDocuments documents)
+{
+    public async Task<List<ScoreRow>> ListRows(
+        Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
+    {
+        var rounds = MockHistoryItem.List(await summaries.ListForUser(user, cancel), bank).ToList();
+        if (rounds.Count == 0)
+        {
+            return [];
+        }
+
+        var grades = await summaries.ListGrades(user, cancel);
+        var rows = rounds.Where(round => round.Session.IsEnded)
+            .Select(round => CreateRow(round, [.. grades[round.Session.Id]], dayOf))
+            .ToList();
+        foreach (var round in rounds.Where(round => round.Session is { IsStarted: true, IsEnded: false }))
+        {
+            if (await FindSoloRound(user, round.Session.Id, cancel) is { } solo)
+            {
+                rows.Add(CreateUnfinishedRow(round, solo, dayOf));
+            }
+        }
+
+        rows.RemoveAll(row => row is { IsUnfinished: true, Answered.Total: 0 });
+        return rows;
+    }
+
+    /// <summary>Loads a round's steps, or returns null unless it's a solo round that has them.</summary>
+    public async Task<SoloRound?> FindSoloRound(Guid user, Guid id, CancellationToken cancel = default)
+    {
+        if (await sessions.Find(user, id, cancel) is not { HasSteps: true } session)
+        {
+            return null;
+        }
+
+        return SoloRound.Of(Round.Of(bank, session, await documents.Load(session, cancel: cancel)));
+    }
+
+    private static ScoreRow CreateRow(
+        MockHistoryItem round, List<MockEvent> grades, Func<DateTimeOffset, DateOnly> dayOf)
+    {
+        var log = new ReviewLog(grades);
+        var at = log.SettledAt ?? round.Session.ScheduledFor ?? round.Session.CreatedAt;
+        var row = new ScoreRow(ScoreKind.Mock, round.Session.Id.ToString(), dayOf(at), at) { Title = round.Title };
+        if (round.Session.Role == MockRole.Interviewer)
+        {
+            return row with { IsInterviewer = true, Note = "You were the interviewer" };
+        }
+
+        if (log.Result is not { IsFirstTries: true, OutOf: > 0 } result)
+        {
+            return row with { Note = DescribePoints(round, log.Result, grades) };
+        }
+
+        return row with
+        {
+            Answered = new Score((int)result.Points, result.OutOf),
+            Mistakes = result.Missed,
+            IsRetake = result.IsRetake,
+            Note = result.IsDrillsOnly ? "Drills only" : null,
+        };
+    }
+
+    private static ScoreRow CreateUnfinishedRow(
+        MockHistoryItem round, SoloRound solo, Func<DateTimeOffset, DateOnly> dayOf)
+    {
+        var score = new SoloScore(solo.Steps.Where(state => state.IsFinished));
+        var at = solo.Round.Session.Events[^1].At;
+        return new ScoreRow(ScoreKind.Mock, round.Session.Id.ToString(), dayOf(at), at)
+        {
+            Title = round.Title,
+            Answered = new Score(score.Right, score.Total),
+            IsUnfinished = true,
+        };
+    }
+
+    private static string DescribePoints(MockHistoryItem round, RoundResult? result, List<MockEvent> grades)
+    {
+        if (round.Session.IsAssessed)
+        {
+            return "With a hiring team";
+        }
+
+        if (result is { IsAssistantLed: true })
+        {
+            return "With your assistant";
+        }
+
+        var points = result is null
+            ? MockGrades.Of(grades).ComputeScore(round.Mock)
+            : new Tally(result.OutOf, result.Points);
+        if (points.Count == 0)
+        {
+            return "Not scored";
+        }
+
+        var isMostlyGraded = 2 * points.Count > round.Mock.Stages.Sum(stage => stage.Rubric.Length);
+        return $"{ReportVerdict.FormatScore(points)} {(isMostlyGraded ? "points" : "graded points")}";
+    }
+}

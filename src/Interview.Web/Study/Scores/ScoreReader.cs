@@ -1,0 +1,87 @@
+using Interview.Data.Bookmarks;
+using Interview.Data.Learning;
+using Interview.Data.Mocks;
+using Interview.Practice.Scoring;
+using Interview.Questions;
+using Interview.Web.Library.Scenarios;
+using Interview.Web.Study.Today;
+
+namespace Interview.Web.Study.Scores;
+
+/// <summary>Loads a learner's whole list of scores, and the first tries behind its rows.</summary>
+internal sealed class ScoreReader(
+    QuestionBank bank, AnswerLog log, ShortInterviews interviews, SavedItemStore savedItems, MockScoreReader mocks)
+{
+    /// <summary>A study day starts at 4 a.m., in a time zone up to 14 hours ahead of UTC.</summary>
+    private static readonly TimeSpan EarliestDayStart = TimeSpan.FromHours(4 - 14);
+
+    /// <summary>It ends at 4 a.m. on the next day, in a time zone up to 12 hours behind.</summary>
+    private static readonly TimeSpan LatestDayEnd = TimeSpan.FromHours(24 + 4 + 12);
+
+    public async Task<ScoreList> Load(DailyPlan day, CancellationToken cancel = default)
+    {
+        var dayOf = day.Learner.Answers.GetDay;
+        var readTimes = await savedItems.GetReadTimes(day.User, cancel);
+        var challenges =
+            from story in bank.Stories
+            from challenge in story.Challenges
+            let id = ChallengeProgress.GetItemId(story, challenge)
+            where readTimes.ContainsKey(id)
+            select new ScoreRow(ScoreKind.Challenge, id, dayOf(readTimes[id]), readTimes[id])
+            {
+                Title = challenge.Goal,
+            };
+        return day.AnswerScores
+            .Add(await interviews.ListForUser(day.User, cancel), dayOf)
+            .AddRows(challenges.Concat(await mocks.ListRows(day.User, dayOf, cancel)));
+    }
+
+    /// <summary>Returns the same rows, with all first tries of those that are a day's questions or drills.</summary>
+    /// <remarks>The list keeps only the latest days' tries, so those of older days are read from the log.</remarks>
+    public async Task<List<ScoreRow>> LoadTries(DailyPlan day, IReadOnlyList<ScoreRow> rows)
+    {
+        var dates = rows.Where(LacksTries).Select(row => row.Day).Distinct().Order().ToList();
+        if (dates.Count == 0)
+        {
+            return [.. rows];
+        }
+
+        var dayOf = day.Learner.Answers.GetDay;
+        var replayed = ScoreList.Empty.Add(await interviews.ListForUser(day.User), dayOf);
+        foreach (var (start, end) in ListPeriods(dates))
+        {
+            replayed = replayed.Add(await log.ReadBetween(day.User, start, end), bank, dayOf);
+        }
+
+        var tries = replayed.Rows.ToDictionary(row => (row.Kind, row.Id), row => row.Tries);
+        return
+        [
+            .. rows.Select(row =>
+                LacksTries(row) ? row with { Tries = tries.GetValueOrDefault((row.Kind, row.Id), []) } : row),
+        ];
+    }
+
+    private static bool LacksTries(ScoreRow row) => row.IsPractice && row.Tries.Count < row.Answered.Total;
+
+    /// <summary>Lists the periods that cover some days in any time zone, without overlapping.</summary>
+    private static List<(DateTimeOffset Start, DateTimeOffset End)> ListPeriods(List<DateOnly> sortedDates)
+    {
+        var periods = new List<(DateTimeOffset Start, DateTimeOffset End)>();
+        foreach (var date in sortedDates)
+        {
+            var midnight = new DateTimeOffset(date, TimeOnly.MinValue, TimeSpan.Zero);
+            var start = midnight + EarliestDayStart;
+            var end = midnight + LatestDayEnd;
+            if (periods.Count > 0 && periods[^1].End >= start)
+            {
+                periods[^1] = (periods[^1].Start, end);
+            }
+            else
+            {
+                periods.Add((start, end));
+            }
+        }
+
+        return periods;
+    }
+}

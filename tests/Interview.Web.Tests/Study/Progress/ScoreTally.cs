@@ -1,0 +1,106 @@
+using System.Globalization;
+using AngleSharp.Dom;
+using Interview.Questions;
+using Interview.Questions.Kinds.Drills;
+using Interview.Questions.Kinds.Open;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Study.Progress;
+
+/// <summary>A test's own count of a learner's first tries, by the manual's rules and without the app's.</summary>
+internal sealed class ScoreTally
+{
+    private readonly List<Entry> _answers = [];
+
+    /// <summary>The rows that aren't single answers, such as <c>Code Solved</c>, with their days.</summary>
+    private readonly List<(DateOnly Day, string Kind, int Correct, int Total)> _others = [];
+
+    /// <summary>Each row's day and text, such as <c>Questions 3 of 4</c>.</summary>
+    public List<(DateOnly Day, string Kind, int Correct, int Total)> Rows
+    {
+        get
+        {
+            var counted = _answers.Where(answer => answer.Sitting is not null || !_answers.Exists(earlier =>
+                earlier.Question == answer.Question && earlier.At < answer.At && earlier.Day >= answer.Day));
+            var rows = counted.OrderBy(answer => answer.At)
+                .GroupBy(answer => (answer.Kind, answer.Sitting, Day: answer.Sitting is null ? answer.Day : default))
+                .Select(row => (row.Last().Day, row.Key.Kind, row.Count(answer => answer.IsCorrect), row.Count()));
+            return [.. rows, .. _others];
+        }
+    }
+
+    /// <summary>Records an answer. Later tries at the same item aren't answers.</summary>
+    /// <param name="sitting">The kind and ID of its quiz or exam, if any.</param>
+    public void Add(
+        Question question, bool isCorrect, DateTimeOffset at, DateOnly day, (string Kind, Guid Id)? sitting = null)
+    {
+        if (question is not OpenQuestion)
+        {
+            var kind = sitting?.Kind ?? (question is DrillQuestion ? "Drills" : "Questions");
+            _answers.Add(new Entry(question.Id, kind, sitting?.Id, at, day, isCorrect));
+        }
+    }
+
+    public void AddInterviewDrill(bool isCorrect, DateTimeOffset at, DateOnly day) =>
+        _answers.Add(new Entry($"{Guid.NewGuid()}", "Drills", Sitting: null, at, day, isCorrect));
+
+    public void AddRow(DateOnly day, string kind, int correct = 0, int total = 0) =>
+        _others.Add((day, kind, correct, total));
+
+    /// <summary>Compares the rows, their tries, the totals, and the chart of a list that fits on one page.</summary>
+    public void AssertMatches(IParentNode progress)
+    {
+        var rows = Rows;
+        var days = rows.GroupBy(row => row.Day).OrderByDescending(day => day.Key).ToList();
+        Assert.Equal(
+            days.Select(day => Join(day.Select(row => $"{row.Kind} {Format(row.Correct, row.Total)}"))),
+            progress.QuerySelectorAll(".score-days > li").Select(day => Join(day.QuerySelectorAll(".score-row")
+                .Select(row => $"{row.GetAttribute("data-kind")} {row.Read(".figure")}"))));
+        foreach (var opened in progress.QuerySelectorAll(".score-days details"))
+        {
+            var tries = opened.QuerySelectorAll(".tries a");
+            var correct = tries.Count(link => !link.HasAttribute("data-missed"));
+            Assert.Equal(opened.Read(".figure"), Format(correct, tries.Length));
+        }
+
+        AssertTotals(progress, rows);
+        var bars = days.SelectMany(day => day.Where(row => row.Total > 0)
+            .GroupBy(row => row.Kind is "Questions" or "Drills" ? Guid.Empty : Guid.NewGuid())
+            .Select(bar => Format(bar.Sum(row => row.Correct), bar.Sum(row => row.Total)))).ToList();
+        var drawn = progress.QuerySelectorAll(".score-chart li").Select(bar => bar.TextContent.Split(": ")[1]);
+        Assert.Equal(Join(bars.Count < 2 ? [] : bars), Join(drawn.Select(bar => bar.Split(',')[0])));
+    }
+
+    private static void AssertTotals(IParentNode progress, List<(DateOnly, string Kind, int Correct, int Total)> rows)
+    {
+        if (progress.QuerySelector(".totals") is null)
+        {
+            Assert.All(rows, row => Assert.Equal("Quiz", row.Kind));
+            return;
+        }
+
+        var tests = Count("taken", "Quiz", "Exam", "Mock");
+        string[] expected = [tests, Sum("Questions"), Sum("Drills"), "None yet", Count("solved", "Code")];
+        Assert.Equal(expected, progress.QuerySelectorAll(".totals > *").Select(total => total.Read("span")));
+
+        string Count(string verb, params string[] kinds)
+        {
+            var count = rows.Count(row => kinds.Contains(row.Kind, StringComparer.Ordinal));
+            return count == 0 ? "None yet" : $"{count} {verb}";
+        }
+
+        string Sum(string kind)
+        {
+            var own = rows.FindAll(row => row.Kind == kind);
+            return own.Count == 0 ? "None yet" : Format(own.Sum(row => row.Correct), own.Sum(row => row.Total));
+        }
+    }
+
+    private static string Format(int correct, int total) =>
+        total == 0 ? "Solved" : string.Create(CultureInfo.InvariantCulture, $"{correct} of {total}");
+
+    private static string Join(IEnumerable<string> items) => string.Join("; ", items.Order(StringComparer.Ordinal));
+
+    private sealed record Entry(
+        string Question, string Kind, Guid? Sitting, DateTimeOffset At, DateOnly Day, bool IsCorrect);
+}
