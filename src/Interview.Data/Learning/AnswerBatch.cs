@@ -13,4 +13,8 @@ public sealed record AnswerBatch(IReadOnlyList<PastAnswer> Answers, IReadOnlyLis
 /// <param name="EndedAt">When it ended, or null while it runs.</param>
 /// <param name="Questions">The IDs of all of its questions, answered or not.</param>
 public sealed record LoggedSitting(
-    Guid Id, string Quiz, string Title, bool IsTimed, DateTimeOffset? EndedAt, ImmutableArray<string> Questions);
+    Guid Id, string Quiz, string Title, bool IsTimed, DateTimeOffset? EndedAt, ImmutableArray<string> Questions)
+{
+    /// <summary>Whether a page submitted it. One that expired with no page open has ended, too.</summary>
+    public bool IsSubmitted { get; init; }
+}

@@ -22,11 +22,11 @@ internal static class SittingQueries
         return answered.Union(finished).Union(expired).ToDictionaryAsync(row => row.Id, cancel);
     }
 
-    /// <summary>Loads the sessions' questions. A team member's trial of a set isn't a sitting.</summary>
+    /// <summary>Loads the sessions' questions. A retry of practice and a trial of a set aren't sittings.</summary>
     public static async Task<List<LoggedSitting>> LoadSittings(
         this InterviewDb db, IEnumerable<SessionRow> sessions, DateTimeOffset now, CancellationToken cancel)
     {
-        var rows = sessions.Where(row => !TrialRuns.IsTrial(row.Quiz)).ToList();
+        var rows = sessions.Where(row => row.Quiz != PracticeSessions.Slug && !TrialRuns.IsTrial(row.Quiz)).ToList();
         if (rows.Count == 0)
         {
             return [];
@@ -38,6 +38,9 @@ internal static class SittingQueries
             .ToListAsync(cancel);
         var questions = items.ToLookup(item => item.SessionId, item => item.QuestionId);
         return rows.ConvertAll(row => new LoggedSitting(
-            row.Id, row.Quiz, row.Title, row.Mode == QuizMode.Exam, row.EndedAt(now), [.. questions[row.Id]]));
+            row.Id, row.Quiz, row.Title, row.Mode == QuizMode.Exam, row.EndedAt(now), [.. questions[row.Id]])
+        {
+            IsSubmitted = row.FinishedAt is not null,
+        });
     }
 }

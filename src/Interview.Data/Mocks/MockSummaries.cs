@@ -34,8 +34,9 @@ public sealed class MockSummaries
                 Round = row,
                 IsStarted = db.MockEvents.Any(
                     eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Started),
-                IsEnded =
-                    db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended),
+                EndedAt = db.MockEvents
+                    .Where(eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended)
+                    .Min(eventRow => (DateTimeOffset?)eventRow.At),
             })
             .ToListAsync(cancel);
         var snapshots = await MockSnapshots.Load(db, rows.Select(row => row.Round), cancel);
@@ -48,9 +49,10 @@ public sealed class MockSummaries
             row.Round.ScheduledFor,
             row.Round.CreatedAt,
             row.IsStarted,
-            row.IsEnded,
+            row.EndedAt is not null,
             row.Round.IsAssessed)
         {
+            EndedAt = row.EndedAt,
             Snapshot = snapshots.GetValueOrDefault(row.Round.Id),
         });
         return [.. summaries];

@@ -22,6 +22,9 @@ public sealed record MockSummary(
     bool IsEnded,
     bool IsAssessed)
 {
+    /// <summary>When it ended, or null if it hasn't.</summary>
+    public DateTimeOffset? EndedAt { get; init; }
+
     /// <summary>The text of the mock or exercise when the clock started; null until then.</summary>
     public string? Snapshot { get; init; }
 }

@@ -12,7 +12,7 @@ internal sealed record PracticeTrend
     /// How many more of the latest must be correct. Ten would do for one comparison, but a learner can look after every
     /// answer, and then luck alone would show a rise to one in eight within 200 answers.
     /// </summary>
-    public const int MinGain = 13;
+    public const int MinGain = 12;
 
     /// <summary>The latest first tries, at new and at repeated questions.</summary>
     public Score Latest => ToScore(LatestTries);

@@ -7,7 +7,7 @@ internal sealed record ScoreDay(DateOnly Date, IReadOnlyList<ScoreRow> Rows)
     /// <summary>The day's questions and drills together.</summary>
     public Score Practice => Score.Sum(Rows.Where(row => row.IsPractice).Select(row => row.Score));
 
-    /// <summary>The day's exam, or else its mock, or else its quiz. Null if none was finished.</summary>
+    /// <summary>The day's exam, or else its scored mock, its quiz, or any mock. Null if none was finished.</summary>
     public ScoreRow? MainTest
     {
         get
@@ -18,8 +18,9 @@ internal sealed record ScoreDay(DateOnly Date, IReadOnlyList<ScoreRow> Rows)
                 return complete;
             }
 
-            var mocks = Rows.Where(row => row is { Kind: ScoreKind.Mock, IsUnfinished: false, IsInterviewer: false });
-            return mocks.MaxBy(mock => mock.Score.Total) ?? complete;
+            var mock = Rows.Where(row => row is { Kind: ScoreKind.Mock, IsUnfinished: false, IsOnlyListed: false })
+                .MaxBy(row => row.Score.Total);
+            return mock is { Score.Total: > 0 } ? mock : complete ?? mock;
         }
     }
 

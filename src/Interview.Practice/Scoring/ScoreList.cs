@@ -63,6 +63,9 @@ internal sealed class ScoreList
         }
     }
 
+    /// <summary>Determines whether a correct answer to a question would no longer count toward a goal.</summary>
+    public bool HasSeen(string question) => _lastAnsweredOn.ContainsKey(question) || _shownAt.ContainsKey(question);
+
     public ScoreDay GetDay(DateOnly date) => new(date, [.. Rows.Where(row => row.Day == date)]);
 
     /// <summary>Returns a list with more answers. Each must follow the earlier answers to its question.</summary>
@@ -128,12 +131,12 @@ internal sealed class ScoreList
             Set(row.WithSitting(sitting));
         }
 
-        if (sitting is not { IsTimed: true, EndedAt: { } endedAt })
+        if (sitting is not { IsTimed: true, IsSubmitted: true, EndedAt: { } endedAt })
         {
             return;
         }
 
-        // A timed sitting's review gives away the answers to the questions that were left blank, too.
+        // Submitting leads to the review, which gives away the answers to the blank questions, too.
         foreach (var question in sitting.Questions)
         {
             if (endedAt < _shownAt.GetValueOrDefault(question, DateTimeOffset.MaxValue))

@@ -41,8 +41,8 @@ internal sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTim
     /// <summary>What has to be said about a mock, such as that it had only drills, or a partner's points.</summary>
     public string? Note { get; init; }
 
-    /// <summary>Whether the learner was a mock's interviewer, so that they didn't take it.</summary>
-    public bool IsInterviewer { get; init; }
+    /// <summary>Whether it's a mock that's only listed: one that the learner gave, or a hiring team's.</summary>
+    public bool IsOnlyListed { get; init; }
 
     /// <summary>The first tries, oldest first. Those before <see cref="ScoreList.WithoutTries"/> are missing.</summary>
     public ImmutableList<LearnerAnswer> Tries { get; init; } = [];
@@ -89,7 +89,7 @@ internal sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTim
             Unanswered = unanswered,
             Mistakes = sitting.IsTimed ? missed + unanswered : missed,
             IsUnfinished = !hasEnded || (unanswered > 0 && !sitting.IsTimed),
-            IsRetake = 2 * Seen > Answered.Total,
+            IsRetake = 2 * Seen > Answered.Total + unanswered,
         };
     }
 }

@@ -14,6 +14,9 @@ internal sealed record Sitting(Guid Id, string Quiz, string Title, ImmutableArra
     /// <summary>When it ended, or null while it runs.</summary>
     public DateTimeOffset? EndedAt { get; init; }
 
+    /// <summary>Whether the learner was there when it ended, instead of having left it to expire.</summary>
+    public bool IsSubmitted { get; init; }
+
     /// <summary>Whether its questions were drawn for the learner, instead of being a quiz's.</summary>
     public bool IsExam { get; init; }
 

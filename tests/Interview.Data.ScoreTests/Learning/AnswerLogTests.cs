@@ -25,12 +25,14 @@ public abstract class AnswerLogTests(Database database)
                 {
                     Miss = ("0.5", questions[0].Question.ContentHash),
                     Quiz = "four",
+                    Session = learner.Session,
                     Seed = await GetSeed(0),
                 },
                 new PastAnswer(
                     questions[1].Question.Id, start.AddMinutes(1), 1, 1, Certainty.Low, TimeSpan.FromSeconds(20))
                 {
                     Quiz = "four",
+                    Session = learner.Session,
                     Seed = await GetSeed(1),
                 },
             ],

@@ -17,9 +17,9 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
 
         var other = await CreateVisitor();
         await new AccountPages(other.Page, App) { Email = account.Email }.SignIn();
-        await other.Page.GotoAsync("/history");
+        await other.Page.GotoAsync("/progress");
 
-        await Expect(other.Page.Locator(".runs tbody tr")).ToContainTextAsync("In progress, 1 of 30 answered");
+        await Expect(other.Page.Locator(".score-row .figure")).ToContainTextAsync(" of 1");
     }
 
     [Fact]
@@ -37,8 +37,8 @@ public sealed class AccountTests(Chromium chromium, AppProcess app) : BrowserTes
         await quiz.IsAt(1);
         await quiz.AdvanceTo(2);
         await quiz.Check(1);
-        await Page.GotoAsync("/history");
-        await Expect(Page.Locator(".runs tbody tr")).ToContainTextAsync("In progress, 2 of 30 answered");
+        await Page.GotoAsync("/progress");
+        await Expect(Page.Locator(".score-row .figure")).ToContainTextAsync(" of 2");
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class UpgradeTests(Chromium chromium, UpgradeTests.UpgradedApp app
         await Page.GotoAsync($"/quiz/replication/{shown.Exam.Session}/result");
         await Expect(Page.Locator(".result-head")).ToContainTextAsync(shown.Exam.Score);
         await Page.GotoAsync("/history");
-        await Expect(Page.Locator(".runs tbody tr")).Not.ToHaveCountAsync(0);
+        await Expect(Page.Locator($".score-row[href*='{shown.Exam.Session}']")).ToContainTextAsync(shown.Exam.Score);
     }
 
     public sealed class UpgradedApp : AppProcess

@@ -28,8 +28,8 @@ public sealed class NothingIsLostTests(Chromium chromium, AppProcess app) : Brow
         await Page.CloseAsync();
 
         var later = await Visitor.Context.NewPageAsync();
-        await later.GotoAsync("/history");
-        await Expect(later.Locator(".runs tbody tr")).ToContainTextAsync("In progress, 2 of 30 answered");
+        await later.GotoAsync("/progress");
+        await Expect(later.Locator(".score-row .figure")).ToContainTextAsync(" of 2");
         await later.GotoAsync($"/quiz/{QuizPage.Slug}");
         await later.GetByRole(AriaRole.Link, new() { Name = "Continue" }).ClickAsync();
 

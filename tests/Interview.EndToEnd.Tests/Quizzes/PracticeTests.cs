@@ -48,8 +48,8 @@ public sealed partial class PracticeTests(Chromium chromium, AppProcess app) : B
         await Expect(Page.Locator(".score")).ToHaveTextAsync("24 of 30");
         await SectionsAddUp(24);
         await Review(quiz, wrong);
-        await Page.GotoAsync("/history");
-        await Expect(Page.Locator(".runs tbody tr")).ToContainTextAsync("24 of 30");
+        await Page.GotoAsync("/progress");
+        await Expect(Page.Locator(".score-row")).ToContainTextAsync("24 of 30");
     }
 
     [Fact]

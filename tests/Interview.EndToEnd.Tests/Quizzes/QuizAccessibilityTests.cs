@@ -10,7 +10,7 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
     private readonly List<string> _findings = [];
 
     [Fact]
-    public async Task A_practice_has_no_finding_from_the_first_question_to_the_history()
+    public async Task A_practice_has_no_finding_from_the_first_question_to_Progress()
     {
         var quiz = await QuizPage.Start(Page, withConfidence: true);
         await RunAxe("practice, open");
@@ -25,8 +25,7 @@ public sealed class QuizAccessibilityTests(Chromium chromium, AppProcess app) : 
         await Page.EvaluateAsync("document.querySelectorAll('details').forEach(one => one.open = true)");
         await RunAxe("result");
         await Page.GotoAsync("/progress?show=topics");
-        await Expect(Page.Locator(".topic-list li").First).ToBeVisibleAsync();
-        await Page.Locator(".study-days summary").ClickAsync();
+        await Expect(Page.Locator(".subject li").First).ToBeVisibleAsync();
         await RunAxe("progress");
         Report();
     }

@@ -1,7 +1,5 @@
-using Interview.Data.Sessions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
-using Interview.EndToEnd.Tests.Pages;
 using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Today;
@@ -46,18 +44,17 @@ public sealed class SettingsTests(Chromium chromium, AppProcess app) : BrowserTe
     }
 
     [Fact]
-    public async Task The_history_tells_the_time_of_the_chosen_zone()
+    public async Task A_new_page_tells_the_time_of_the_chosen_zone()
     {
         await Choose(async () =>
         {
             await Page.GetByRole(AriaRole.Combobox, new() { Name = "Time zone" }).FillAsync("kathm");
             await Page.GetByText("Asia/Kathmandu").ClickAsync();
         });
-        await QuizPage.Start(Page, QuizMode.Exam);
-        await Page.GotoAsync("/history");
+        await Page.ReloadAsync();
 
         // Nepal is 5 h 45 min ahead of UTC: no other zone in use has these minutes at the same hour.
-        var saved = (await Page.Locator(".runs tbody td").Nth(1).InnerTextAsync()).Split(", ")[^1];
+        var saved = (await Page.Locator(".local-time").InnerTextAsync()).Split(", ")[^1];
         var there = TimeOnly.FromDateTime(DateTime.UtcNow.AddMinutes(345));
         Assert.InRange(there - TimeOnly.Parse(saved, null), TimeSpan.Zero, TimeSpan.FromMinutes(2));
     }

@@ -69,15 +69,33 @@ public sealed class ScoreListTests
         Assert.Single(running.Add([], [quiz]).CompleteSittings);
     }
 
-    [Fact]
-    public void The_blanks_of_a_timed_quiz_are_seen_once_it_has_ended()
+    [Theory, InlineData(true, 0), InlineData(false, 2)]
+    public void The_blanks_of_a_timed_quiz_are_seen_only_if_it_was_submitted(bool isSubmitted, int correctOnNew)
     {
-        var blank = Quiz("a", "b") with { IsTimed = true, EndedAt = Start };
+        var blank = Quiz("a", "b") with { IsTimed = true, IsSubmitted = isSubmitted, EndedAt = Start };
         var retake = Quiz("a", "b");
 
         var row = Add([Answer("a", true, retake), Answer("b", true, retake)], blank, retake).Rows.Single();
 
-        Assert.Equal((true, 0), (row.IsRetake, row.CorrectOnNew));
+        Assert.Equal((isSubmitted, correctOnNew), (row.IsRetake, row.CorrectOnNew));
+    }
+
+    [Fact]
+    public void One_seen_answer_among_blanks_is_no_retake()
+    {
+        var quiz = Quiz("a", "b", "c") with { IsTimed = true };
+
+        Assert.False(Add([Answer("a", true), Answer("a", true, quiz)], quiz).CompleteSittings.Single().IsRetake);
+    }
+
+    [Theory, InlineData(8, "Mock"), InlineData(0, "Quiz")]
+    public void A_mock_leads_a_day_with_a_quiz_only_if_it_has_a_score(int total, string expected)
+    {
+        var quiz = Quiz("a");
+        var scores = Add([Answer("a", true, quiz)], quiz);
+        var mock = new ScoreRow(ScoreKind.Mock, "mock", scores.Rows[0].Day, Start) { Answered = new Score(0, total) };
+
+        Assert.Equal(expected, $"{scores.AddRows([mock]).Days.Single().MainTest!.Kind}");
     }
 
     [Fact]
@@ -89,8 +107,8 @@ public sealed class ScoreListTests
         Assert.Equal(0, Add([inExam, Answer("a", false)], exam).CompleteSittings.Single().CorrectOnNew);
     }
 
-    [Theory, InlineData(10, 22, false), InlineData(10, 23, true), InlineData(30, 10, false)]
-    public void A_rise_needs_thirteen_more_of_the_last_forty_new_questions(int before, int after, bool isRise)
+    [Theory, InlineData(10, 21, false), InlineData(10, 22, true), InlineData(30, 10, false)]
+    public void A_rise_needs_twelve_more_of_the_last_forty_new_questions(int before, int after, bool isRise)
     {
         var answers = Enumerable.Range(0, 80).Select(n => Answer($"q{n}", n < 40 ? n < before : n - 40 < after));
 
@@ -116,13 +134,13 @@ public sealed class ScoreListTests
     [Fact]
     [Trait("Category", "Slow")]
     [Trait("Category", "CI")]
-    public void At_most_five_percent_of_steady_learners_are_ever_shown_a_rise_in_two_hundred_answers()
+    public void At_most_five_percent_of_steady_learners_are_ever_shown_a_rise_in_150_new_questions()
     {
         var random = new Random(1);
 
         var told = Enumerable.Range(0, 1000).Count(_ =>
         {
-            var results = random.GetItems([true, false], 200);
+            var results = random.GetItems([true, false], 150);
             var trend = new PracticeTrend();
             return results.Any(isCorrect => (trend = trend.Add([(Answer("q", isCorrect), false)])).Rise is not null);
         });

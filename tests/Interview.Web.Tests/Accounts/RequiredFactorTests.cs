@@ -64,7 +64,7 @@ public sealed class RequiredFactorTests(RequiringApp app) : IClassFixture<Requir
         var run = await _browser.StartQuiz();
 
         await _browser.Page(run);
-        Assert.Single((await _browser.Page("/history")).QuerySelectorAll(".runs tbody tr"));
+        Assert.NotNull((await _browser.Page("/practice")).QuerySelector($".continue a[href='{run}']"));
     }
 
     [Fact]

@@ -15,13 +15,13 @@ public sealed class SignInTests(App app) : IClassFixture<App>
         await _browser.Register();
 
         await _browser.Page(run);
-        Assert.Single((await _browser.Page("/history")).QuerySelectorAll(".runs tbody tr"));
+        Assert.NotNull((await _browser.Page("/practice")).QuerySelector($".continue a[href='{run}']"));
     }
 
     [Fact]
     public async Task A_visitor_who_signs_in_brings_their_runs_along()
     {
-        await _browser.StartQuiz();
+        var earlier = await _browser.StartQuiz();
         var email = await _browser.Register();
         var another = app.CreateClient();
         var run = await another.StartQuiz();
@@ -30,7 +30,8 @@ public sealed class SignInTests(App app) : IClassFixture<App>
 
         Assert.Equal("/account", answer.Target());
         await another.Page(run);
-        Assert.Equal(2, (await _browser.Page("/history")).QuerySelectorAll(".runs tbody tr").Length);
+        await another.Page(earlier);
+        await _browser.Page(run);
     }
 
     [Fact]
@@ -177,7 +178,7 @@ public sealed class SignInTests(App app) : IClassFixture<App>
     [Fact]
     public async Task A_cookie_from_before_the_registration_opens_nothing()
     {
-        await _browser.StartQuiz();
+        await _browser.Answer("replication/quorum-overlap", ("help", "reveal"));
         using var copied = new HttpRequestMessage(HttpMethod.Get, "/progress");
         copied.Headers.Add("Cookie", await VisitorCookie());
         await _browser.Register();
@@ -186,8 +187,8 @@ public sealed class SignInTests(App app) : IClassFixture<App>
             .SendAsync(copied, TestContext.Current.CancellationToken);
 
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        Assert.Null((await answer.Page()).QuerySelector("#history"));
-        Assert.NotNull((await _browser.Page("/progress")).QuerySelector("#history"));
+        Assert.Null((await answer.Page()).QuerySelector("#scores"));
+        Assert.NotNull((await _browser.Page("/progress")).QuerySelector("#scores"));
     }
 
     [Theory]

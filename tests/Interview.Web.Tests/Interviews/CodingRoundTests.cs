@@ -33,7 +33,7 @@ public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseAp
         Has(report, ".attempt-card[data-verdict=broken]", "No lock at all", "self.n += 1", "Ann", "line 6");
         Has(report, ".attempt-card[data-verdict=holds]", "with self.guard:");
         Has(await _candidate.Page("/mock"), $"a[href='{room}/report']", "Solved");
-        Has(await _candidate.Page("/history"), "a[href='/code/counter']", "Done", "2 attempts");
+        Has(await _candidate.Page("/progress"), "a[href='/code/counter']", "Solved");
     }
 
     [Fact]

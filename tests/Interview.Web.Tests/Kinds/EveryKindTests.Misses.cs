@@ -43,7 +43,7 @@ public sealed partial class EveryKindTests
     }
 
     [Fact]
-    public async Task A_written_answer_with_four_of_five_points_is_correct()
+    public async Task A_written_answer_with_four_of_five_points_is_accepted_but_in_no_score()
     {
         var user = (await HiringTeam.Create(app)).Owner;
         var file = PartSamples.File(PartSamples.Open, $"{PartSamples.Rubric}\n- Names reads.\n- Names writes.");
@@ -51,7 +51,7 @@ public sealed partial class EveryKindTests
 
         await Submit(user, run, "0,1,2,3\nMajorities overlap.");
 
-        Assert.Equal((true, 1, TopicStanding.CorrectSoFar), await ReadOutcome(user, run));
+        Assert.Equal((true, null, TopicStanding.CorrectSoFar), await ReadOutcome(user, run));
     }
 
     [Theory]
@@ -97,6 +97,6 @@ public sealed partial class EveryKindTests
     {
         var day = await Get<DayReader>().Load(user, Cancel);
         var standing = day!.Coached.Progress.Estimates.GetStanding("replication/quorum");
-        return (run.Item.IsCorrect, day.AnswerScores.Rows[0].Score.Correct, standing);
+        return (run.Item.IsCorrect, day.AnswerScores.Rows.SingleOrDefault()?.Score.Correct, standing);
     }
 }

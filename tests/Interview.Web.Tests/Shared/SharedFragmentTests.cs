@@ -14,7 +14,6 @@ public sealed class SharedFragmentTests(App app) : IClassFixture<App>
     [InlineData("/guides", "[data-read]")]
     [InlineData("/scenarios", ".kept")]
     [InlineData("/scenarios/quorum", "form.keep [aria-pressed=true]")]
-    [InlineData("/practice", ".how-far")]
     public async Task Marks_are_seen_by_their_visitor_alone(string address, string mark)
     {
         var (busy, other) = (app.CreateClient(), app.CreateClient());

@@ -72,7 +72,7 @@ public sealed class HomeTests(App app) : IClassFixture<App>
 
         var home = await _browser.Page("/");
         Assert.Contains("in 30 days", home.QuerySelector(".when")!.TextContent, StringComparison.Ordinal);
-        Assert.NotNull(home.QuerySelector(".end"));
+        Assert.NotNull(home.QuerySelector(".day-end"));
     }
 
     [Fact]

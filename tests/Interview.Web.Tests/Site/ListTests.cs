@@ -26,7 +26,6 @@ public sealed class ListTests(App app)
 
     [Theory]
     [InlineData("/questions")]
-    [InlineData("/history")]
     [InlineData("/bookmarks")]
     [InlineData("/mock")]
     [InlineData("/coverage")]
@@ -123,30 +122,6 @@ public sealed class ListTests(App app)
         Assert.Equal(["Two of three replicas are down"], Cells(untried));
         Assert.Equal(["New 1", "Bookmarked 1"], untried.QuerySelectorAll(".chip[aria-current]").Select(Text));
         Assert.Equal("/questions?status=new", Chip(untried, "Bookmarked 1").GetAttribute("href"));
-    }
-
-    [Fact]
-    public async Task Runs_are_filtered_sorted_and_paged()
-    {
-        await _browser.StartQuiz("load", "exam");
-        for (var run = 1; run < MoreThanAPage; run++)
-        {
-            await _browser.StartQuiz("consensus");
-        }
-
-        var (load, consensus) = (Bank.FindQuiz("load")!.Title, Bank.FindQuiz("consensus")!.Title);
-        var newest = await _browser.Page("/history");
-        var byTitle = await _browser.Page(SortLink(newest, "Quiz"));
-
-        Assert.Equal("descending", Head(newest, "Started").GetAttribute("aria-sort"));
-        Assert.Equal("/history?sort=-started", SortLink(newest, "Started"));
-        Assert.Equal("/history", SortLink(await _browser.Page("/history?sort=-started"), "Started"));
-        Assert.Equal([load], Cells(await _browser.Page(Next(newest))));
-        Assert.Equal([load], Cells(await _browser.Page("/history?page=99")));
-        Assert.Equal(load, Cells(byTitle)[0]);
-        Assert.Equal([consensus], Cells(await _browser.Page(Next(byTitle))));
-        Assert.Equal([load], Cells(await Follow(newest, "Timed")));
-        Assert.Equal([load], Cells(await Follow(newest, load)));
     }
 
     [Fact]

@@ -109,8 +109,9 @@ public sealed partial class MarkupTests(App app)
         Assert.All(page.QuerySelectorAll("script"), script => Assert.True(script.HasAttribute("src")));
         Assert.Empty(page.QuerySelectorAll("style, iframe, object, embed, [srcdoc]"));
 
-        // Races, sequences, and the progress bar have style attributes, which contain only numbers of their own.
-        var styled = page.QuerySelectorAll("[style]:not([data-race] *, .race *, .sentence, .quiz-progress *)");
+        // Races, sequences, and bars have style attributes, which contain only numbers of their own.
+        var styled = page.QuerySelectorAll(
+            "[style]:not([data-race] *, .race *, .sentence, .quiz-progress *, .score-scale, .score-goal)");
         Assert.All(styled, element => Assert.Contains(
             element.ClassList, name => name.StartsWith("mud-", StringComparison.Ordinal)));
         Assert.All(page.All.SelectMany(element => element.Attributes), attribute =>

@@ -75,20 +75,21 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
 
         var page = await browser.Page("/progress");
 
-        Assert.Single(page.QuerySelectorAll(".topic-list li"));
+        Assert.Single(page.QuerySelectorAll(".subject li"));
         Assert.Single(page.QuerySelectorAll("main .primary"));
-        Assert.NotNull((await browser.Page("/progress?show=topics&sort=-seen&page=2")).QuerySelector(".topic-list"));
+        Assert.NotNull((await browser.Page("/progress?show=topics&sort=-seen&page=2")).QuerySelector(".subject"));
     }
 
-    [Fact]
-    public async Task Progress_passes_its_earlier_parameters_on_to_the_history()
+    [Theory]
+    [InlineData("/history", ""), InlineData("/practice/last", "")]
+    [InlineData("/history", "?quiz=a%26b&mode=exam&sort=-score&page=2")]
+    public async Task Earlier_addresses_lead_to_the_scores_with_their_filters(string path, string query)
     {
-        const string Query = "?quiz=a%26b&mode=exam&sort=-score&page=2";
-
         using var response = await app.CreateClient().GetAsync(
-            new Uri($"/progress{Query}", UriKind.Relative), TestContext.Current.CancellationToken);
+            new Uri(path + query, UriKind.Relative), TestContext.Current.CancellationToken);
 
-        Assert.EndsWith($"/history{Query}", response.Headers.Location!.OriginalString, StringComparison.Ordinal);
+        var target = response.Headers.Location!.OriginalString;
+        Assert.EndsWith($"/progress{query}#scores", target, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -106,14 +107,13 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
-    public async Task The_history_counts_the_questions_that_running_practice_will_have()
+    public async Task Practice_counts_the_questions_that_running_practice_will_have()
     {
         var browser = app.CreateClient();
         using var start = await browser.Submit("/practice", Form, ("length", "3"));
 
-        var row = (await browser.Page("/history")).QuerySelector(".runs tbody tr")!;
+        var page = await browser.Page("/practice");
 
-        Assert.Equal(
-            ["Practice", "In progress, 0 of 3 answered"], row.Children.TakeLast(2).Select(cell => cell.TextContent));
+        Assert.Contains("0 of 3 answered", page.Read(".continue"), StringComparison.Ordinal);
     }
 }

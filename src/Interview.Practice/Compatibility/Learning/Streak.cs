@@ -1,8 +1,12 @@
+using System.ComponentModel;
+
 namespace Interview.Practice.Learning;
 
 /// <summary>How regularly a learner practices. It covers four weeks, so a day off doesn't reset it.</summary>
+/// <remarks>Superseded: the app no longer shows a streak.</remarks>
 /// <param name="Days">How many of the last 28 days had an answer, today included; from 0 to 28.</param>
 /// <param name="InARow">Days in a row with an answer, up to today, or up to yesterday while today has none.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Streak(int Days, int InARow)
 {
     /// <summary>The length of the window, in days.</summary>

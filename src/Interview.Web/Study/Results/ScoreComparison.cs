@@ -25,12 +25,13 @@ internal sealed record ScoreComparison(ScoreRow Row, Session Session, SessionRes
         }
     }
 
-    /// <summary>Such as <c>Up from 14</c>, or null unless the gain is beyond chance.</summary>
+    /// <summary>Such as <c>Up from 14</c>, or null if luck or memory could explain the gain.</summary>
     public string? Rise
     {
         get
         {
-            if (Previous is null || !Row.Score.IsClearlyAbove(new Score(Previous.Score, Previous.Total)))
+            var onNew = Row.Score with { Correct = Row.CorrectOnNew };
+            if (Previous is null || !onNew.IsClearlyAbove(new Score(Previous.Score, Previous.Total)))
             {
                 return null;
             }
@@ -41,7 +42,7 @@ internal sealed record ScoreComparison(ScoreRow Row, Session Session, SessionRes
 
     public string ReviewUrl => SessionLinks.GetReviewUrl(Session.Quiz, Session.Id);
 
-    private string SeenQuestions => Row.Seen < Row.Answered.Total ? $"{Row.Seen} of these" : "these";
+    private string SeenQuestions => Row.Seen < Row.Score.Total ? $"{Row.Seen} of these" : "these";
 
     /// <summary>Says which goal the score reached.</summary>
     public string Describe()

@@ -56,11 +56,16 @@ internal sealed class MockScoreReader(
         MockHistoryItem round, List<MockEvent> grades, Func<DateTimeOffset, DateOnly> dayOf)
     {
         var log = new ReviewLog(grades);
-        var at = log.SettledAt ?? round.Session.ScheduledFor ?? round.Session.CreatedAt;
+        var at = round.Session.EndedAt!.Value;
         var row = new ScoreRow(ScoreKind.Mock, round.Session.Id.ToString(), dayOf(at), at) { Title = round.Title };
         if (round.Session.Role == MockRole.Interviewer)
         {
-            return row with { IsInterviewer = true, Note = "You were the interviewer" };
+            return row with { IsOnlyListed = true, Note = "You were the interviewer" };
+        }
+
+        if (round.Session.IsAssessed)
+        {
+            return row with { IsOnlyListed = true, Note = "With a hiring team" };
         }
 
         if (log.Result is not { IsFirstTries: true, OutOf: > 0 } result)
@@ -92,11 +97,6 @@ internal sealed class MockScoreReader(
 
     private static string DescribePoints(MockHistoryItem round, RoundResult? result, List<MockEvent> grades)
     {
-        if (round.Session.IsAssessed)
-        {
-            return "With a hiring team";
-        }
-
         if (result is { IsAssistantLed: true })
         {
             return "With your assistant";

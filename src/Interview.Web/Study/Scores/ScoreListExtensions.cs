@@ -29,6 +29,7 @@ internal static class ScoreListExtensions
         {
             IsTimed = logged.IsTimed,
             EndedAt = logged.EndedAt,
+            IsSubmitted = logged.IsSubmitted,
             IsExam = isExam,
             IsPartial = logged.Questions.Length != fullLength,
         };

@@ -113,7 +113,7 @@ public sealed class FinishedRoundTests : IAsyncDisposable
 
         Assert.Contains("1 of 1", await Report(room), StringComparison.Ordinal);
         Assert.Contains("They overlap.", Text(await _browser.Page($"{room}?step=fix-1")), StringComparison.Ordinal);
-        Assert.NotNull((await _browser.Page("/mock")).QuerySelector($"a[href='{room}/report']"));
+        Assert.NotNull((await _browser.Page("/progress")).QuerySelector($"a[href='{room}/report']"));
         Assert.Empty((await _browser.Page($"{room}/report")).QuerySelectorAll($"a[href*='{Rehearsal.Slug}']"));
     }
 

@@ -168,7 +168,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     }
 
     [Fact]
-    public async Task The_history_lists_what_is_open_and_how_the_others_went()
+    public async Task Mocks_lists_what_is_open_and_Progress_how_the_others_went()
     {
         var (first, second) = (await Marked(), await Start(""));
         using var marked = await Mark(_candidate, Address(first), "clarify", "met");
@@ -178,9 +178,10 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
 
         var button = page.QuerySelector("main .primary")!;
         Assert.Equal($"/mock/sessions/{second}", button.GetAttribute("href"));
-        var over = page.QuerySelector($".over tr:has(a[href='{Address(first)}'])")!;
+        var over = (await _candidate.Page("/progress")).QuerySelector($".score-row[href='{Address(first)}']")!;
         Assert.Contains("1 of 1 graded points", over.TextContent, StringComparison.Ordinal);
-        Assert.Empty((await _partner.Page("/mock")).QuerySelectorAll(".open, .over"));
+        Assert.Empty((await _partner.Page("/mock")).QuerySelectorAll(".open"));
+        Assert.Empty((await _partner.Page("/progress")).QuerySelectorAll(".score-row"));
     }
 
     private static string Address(Guid id) => $"/mock/sessions/{id}/report";

@@ -31,7 +31,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         Assert.Equal("Mid-level:", Text(Assert.Single(page.QuerySelectorAll("#dive-1 [data-score=Met] b"))));
         Assert.Equal("Read “Unique IDs”", Text(page.QuerySelector("#next a")));
         Assert.Contains("Self-assessed: 4.5 of 8 points.", Text(page.QuerySelector("#verdict")));
-        Assert.Contains("5 of 10 points, ", Text((await Browser.Page("/mock")).QuerySelector(".over tbody")));
+        Assert.Contains("5 of 10 points", Text((await Browser.Page("/progress")).QuerySelector(".score-row")));
         App.Pass(1);
         Assert.Contains("now: Unique IDs", await List());
         Assert.Contains("two URLs can end up with the same code", Text((await Home()).QuerySelector(".day")));
@@ -71,7 +71,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         var report = await Browser.Page(await Send(room, "#moves [value=end]", ("act", "end")));
 
         Assert.Equal($"{score} tests passed", report.Read("h1"));
-        Assert.Contains(score, (await Browser.Page("/mock")).Read(".over tbody"), StringComparison.Ordinal);
+        Assert.Contains(score, (await Browser.Page("/progress")).Read(".score-row"), StringComparison.Ordinal);
         AssertKeepsWork(report, entered, "One last thing.");
     }
 

@@ -13,7 +13,7 @@ public sealed class SoloReportTests(App app)
     [InlineData("alone", "1 of 12")]
     [InlineData("assistant", "1 of 7")]
     [InlineData("drills", "1 of 8")]
-    public async Task The_report_the_history_and_Progress_have_one_score_also_after_a_redo(string mode, string score)
+    public async Task The_report_and_Progress_have_one_score_also_after_a_redo(string mode, string score)
     {
         var room = await _browser.StartSolo(mode: mode);
         await _browser.SkipTo(room, "prediction-1");
@@ -25,8 +25,19 @@ public sealed class SoloReportTests(App app)
 
         Assert.Equal("That's the fix", redone.ReadVerdict());
         Assert.Equal(score, (await _browser.Page($"{room}/report")).Read("h1"));
-        Assert.Contains(score, (await _browser.Page("/mock")).Read(".over tbody"), StringComparison.Ordinal);
-        Assert.Contains(score, (await _browser.Page("/progress")).Read("main"), StringComparison.Ordinal);
+        Assert.Equal(score, (await _browser.Page("/progress")).Read(".score-row .figure"));
+    }
+
+    [Fact]
+    public async Task An_unfinished_mock_has_a_row_with_its_finished_steps_but_is_not_the_headline()
+    {
+        var room = await _browser.StartSolo(mode: "drills");
+        await _browser.Step(await _browser.Choose(room, "2"), "next");
+
+        var progress = await _browser.Page("/progress");
+
+        Assert.Equal("1 of 1", progress.Read($".score-row[href='{room}'] .figure"));
+        Assert.Null(progress.QuerySelector(".score"));
     }
 
     [Fact]

@@ -59,7 +59,7 @@ public sealed class ExerciseLinkTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task Code_that_holds_is_checked_off_today_and_shows_in_progress_and_history()
+    public async Task Code_that_holds_is_checked_off_today_and_shows_on_Progress()
     {
         var student = await Start(days: 10);
         await SkipRoundTopics(student);
@@ -69,12 +69,7 @@ public sealed class ExerciseLinkTests(AppWithClock app) : PlanTest(app)
         await student.Solve(page);
 
         Assert.Contains($"done: Write the code: {exercise.Title}", await List());
-        Assert.Equal(
-            $"1 of {Bank.Exercises.Length}",
-            Text((await Browser.Page("/progress")).QuerySelector(".hands-on .level-line span")));
-        Assert.Contains(
-            "Done · 1 attempt",
-            Text((await Browser.Page("/history")).QuerySelector($"a[href='/code/{exercise.Name}']")),
-            StringComparison.Ordinal);
+        var progress = await Browser.Page("/progress");
+        Assert.Equal("Solved", Text(progress.QuerySelector($".score-row[href='/code/{exercise.Name}'] .figure")));
     }
 }

@@ -81,15 +81,15 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Fact]
-    public async Task Progress_lists_them_apart_from_topics()
+    public async Task Progress_counts_them_among_the_days_questions()
     {
         var question = Assert.Single(await _browser.Imports(Lease));
         using var answered = await _browser.Submit(question, "main form", ("answer", "0"));
 
         var page = await _browser.Page("/progress");
 
-        Assert.Matches("Your questions: [01] of 1 correct", page.QuerySelector(".topic-list")!.TextContent);
-        Assert.NotNull(page.QuerySelector(".topic-list a[href='/questions?kept=mine']"));
+        Assert.Matches("^[01] of 1$", page.Read(".score-row .figure"));
+        Assert.Contains((await _browser.Page(question)).Read("h1"), page.Read(".tries a"), StringComparison.Ordinal);
     }
 
     [Fact]

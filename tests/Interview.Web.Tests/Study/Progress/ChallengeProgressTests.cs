@@ -30,8 +30,8 @@ public sealed class ChallengeProgressTests(App app)
         Assert.Empty(await ReadSolvedIds(app.CreateClient()));
         var card = (await _browser.Page("/scenarios")).QuerySelector("[data-scenario=quorum]")!;
         Assert.Matches(@"Done\s*1 of \d challenges? solved", card.TextContent);
-        var tally = (await _browser.Page("/progress")).QuerySelector(".hands-on .level-line span")!;
-        Assert.StartsWith("1 of ", tally.TextContent, StringComparison.Ordinal);
+        var row = Assert.Single((await _browser.Page("/progress")).QuerySelectorAll($".score-row[href='{Url}']"));
+        Assert.Equal((Challenge.Goal, "Solved"), (row.Read("small"), row.Read(".figure")));
         Assert.NotNull((await _browser.Page("/bookmarks")).QuerySelector("main a.primary[href='/questions']"));
     }
 

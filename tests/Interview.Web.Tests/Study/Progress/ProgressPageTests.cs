@@ -1,4 +1,6 @@
+using System.Text.Json;
 using Interview.Questions;
+using Interview.Questions.Kinds.Open;
 using Interview.Web.Study.Quizzes;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Study.Today;
@@ -14,60 +16,65 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
     private QuestionBank Bank => App.Services.GetRequiredService<QuestionBank>();
 
     [Fact]
-    public async Task Only_exams_on_the_same_round_are_joined_and_compared()
+    public async Task Only_an_exam_that_clearly_beats_one_on_the_same_round_is_a_rise()
     {
         var student = await Start(20);
-        await student.TakeExam(await Browser.StartQuiz(MainQuiz.Slug, "exam"), wrong: 20);
-        await TakeExam(student, wrong: 10);
-        var first = await Browser.Page("/progress");
-        await TakeExam(student, wrong: 0);
-        var second = await Browser.Page("/progress");
+        await student.TakeExam(await Browser.StartQuiz(MainQuiz.Slug, "exam"), wrong: 30);
+
+        Assert.Null(await ReadRise(wrong: 15));
+        Assert.Null(await ReadRise(wrong: 12));
+        Assert.Equal("Up from 18", await ReadRise(wrong: 0));
+        await TakeExam(student, wrong: 30);
         await Start(20, ("round", "Concurrency"));
-        await TakeExam(student, wrong: 15);
-        var otherRound = await Browser.Page("/progress");
+        Assert.Null(await ReadRise(wrong: 0));
 
-        Assert.Empty(first.QuerySelectorAll(".score-chart line"));
-        Assert.DoesNotMatch("(Up|Down) from", Text(first.QuerySelector(".scores")));
-        Assert.Single(second.QuerySelectorAll(".score-chart line"));
-        Assert.Matches(
-            @"^Exam: distributed systems in depth, senior .* Up from 2\d", Text(second.QuerySelector(".scores")));
-        Assert.Single(otherRound.QuerySelectorAll(".score-chart line"));
-        Assert.DoesNotMatch("(Up|Down) from", Text(otherRound.QuerySelector(".scores")));
+        async Task<string?> ReadRise(int wrong)
+        {
+            await TakeExam(student, wrong);
+            return (await Browser.Page("/progress")).QuerySelector(".score .rise")?.TextContent;
+        }
     }
 
     [Fact]
-    public async Task Weak_topics_come_first_and_Today_has_the_same_counts()
+    public async Task Weak_topics_come_first_and_practicing_them_asks_one_question_from_each()
     {
-        await Learn(await Start(10));
-
-        var page = await Browser.Page("/progress");
-
-        var standings = page.QuerySelectorAll(".topic-list li .standing").Select(Text).ToList();
-        Assert.Equal(39, standings.Count);
-        Assert.Equal(
-            ["Weak", "Correct so far", "New"], standings.Where((word, i) => i == 0 || word != standings[i - 1]));
-        Assert.Equal(Text(page.QuerySelector(".counts")), Text((await Home()).QuerySelector(".counts")));
-    }
-
-    [Fact]
-    public async Task A_days_row_opens_the_interview_with_the_learners_words()
-    {
-        var interview = await Learn(await Start(10));
-        await Browser.CompleteInterview(interview, Bank, isCorrect: true);
-        var transcript = Text((await Browser.Page(interview)).QuerySelector(".short-interview"));
-
+        var student = await Start(10);
+        await TakeExam(student, wrong: 25);
         App.Pass(1);
+        await Browser.Answer(RetriesQuestion, ("help", "reveal"));
+        var page = await Browser.Page("/progress?show=topics");
 
-        var day = Assert.Single((await Browser.Page("/progress")).QuerySelectorAll(".study-days details"));
-        Assert.StartsWith("Yesterday", Text(day.QuerySelector("summary")), StringComparison.Ordinal);
-        Assert.Equal(12, day.QuerySelectorAll("a[href^='/guides/']").Length);
-        var link = day.QuerySelector("a[href^='/speak/']")!.GetAttribute("href")!;
-        Assert.Equal(transcript, Text((await Browser.Page(link)).QuerySelector(".short-interview")));
-        Assert.NotNull((await Browser.Page(interview)).QuerySelector("[data-step=Opening]"));
+        var session = await student.GetSession(await Send("/progress", ".summary form"));
+
+        var weak = page.QuerySelectorAll(".subject li a:has([data-standing=Weak])");
+        Assert.All(weak, link => Assert.NotEqual(
+            false, link.ParentElement!.PreviousElementSibling?.TextContent.Contains("Weak", StringComparison.Ordinal)));
+        Assert.Equal($"Practice my {weak.Length} weak topics", Text(page.QuerySelector(".summary .primary")));
+        Assert.Equivalent(
+            weak.Select(link => link.GetAttribute("href")),
+            session.Wishes!.Questions.Select(id => $"/questions?topic={Bank.Find(id)!.Topic}"),
+            strict: true);
     }
 
     [Fact]
-    public async Task Earlier_days_are_on_the_next_page()
+    public async Task An_old_days_row_opens_its_mistakes_and_its_interview()
+    {
+        const string Interview = "/speak/guide/replication/quorum";
+        await Start(10);
+        await Browser.CompleteInterview(Interview, Bank, isCorrect: false);
+        var transcript = Text((await Browser.Page(Interview)).QuerySelector(".short-interview"));
+        App.Pass(5);
+
+        var links = (await Browser.Page("/progress")).QuerySelectorAll(".tries a");
+
+        var mistake = await Browser.Page(links[0].GetAttribute("href")!);
+        Assert.Equal("5 days ago, you asked for the answer", Text(mistake.QuerySelector("#question-heading")));
+        var reread = await Browser.Page(links[1].GetAttribute("href")!.Split('#')[0]);
+        Assert.Equal(transcript, Text(reread.QuerySelector(".short-interview")));
+    }
+
+    [Fact]
+    public async Task Earlier_days_are_on_the_next_page_and_the_chart_stays()
     {
         for (var day = 0; day < 16; day++, App.Pass(1))
         {
@@ -75,20 +82,61 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
         }
 
         var latest = await Browser.Page("/progress");
-        var link = latest.QuerySelector(".study-days a[href*='before=']")!;
-        var earlier = await Browser.Page(link.GetAttribute("href")!);
+        var earlier = await Browser.Page(latest.QuerySelector("a[rel=next]")!.GetAttribute("href")!);
 
-        Assert.Equal(14, latest.QuerySelectorAll(".study-days details").Length);
-        Assert.Equal(2, earlier.QuerySelectorAll(".study-days details").Length);
-        Assert.Null(earlier.QuerySelector(".study-days a[href*='before=']"));
+        Assert.Equal(14, latest.QuerySelectorAll(".tries a").Length);
+        Assert.Equal(2, earlier.QuerySelectorAll(".tries a").Length);
+        Assert.Null(earlier.QuerySelector("a[rel=next]"));
+        Assert.Equal(16, earlier.QuerySelectorAll(".score-chart li").Length);
     }
 
-    [Theory, InlineData("0001-01-01"), InlineData("9999-12-31"), InlineData("soon")]
-    public async Task An_odd_date_still_shows_the_page(string before)
+    [Theory]
+    [InlineData("", "Exam Quiz Questions")]
+    [InlineData("kind=questions", "Questions")]
+    [InlineData("quiz=exam", "Exam")]
+    [InlineData("mode=adaptive", "Questions")]
+    [InlineData("mode=exam&sort=-score", "Quiz Exam")]
+    [InlineData("sort=-started&page=99", "Questions Exam Quiz")]
+    [InlineData("before=0001-01-01", "")]
+    [InlineData("before=soon&kind=any&sort=-&page=-1", "Exam Quiz Questions")]
+    public async Task The_address_filters_and_sorts_the_rows(string query, string kinds)
     {
-        await Start(10);
+        var student = await Start(10);
+        await Browser.Answer(RetriesQuestion, ("help", "reveal"));
+        App.Pass(1);
+        await student.TakeExam(await Browser.StartQuiz(MainQuiz.Slug, "exam"), wrong: 20);
+        await TakeExam(student, wrong: 10);
 
-        Assert.NotNull((await Browser.Page($"/progress?before={before}")).QuerySelector(".study-days"));
+        var rows = (await Browser.Page($"/progress?{query}")).QuerySelectorAll(".score-row");
+
+        Assert.Equal(kinds, string.Join(' ', rows.Select(row => row.GetAttribute("data-kind"))));
+    }
+
+    [Fact]
+    public async Task A_self_check_is_neither_missed_nor_in_a_row()
+    {
+        var question = Bank.Questions.First(question => question is OpenQuestion);
+        await Say($"/questions/{question.Id}");
+
+        var list = await Browser.Page("/questions?status=selfchecked");
+
+        Assert.Empty((await Browser.Page("/questions?status=missed")).QuerySelectorAll(".question-status"));
+        Assert.Equal("Self-checked", Text(list.QuerySelector(".question-status")));
+        Assert.Empty((await Browser.Page("/progress")).QuerySelectorAll(".score-row"));
+    }
+
+    [Fact]
+    public async Task The_download_has_the_rows()
+    {
+        await TakeExam(await Start(10), wrong: 7);
+
+        var json = await Browser.GetStringAsync(
+            new Uri("/account/data.json", UriKind.Relative), TestContext.Current.CancellationToken);
+
+        var row = Assert.Single(JsonElement.Parse(json).GetProperty("scores").EnumerateArray());
+        Assert.Equal(
+            [In(0), "Exam", "Distributed systems in depth, senior", "23", "30", ""],
+            row.EnumerateObject().Select(member => member.Value.ToString()));
     }
 
     [Fact]

@@ -121,6 +121,10 @@ public sealed class RandomHistoryTests(MailingApp app) : IClassFixture<MailingAp
         {
             await sessions.Finish(_user, id, Cancel);
         }
+        else
+        {
+            _tally.Unfinished++;
+        }
     }
 
     private async Task Travel()

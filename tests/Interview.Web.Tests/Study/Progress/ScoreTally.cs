@@ -12,10 +12,12 @@ internal sealed class ScoreTally
 {
     private readonly List<Entry> _answers = [];
 
-    /// <summary>The rows that aren't single answers, such as <c>Code Solved</c>, with their days.</summary>
+    /// <summary>The rows of mocks and code.</summary>
     private readonly List<(DateOnly Day, string Kind, int Correct, int Total)> _others = [];
 
-    /// <summary>Each row's day and text, such as <c>Questions 3 of 4</c>.</summary>
+    /// <summary>The number of quizzes that were left open.</summary>
+    public int Unfinished { get; set; }
+
     public List<(DateOnly Day, string Kind, int Correct, int Total)> Rows
     {
         get
@@ -71,7 +73,7 @@ internal sealed class ScoreTally
         Assert.Equal(Join(bars.Count < 2 ? [] : bars), Join(drawn.Select(bar => bar.Split(',')[0])));
     }
 
-    private static void AssertTotals(IParentNode progress, List<(DateOnly, string Kind, int Correct, int Total)> rows)
+    private void AssertTotals(IParentNode progress, List<(DateOnly, string Kind, int Correct, int Total)> rows)
     {
         if (progress.QuerySelector(".totals") is null)
         {
@@ -79,14 +81,14 @@ internal sealed class ScoreTally
             return;
         }
 
-        var tests = Count("taken", "Quiz", "Exam", "Mock");
-        string[] expected = [tests, Sum("Questions"), Sum("Drills"), "None yet", Count("solved", "Code")];
+        var tests = Count("taken", Unfinished, "Quiz", "Exam", "Mock");
+        string[] expected = [tests, Sum("Questions"), Sum("Drills"), "None yet", Count("solved", 0, "Code")];
         Assert.Equal(expected, progress.QuerySelectorAll(".totals > *").Select(total => total.Read("span")));
 
-        string Count(string verb, params string[] kinds)
+        string Count(string verb, int leftOut, params string[] kinds)
         {
             var count = rows.Count(row => kinds.Contains(row.Kind, StringComparer.Ordinal));
-            return count == 0 ? "None yet" : $"{count} {verb}";
+            return count == 0 ? "None yet" : $"{count - leftOut} {verb}";
         }
 
         string Sum(string kind)

@@ -38,8 +38,8 @@ public sealed class OneScoreTests(App app)
         Assert.EndsWith("Practice, with 2 hints", Read(result, ".result-head .aside"), StringComparison.Ordinal);
         Assert.Equal("27 of 30", Read(await _browser.Page(MainQuiz.Url), ".score"));
         Assert.Equal("27 of 30", Read(progress, ".score"));
-        Assert.Equal("27 of 30", Read(progress, ".study-days .line span"));
-        Assert.Equal("27 of 30", Read(await _browser.Page("/history"), ".runs tbody td:last-child"));
+        Assert.Equal("27 of 30", Read(progress, ".score-row .figure"));
+        Assert.Equal(["5 of 8", "7 of 7", "8 of 8", "7 of 7"], ReadAll(progress, ".subject .figure"));
         var points = (await Find(url)).Session.Items.Sum(item => item.Answer!.Score);
         Assert.Equal(26 + (2.0 / 3) + (2.0 / 3), points, 9);
     }
@@ -51,11 +51,10 @@ public sealed class OneScoreTests(App app)
         await app.Finish(await _browser.StartQuiz()); // A sitting that ended early is no basis for a comparison.
         var second = await Take("exam");
 
-        Assert.Equal("You've reached the senior goal.", Read(await _browser.Page($"{first}/result"), ".lead"));
+        Assert.Equal("You've reached the staff goal of 27.", Read(await _browser.Page($"{first}/result"), ".lead"));
         var retake = await _browser.Page($"{second}/result");
         Assert.Equal(
-            "Up from 28. You've seen these questions before, so this score doesn't show your level. "
-                + "Take an exam with new questions.",
+            "You've seen these before. An exam shows your level. Take an exam with new questions.",
             Read(retake, ".lead"));
         Assert.Equal(["+2", "±0", "±0", "±0"], ReadAll(retake, ".section-scores .aside"));
         Assert.Equal("Make a study plan", Read(retake, "main .primary"));
@@ -75,17 +74,18 @@ public sealed class OneScoreTests(App app)
 
         await Complete(url);
 
-        Assert.StartsWith(
-            "You've seen 10 of these questions before, so this score doesn't show your level.",
-            Read(await _browser.Page($"{url}/result"), ".lead"),
-            StringComparison.Ordinal);
+        Assert.Equal(
+            "You've reached the mid-level goal. Senior is 21 on new questions, and you've seen 10 of these before.",
+            Read(await _browser.Page($"{url}/result"), ".lead"));
     }
 
     [Fact]
     public async Task The_goal_follows_the_level_that_is_chosen_on_the_result()
     {
         var url = await Take("exam", misses: [.. Enumerable.Range(1, 11)]);
-        Assert.Equal("You're 2 short of the senior goal.", Read(await _browser.Page($"{url}/result"), ".lead"));
+        const string Reached = "You've reached the mid-level goal. Senior is 21.";
+        Assert.Equal(Reached, Read(await _browser.Page($"{url}/result"), ".lead"));
+        Assert.Equal(Reached, Read(await _browser.Page("/progress"), ".verdict-line"));
 
         using var changed = await _browser.Submit($"{url}/result", ".result-head form", ("level", "Staff"));
 

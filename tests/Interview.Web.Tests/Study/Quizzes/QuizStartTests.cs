@@ -50,7 +50,7 @@ public sealed class QuizStartTests(App app)
     }
 
     [Fact]
-    public async Task The_old_list_leads_to_practice_which_says_how_far_a_quiz_is_and_continues_it()
+    public async Task The_old_list_leads_to_practice_which_continues_a_quiz_and_scores_none()
     {
         var browser = app.CreateClient();
         const string Question = "replication/quorum-overlap";
@@ -64,7 +64,7 @@ public sealed class QuizStartTests(App app)
         var page = await browser.Page("/practice");
 
         Assert.EndsWith("/practice#quizzes", old.Headers.Location!.OriginalString, StringComparison.Ordinal);
-        Assert.Equal("1 correct, 0 missed", page.QuerySelector($"a[href='{Quiz}'] .how-far")!.TextContent);
+        Assert.Equal("30 questions", page.Read($"a[href='{Quiz}'] small"));
         Assert.Equal(session, page.QuerySelector(".continue a")!.GetAttribute("href"));
         Assert.Equal(
             app.Services.GetRequiredService<QuestionBank>().Quizzes.Length + 1, // and the drawn exam
@@ -75,16 +75,15 @@ public sealed class QuizStartTests(App app)
     [InlineData("exam", "Timed")]
     [InlineData("practice", "Practice")]
     [InlineData("anything", "Practice")]
-    public async Task The_way_that_was_chosen_stands_in_the_history(string mode, string way)
+    public async Task The_way_that_was_chosen_stands_on_the_result(string mode, string way)
     {
         var browser = app.CreateClient();
         var session = await browser.StartQuiz(mode: mode);
+        await app.Finish(session);
 
-        var history = await browser.Page("/history");
+        var result = await browser.Page($"{session}/result");
 
-        var run = Assert.Single(history.QuerySelectorAll(".runs tbody tr"));
-        Assert.Contains(way, run.TextContent, StringComparison.Ordinal);
-        Assert.Equal(session, run.QuerySelector("a")!.GetAttribute("href"));
+        Assert.EndsWith(way, result.Read(".result-head .aside"), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using AngleSharp.Html.Dom;
 using Interview.Questions;
 using Interview.Web.Tests.Hosting;
+using Interview.Web.Tests.Interviews.Solo;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Today;
@@ -22,11 +23,11 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
 
         var evening = await EndDay();
 
-        Assert.Equal("13 of 15", Text(evening.QuerySelector(".day-score")));
-        Assert.Equal("Review my 2 mistakes", Text(evening.QuerySelector($".end a[href^='{InterviewUrl}']")));
+        Assert.Equal("13 of 15", Text(evening.QuerySelector(".score")));
+        Assert.Equal("Review my 2 mistakes", Text(evening.QuerySelector($".day-end a[href^='{InterviewUrl}']")));
         var progress = await Browser.Page("/progress");
-        Assert.Equal("13 correct, 2 missed", Text(progress.QuerySelector(".study-days summary .aside")));
-        Assert.Equal("2 missed", Text(progress.QuerySelector(".study-days a[href^='/speak/'] span")));
+        Assert.Equal(["13 of 13", "0 of 2"], progress.QuerySelectorAll(".score-row .figure").Select(Text));
+        Assert.Equal(2, progress.QuerySelectorAll($".tries a[href^='{InterviewUrl}'][data-missed]").Length);
         Assert.Empty(progress.QuerySelectorAll("[data-standing=Shaky], [data-standing=Weak]"));
     }
 
@@ -49,8 +50,9 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
         Assert.Equal("Try a new one", Text(page.QuerySelector(".question-actions .primary")));
         Assert.NotEqual(missed, next, StringComparer.Ordinal);
         Assert.Equal(guide, $"/guides/{Bank.Find(next["/questions/".Length..])!.Topic}");
-        var evening = Text((await EndDay()).QuerySelector(".end"));
-        Assert.Matches("0% on day 1, 100% today.*You missed this before, and got it today", evening);
+        var evening = Text((await EndDay()).QuerySelector(".day-end"));
+        Assert.Contains("You missed this before, and got it today", evening, StringComparison.Ordinal);
+        Assert.DoesNotContain("%", evening, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -59,7 +61,7 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
         var student = await Start(10);
         var exam = await Send("/quiz/exam", "form.ways");
         await student.TakeExam(exam, wrong: 5);
-        var url = (await EndDay()).QuerySelector(".end .primary")!.GetAttribute("href")!;
+        var url = (await EndDay()).QuerySelector(".day-end .primary")!.GetAttribute("href")!;
         await App.CreateClient().Page(url, System.Net.HttpStatusCode.NotFound);
 
         for (var number = 1; number <= 5; number++)
@@ -71,6 +73,28 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
         }
 
         Assert.Equal("/", url);
+    }
+
+    [Fact]
+    public async Task An_exam_leads_and_the_review_reaches_the_mistakes_of_every_row()
+    {
+        var student = await Start(10, ("level", "Mid"), ("minutes", "120"));
+        await Browser.CompleteInterview(InterviewUrl, Bank, isCorrect: false);
+        var mock = await Browser.StartSolo(mode: "drills");
+        await Browser.Step(mock, "end");
+        await student.TakeExam(await Send("/quiz/exam", "form.ways"), wrong: 1);
+
+        var evening = await EndDay();
+
+        // The interview's question and its two drill answers, the exam's one, and all eight of the mock.
+        Assert.Equal("29 of 30", Text(evening.QuerySelector(".score")));
+        Assert.Matches(@"^You've reached the mid-level goal of \d+\.$", Text(evening.QuerySelector(".verdict-line")));
+        Assert.Equal("Review my 12 mistakes", Text(evening.QuerySelector(".day-end .primary")));
+        var second = await Browser.Page("/today/mistakes/2");
+        Assert.Equal("Next: your interview", Text(second.QuerySelector(".question-actions .primary")));
+        var links = (await Browser.Page("/today/mistakes/3")).QuerySelectorAll("main .actions a");
+        Assert.Equal(
+            [$"{InterviewUrl}?number=0#curveball", $"{mock}/report"], links.Select(link => link.GetAttribute("href")));
     }
 
     private async Task<IHtmlDocument> EndDay() => await Browser.Page(await Send("/", "[formaction='/today/end']"));

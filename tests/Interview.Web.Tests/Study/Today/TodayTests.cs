@@ -31,7 +31,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         Assert.Equal("/", await Next(design));
         var evening = await Home();
         Assert.Equal("Day 1 is done", Text(evening.QuerySelector("h1")));
-        Assert.Equal("Review my 4 mistakes", Text(evening.QuerySelector(".end .primary")));
+        Assert.Equal("Review my 4 mistakes", Text(evening.QuerySelector(".day-end .primary")));
 
         static string Title(string line) => line.Split(": ", 2)[1];
     }
@@ -118,7 +118,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         Assert.StartsWith("moves", (await List())[^1], StringComparison.Ordinal);
         await Send("/", "[formaction='/today/end']");
         Assert.Equal("Day 1 is done", Text((await Home()).QuerySelector("h1")));
-        await Send("/", ".end form", ("ended", "no"));
+        await Send("/", ".day-end form", ("ended", "no"));
         Assert.NotEmpty(await List());
         App.Pass(1);
         Assert.DoesNotContain(await List(), line => line.StartsWith("moves", StringComparison.Ordinal));
@@ -159,7 +159,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         var result = await Browser.Page($"{exam}/result");
 
         Assert.Matches("^2[23] of 30$", Text(result.QuerySelector("h1")));
-        Assert.Matches(@"goal: 2\d$", Text(result.QuerySelector(".score-goal")));
+        Assert.Matches(@"goal(, reached)?: 2\d$", Text(result.QuerySelector(".score-goal:contains('Senior')")));
         Assert.StartsWith("Review ", Text((await Home()).QuerySelector("h1")), StringComparison.Ordinal);
         const string Form = "form[action='/today/topics']";
         var topics = Text(result.QuerySelector(".quiz-next p"));
@@ -283,11 +283,12 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task An_empty_progress_page_leads_to_the_plan()
+    public async Task An_empty_progress_page_leads_to_the_quiz()
     {
         await Start(10);
 
-        Assert.Equal("/", (await Browser.Page("/progress")).QuerySelector("main .primary")!.GetAttribute("href"));
+        var button = (await Browser.Page("/progress")).QuerySelector("main .primary")!;
+        Assert.Equal("/quiz/distributed-systems-30", button.GetAttribute("href"));
     }
 
     private QuestionBank Bank => App.Services.GetRequiredService<QuestionBank>();

@@ -119,6 +119,7 @@ internal sealed class SimulatedLearner(string kind, int seed)
     {
         Guesser or Parrot => QuestionKinds.Get(question).ComputeGuessChance(question),
         "35% right" => 0.35,
+        "50% right" => 0.5,
         "60% right" => 0.6,
         "85% right" => 0.85,
         Diligent => 0.9,

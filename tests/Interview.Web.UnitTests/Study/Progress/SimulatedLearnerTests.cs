@@ -53,7 +53,7 @@ public sealed class SimulatedLearnerTests(ITestOutputHelper output)
     [Trait("Category", "Slow")]
     public void At_most_five_percent_of_learners_who_do_not_improve_are_ever_told_that_they_rose()
     {
-        string[] steady = [SimulatedLearner.Guesser, SimulatedLearner.Parrot, "35% right", "60% right", "85% right"];
+        string[] steady = [SimulatedLearner.Guesser, "35% right", "50% right", "60% right", "85% right"];
 
         var counts = steady.ToDictionary(
             kind => kind, kind => Study(kind, 200).Count(IsEverTold), StringComparer.Ordinal);

@@ -76,7 +76,7 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
                 standings.OrderBy(topic => topic.Key, StringComparer.Ordinal));
         }
 
-        Assert.Equal(model.DoneExercises.Count, ReadCount(page, ".totals a[href*='kind=code']"));
+        Assert.Equal(model.DoneExercises.Count, page.QuerySelectorAll(".score-row[data-kind=Code]").Length);
         var quizzes = model.Sessions.Where(
             session => !session.Url.StartsWith("/quiz/practice/", StringComparison.Ordinal));
         foreach (var session in quizzes.Where(session => session.Questions.Exists(status => status != "unanswered")))
