@@ -20,6 +20,10 @@ internal sealed class SoloScore(IEnumerable<StepState> steps)
     public IEnumerable<StepState> MissedSteps =>
         steps.Where(state => ListResults(state).Contains(FirstTryResult.Missed));
 
+    /// <summary>Scores only the steps that have had their first try, for a round that's still running.</summary>
+    public static SoloScore OfAnswered(SoloRound solo) => new(solo.Steps.Where(state =>
+        state.IsFinished || state.Events.Any(entry => entry is OptionChosen or EstimatesChecked or AnswerRevealed)));
+
     private static IEnumerable<FirstTryResult> ListResults(StepState state) => state.Step.Kind switch
     {
         StepKind.Estimate => new EstimateStep(state).Rows.Select(row => ToResult(row.Given.IsRight)),

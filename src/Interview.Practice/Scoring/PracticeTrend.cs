@@ -51,8 +51,9 @@ internal sealed record PracticeTrend
         };
     }
 
-    private static IEnumerable<LearnerAnswer> Merge(IEnumerable<LearnerAnswer> kept, IEnumerable<LearnerAnswer> added) =>
-        kept.Concat(added).OrderBy(answer => answer.At);
+    private static IEnumerable<LearnerAnswer> Merge(
+        IEnumerable<LearnerAnswer> kept, IEnumerable<LearnerAnswer> added) => kept.Concat(added).OrderBy(answer => answer.At);
 
-    private static Score ToScore(IEnumerable<LearnerAnswer> tries) => Score.Of(tries.Select(answer => answer.IsCorrect));
+    private static Score ToScore(IEnumerable<LearnerAnswer> tries) =>
+        Score.Of(tries.Select(answer => answer.IsCorrect));
 }

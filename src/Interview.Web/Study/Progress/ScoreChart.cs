@@ -62,11 +62,12 @@ internal sealed class ScoreChart
 
     private double Gap => _hasFewDays ? FewDaysGap : DayGap;
 
-    /// <summary>Returns null until there's a second bar.</summary>
+    /// <summary>Returns null without a bar, or if the only one is the headline, which has its goals to show.</summary>
     public static ScoreChart? Create(ProgressReport report)
     {
         var days = report.Scores.Days.Where(day => day.Bars.Any()).Take(MaxDays).Reverse().ToList();
-        return days.Sum(day => day.Bars.Count()) < 2 ? null : new ScoreChart(report, days);
+        var minBars = report.Latest is null ? 1 : 2;
+        return days.Sum(day => day.Bars.Count()) < minBars ? null : new ScoreChart(report, days);
     }
 
     /// <summary>Formats a position as a percentage of the chart's width, with the bars centered in it.</summary>

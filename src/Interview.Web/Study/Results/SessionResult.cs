@@ -8,8 +8,7 @@ namespace Interview.Web.Study.Results;
 /// <summary>The figures of a finished session. Only the first tries that the app graded count.</summary>
 public sealed class SessionResult(Session session)
 {
-    private readonly ImmutableArray<SessionItem> _items =
-        session.Questions.RemoveAll(item => item.Question is OpenQuestion);
+    private readonly ImmutableArray<SessionItem> _items = [.. session.Questions.Where(item => IsScored(session, item))];
 
     public Session Session => session;
 
@@ -39,6 +38,10 @@ public sealed class SessionResult(Session session)
         let confidence = item.CountedAnswer?.Confidence
         where confidence is not null
         select (item.IsCorrect ? 1.0 : 0, confidence.Value));
+
+    /// <summary>Practice can stop at any time, so only a quiz or an exam counts what was left unanswered.</summary>
+    private static bool IsScored(Session session, SessionItem item) =>
+        item.Question is not OpenQuestion && (item.IsAnswered || session.Wishes is null);
 
     private bool IsMistake(SessionItem item)
     {

@@ -43,16 +43,16 @@ internal sealed class DayMistakes
     /// <summary>Gets the address of the review's step with a one-based number, or of what follows the last.</summary>
     public string GetUrl(int number)
     {
-        var steps = Answers.Count + Groups.Count;
-        if (number < 1 || number > steps)
+        var isAtGroups = number == Answers.Count + 1 && Groups.Count > 0;
+        if (number < 1 || (number > Answers.Count && !isAtGroups))
         {
             return OriginUrl;
         }
 
-        // Only a group that others follow needs a screen of its own, with a way to go on.
-        if (number == steps && Groups.Count > 0)
+        // Several groups share one last screen, which links to each.
+        if (isAtGroups && Groups is [var only])
         {
-            return Groups[^1].Url;
+            return only.Url;
         }
 
         var url = $"{DayItemUrls.MistakesUrl}/{number}";
@@ -67,17 +67,20 @@ internal sealed class DayMistakes
             var url = row.Sitting is { EndedAt: not null } sitting
                 ? SessionLinks.GetReviewUrl(sitting.Quiz, sitting.Id)
                 : text.FindUrl(row)!;
-            Groups.Add(new MistakeGroup($"{row.Kind}".ToLowerInvariant(), url, row.Mistakes!.Value));
+            Groups.Add(new MistakeGroup($"{row.Kind}: {text.GetTitle(row)}", url, row.Mistakes!.Value));
             return;
         }
 
         Answers.AddRange(misses.Where(miss => miss.Interview is null));
         var byInterview = misses.Select(miss => miss.Interview).OfType<InterviewDrill>()
             .CountBy(ScoreText.GetInterviewUrl, StringComparer.Ordinal);
-        Groups.AddRange(byInterview.Select(interview => new MistakeGroup("interview", interview.Key, interview.Value)));
+        foreach (var (url, count) in byInterview)
+        {
+            Groups.Add(new MistakeGroup("Ten-minute interview", url, count));
+        }
     }
 }
 
 /// <summary>Mistakes that are explained on a page of their own.</summary>
-/// <param name="Name">What they were made in, such as <c>mock</c>.</param>
-internal sealed record MistakeGroup(string Name, string Url, int Count);
+/// <param name="Title">What they were made in.</param>
+internal sealed record MistakeGroup(string Title, string Url, int Count);

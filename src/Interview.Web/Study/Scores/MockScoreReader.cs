@@ -16,6 +16,8 @@ namespace Interview.Web.Study.Scores;
 internal sealed class MockScoreReader(
     QuestionBank bank, MockSummaries summaries, MockSessions sessions, MockDocuments documents)
 {
+    private const string DrillsOnly = "Drills only";
+
     public async Task<List<ScoreRow>> ListRows(
         Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
     {
@@ -78,20 +80,21 @@ internal sealed class MockScoreReader(
             Answered = new Score((int)result.Points, result.OutOf),
             Mistakes = result.Missed,
             IsRetake = result.IsRetake,
-            Note = result.IsDrillsOnly ? "Drills only" : null,
+            Note = result.IsDrillsOnly ? DrillsOnly : null,
         };
     }
 
     private static ScoreRow CreateUnfinishedRow(
         MockHistoryItem round, SoloRound solo, Func<DateTimeOffset, DateOnly> dayOf)
     {
-        var score = new SoloScore(solo.Steps.Where(state => state.IsFinished));
+        var score = SoloScore.OfAnswered(solo);
         var at = solo.Round.Session.Events[^1].At;
         return new ScoreRow(ScoreKind.Mock, round.Session.Id.ToString(), dayOf(at), at)
         {
             Title = round.Title,
             Answered = new Score(score.Right, score.Total),
             IsUnfinished = true,
+            Note = solo.Plan.Mode == SoloMode.Drills ? DrillsOnly : null,
         };
     }
 

@@ -1,4 +1,5 @@
 using Interview.Data.Learning;
+using Interview.Playback.Formatting;
 using Interview.Practice.Coaching;
 using Interview.Questions;
 using Interview.Web.Library.Answering;
@@ -18,8 +19,8 @@ public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
     private string? _nextText;
     private DayMistakes? _mistakes;
 
-    /// <summary>The mistakes on another page that this step leads to, if it isn't a single answer.</summary>
-    private MistakeGroup? _group;
+    /// <summary>Whether this is the last step, which lists the mistakes that other pages explain.</summary>
+    private bool _showsGroups;
 
     /// <summary>The one-based number of the step in the day's review. It's null in a topic's review.</summary>
     [Parameter] public int? Number { get; set; }
@@ -72,8 +73,8 @@ public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
             return "Next";
         }
 
-        var next = mistakes.Groups.ElementAtOrDefault(number - mistakes.Answers.Count);
-        return next is null ? "Done" : $"Next: your {next.Name}";
+        var rest = mistakes.Count - number;
+        return rest == 0 ? "Done" : $"Next: {Numbers.Pluralize(rest, "more mistake")}";
     }
 
     private DayAnswer? SelectLesson(DailyPlan day)
@@ -109,22 +110,14 @@ public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
 
         _mistakes = new DayMistakes(scores, new ScoreText(bank, day)) { ReturnsToProgress = date is not null };
         var answers = _mistakes.Answers;
-        var groups = _mistakes.Groups;
-        if (number < 1 || number > answers.Count + groups.Count)
+        if (number < 1 || number > answers.Count)
         {
+            _showsGroups = number == answers.Count + 1 && _mistakes.Groups.Count > 0;
             return null;
         }
 
         _count = _mistakes.Count;
         _nextText = GetNextText(_mistakes, number);
-        if (number > answers.Count)
-        {
-            var index = number - answers.Count - 1;
-            _group = groups[index];
-            _position = answers.Count + groups.Take(index).Sum(group => group.Count) + 1;
-            return null;
-        }
-
         _position = number;
         var miss = answers[number - 1];
         return new DayAnswer(miss.Day, miss.Question, IsRight: false) { At = miss.At, IsInExam = miss.IsTimed };

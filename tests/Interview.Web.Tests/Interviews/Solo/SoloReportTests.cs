@@ -29,10 +29,10 @@ public sealed class SoloReportTests(App app)
     }
 
     [Fact]
-    public async Task An_unfinished_mock_has_a_row_with_its_finished_steps_but_is_not_the_headline()
+    public async Task An_unfinished_mock_has_a_row_with_its_answers_but_is_not_the_headline()
     {
         var room = await _browser.StartSolo(mode: "drills");
-        await _browser.Step(await _browser.Choose(room, "2"), "next");
+        await _browser.Choose(room, "2");
 
         var progress = await _browser.Page("/progress");
 

@@ -70,7 +70,7 @@ internal sealed class ScoreTally
             .GroupBy(row => row.Kind is "Questions" or "Drills" ? Guid.Empty : Guid.NewGuid())
             .Select(bar => Format(bar.Sum(row => row.Correct), bar.Sum(row => row.Total)))).ToList();
         var drawn = progress.QuerySelectorAll(".score-chart li").Select(bar => bar.TextContent.Split(": ")[1]);
-        Assert.Equal(Join(bars.Count < 2 ? [] : bars), Join(drawn.Select(bar => bar.Split(',')[0])));
+        Assert.Equal(Join(bars), Join(drawn.Select(bar => bar.Split(',')[0])));
     }
 
     private void AssertTotals(IParentNode progress, List<(DateOnly, string Kind, int Correct, int Total)> rows)

@@ -91,8 +91,8 @@ public sealed class DayEndTests(AppWithClock app) : PlanTest(app)
         Assert.Matches(@"^You've reached the mid-level goal of \d+\.$", Text(evening.QuerySelector(".verdict-line")));
         Assert.Equal("Review my 12 mistakes", Text(evening.QuerySelector(".day-end .primary")));
         var second = await Browser.Page("/today/mistakes/2");
-        Assert.Equal("Next: your interview", Text(second.QuerySelector(".question-actions .primary")));
-        var links = (await Browser.Page("/today/mistakes/3")).QuerySelectorAll("main .actions a");
+        Assert.Equal("Next: 10 more mistakes", Text(second.QuerySelector(".question-actions .primary")));
+        var links = (await Browser.Page("/today/mistakes/3")).QuerySelectorAll("main a.line");
         Assert.Equal(
             [$"{InterviewUrl}?number=0#curveball", $"{mock}/report"], links.Select(link => link.GetAttribute("href")));
     }

@@ -42,7 +42,8 @@ internal sealed class RandomSessionPlayer(IServiceProvider services, Guid user, 
                 session = await _student.GetSession(url);
             }
 
-            if (asked.Add(item.Question.Id))
+            // Practice can stop at any time, so its result leaves out the question that was on the screen.
+            if (asked.Add(item.Question.Id) && (outcome != "unanswered" || session.Wishes is null))
             {
                 expected.Questions.Add(outcome);
             }
