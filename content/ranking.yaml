@@ -112,10 +112,10 @@ topics: # most asked first; every topic once
   - { topic: replication/rpo-rto, sources: 1, after: [replication/sync-async] }
   - { topic: failures/cp-ap-labels, sources: 1, after: [failures/cap] }
   - { topic: consensus/problem, sources: 1, after: [failures/majority-quorum] }
-  - { topic: consensus/raft-election, sources: 1,
-      after: [consensus/problem, replication/single-leader, detection/heartbeat-timeout] }
+  - { topic: consensus/raft-election, sources: 1, rounds: [distributed], basic: true,
+      after: [replication/single-leader] }
   - { topic: consensus/raft-log-replication, sources: 1, rounds: [distributed], basic: true,
-      after: [replication/quorum] }
+      after: [replication/quorum, consensus/raft-election] }
   - { topic: consensus/paxos, sources: 1, after: [consensus/problem] }
   - { topic: consensus/zab, sources: 1, after: [consensus/replicated-state-machine] }
   - { topic: consistency/strong, sources: 1, after: [consistency/linearizability] }

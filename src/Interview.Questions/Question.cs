@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Interview.Questions.Families;
+using Interview.Questions.Ideas;
 using Interview.Questions.Kinds;
 using Interview.Questions.Pictures;
 using Interview.Questions.Reading;
@@ -41,6 +42,7 @@ public abstract record Question
         IsRetired = head.IsRetired;
         Run = head.Run;
         Drawing = head.Drawing;
+        IdeaKeys = head.IdeaKeys;
         Points = head.Points;
         SuggestedMinutes = head.SuggestedMinutes;
         TeamTopic = head.TeamTopic;
@@ -140,6 +142,8 @@ public abstract record Question
 
     /// <summary>Whether the bank no longer lists it. It's still found by its ID.</summary>
     internal bool IsRetired { get; init; }
+
+    internal IdeaKeys IdeaKeys { get; init; } = IdeaKeys.None;
 
     internal QuestionRun? Run { get; init; }
 

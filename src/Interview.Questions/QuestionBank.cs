@@ -2,14 +2,15 @@ using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Interview.Questions.Checking;
 using Interview.Questions.Claims;
+using Interview.Questions.Ideas;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Mocks;
 using Interview.Questions.Reading;
 using Interview.Questions.Rendering;
 using Interview.Questions.Scripts;
 using Interview.Questions.Stories;
-using Interview.Simulation.Scenarios;
 using Interview.Simulation.Designs;
+using Interview.Simulation.Scenarios;
 
 namespace Interview.Questions;
 
@@ -232,6 +233,10 @@ public sealed partial class QuestionBank : IQuestionSource
 
     /// <summary>The guide's drawing that a question names, or null.</summary>
     internal DocumentPart? FindDrawing(Question question) => question.Drawing?.Find(_content);
+
+    /// <summary>The name and the line that follow a question's answer, or null if it has no name.</summary>
+    internal Idea? FindIdea(Question question) =>
+        question.IdeaKeys.Resolve(FindTopic(question.Topic), _content.FindGuide(question.Topic));
 
     /// <summary>The coding exercise with a given name, or null.</summary>
     /// <param name="name">The last part of its id, such as <c>blocking-queue</c>.</param>

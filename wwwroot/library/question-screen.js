@@ -27,6 +27,51 @@ function getScrollBehavior() {
   return isReduced ? "instant" : "smooth";
 }
 
+/**
+ * Keeps an option under the pointer until it's released, even if the question slides or the page scrolls meanwhile.
+ * @param {PointerEvent} event
+ */
+function holdPressedOption({ target, button }) {
+  const option = /** @type {HTMLElement} */ (target).closest(".option");
+  const question = /** @type {HTMLElement | null | undefined} */ (option?.closest(".question"));
+  if (!option || !question || button !== 0) {
+    return;
+  }
+
+  // In one column, the question has no box of its own that could be held.
+  const held = new KeyframeEffect(isVisible(question) ? question : option, null, { fill: "both" });
+  const hold = new Animation(held);
+  const start = option.getBoundingClientRect();
+  const offset = { x: 0, y: 0 };
+  const correct = () => {
+    const now = option.getBoundingClientRect();
+    offset.x += start.x - now.x;
+    offset.y += start.y - now.y;
+    held.setKeyframes(offset.x || offset.y ? { translate: `${offset.x}px ${offset.y}px` } : null);
+  };
+  const pressed = new AbortController();
+  const follow = () => {
+    if (!pressed.signal.aborted) {
+      correct();
+      requestAnimationFrame(follow);
+    }
+  };
+
+  // Feedback can arrive between a frame and the release.
+  const changes = new MutationObserver(correct);
+  changes.observe(question.parentElement ?? question, { childList: true, subtree: true });
+  hold.finish();
+  follow();
+  for (const type of ["pointerup", "pointercancel", "contextmenu", "blur"]) {
+    addEventListener(type, () => pressed.abort(), { signal: pressed.signal });
+  }
+
+  pressed.signal.addEventListener("abort", () => {
+    changes.disconnect();
+    requestAnimationFrame(() => hold.cancel()); // The click comes first.
+  });
+}
+
 class QuestionScreen extends HTMLElement {
   static observedAttributes = ["data-question", "data-step", "data-hints"];
   /** The attributes as they were at the last update. */
@@ -61,6 +106,7 @@ class QuestionScreen extends HTMLElement {
     this.#lifetime = new AbortController();
     const options = { signal: this.#lifetime.signal, capture: true };
     this.addEventListener("pointerdown", () => this.#rememberLayout(), options);
+    this.addEventListener("pointerdown", holdPressedOption, options);
     document.addEventListener("keydown", (event) => this.#handleKey(event), options);
     document.addEventListener("focusin", (event) => this.#handleFocus(event), options);
     this.addEventListener("click", (event) => this.#handleClick(event), options);
@@ -124,7 +170,7 @@ class QuestionScreen extends HTMLElement {
     this.#showGuard();
     const comparison = find(this, ".comparison");
     if (this.#panel) {
-      this.#showOpenTab();
+      this.#showOpenTab(this.#describeEnding());
     } else if (comparison) {
       this.#reveal(comparison, comparison);
     }
@@ -135,7 +181,7 @@ class QuestionScreen extends HTMLElement {
     this.#restoreFocus();
     const hint = findAll(this, ".question-hint").at(-1);
     if (hint) {
-      this.#announce([hint]);
+      this.#announce([hint.innerText]);
       this.#reveal(hint, hint);
     }
   }
@@ -164,7 +210,16 @@ class QuestionScreen extends HTMLElement {
     }
   }
 
-  #showOpenTab() {
+  /** After the last try: the correct options, unless the only one is open, and the idea. */
+  #describeEnding() {
+    const correct = findAll(this, "[data-options] .option[data-state=right]");
+    const isOpen = correct.length === 1 && correct[0] === this.#openOption;
+    const unread = isOpen ? [] : correct.map((option) => `Correct answer: ${find(option, ".choice-text")?.innerText}`);
+    return [...unread, ...findAll(this, ".answer-idea > *").map(({ innerText }) => innerText)];
+  }
+
+  /** @param {string[]} ending What to announce after the tab's own text. */
+  #showOpenTab(ending = []) {
     const panel = this.#panel;
     if (!panel) {
       return;
@@ -185,7 +240,8 @@ class QuestionScreen extends HTMLElement {
       this.#reveal(panel, option && this.#fitsWithReason(option) ? option : mistake ?? panel);
     }
 
-    this.#announce(findAll(panel, ".answer-reason > *, .widget-sentence").filter(isVisible));
+    const parts = findAll(panel, ".answer-reason > :not([data-narrow]), .widget-sentence").filter(isVisible);
+    this.#announce([...parts.map(({ innerText }) => innerText), ...ending]);
   }
 
   /** @param {HTMLElement} option */
@@ -195,12 +251,13 @@ class QuestionScreen extends HTMLElement {
     return reason.getBoundingClientRect().bottom - option.getBoundingClientRect().top <= bottom - top - scrollMargin;
   }
 
-  /** Returns the input that opens the correct answer's run, unless that run is already shown. */
+  /** Returns the input that opens the correct answer's run, unless its picture is already shown. */
   #findCorrectRunInput() {
     const option = find(this, ".option[data-tab][data-state=right]");
     const run = option && find(this, `.answer-run[data-tabs~="${option.dataset.tab}"]`);
     const open = this.#openOption?.dataset;
-    const isShown = open?.state === "right" || run?.matches(`[data-tabs~="${open?.tab}"]`);
+    const openRun = find(this, `.answer-run[data-tabs~="${open?.tab}"]`);
+    const isShown = open?.state === "right" || run?.dataset.picture === openRun?.dataset.picture;
     return run && !isShown ? find(option, "input") : undefined;
   }
 
@@ -235,9 +292,9 @@ class QuestionScreen extends HTMLElement {
     }
   }
 
-  /** @param {HTMLElement[]} parts */
-  #announce(parts) {
-    const sentences = parts.map(({ innerText }) => innerText.trim().replace(/(?<![.?!])$/, "."));
+  /** @param {string[]} texts */
+  #announce(texts) {
+    const sentences = texts.map((text) => text.trim().replace(/(?<![.?!]”?)$/, "."));
     find(this, "[data-announcer]")?.replaceChildren(sentences.join(" "));
   }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Interview.Practice.Choosing;
 
 namespace Interview.Data.Sessions;
@@ -27,6 +28,10 @@ public sealed record PracticeOptions(
 
     /// <summary>The session's title.</summary>
     public string Title { get; init; } = "Practice";
+
+    /// <summary>The local URL of the list that the questions were chosen from, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ReturnUrl { get; init; }
 
     /// <summary>Shortens the session to the number of questions available.</summary>
     public PracticeOptions LimitTo(int available) => this with { Length = Math.Clamp(available, 1, Length) };

@@ -5,6 +5,7 @@ using Interview.Questions.Checking;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Claim;
 using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Kinds.Schedule;
 using Interview.Questions.Runs;
 using Interview.Simulation.Scenarios.Drills;
@@ -31,6 +32,9 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     /// <summary>Identifies its widget within the question. Predictions about the same run share one.</summary>
     public string WidgetKey { get; init; } = "";
 
+    /// <summary>Identifies what its picture shows, whatever the headline says. The answer has to have a run.</summary>
+    internal string PictureKey => $"{Run!.Verdict.Evidence.Setup.GetFingerprint()} {Run.Verdict.Evidence.Race?.Order}";
+
     /// <summary>The index of the last try that gave this answer, or -1.</summary>
     public int Try { get; init; } = -1;
 
@@ -49,9 +53,9 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
         }
 
         var runs = question.Run?.Options ?? [];
-        if (question is ChoiceQuestion choice && !runs.IsEmpty)
+        if (!runs.IsEmpty)
         {
-            return [.. runs.Select((_, index) => CreateForOption(choice, runs, index, tries))];
+            return [.. runs.Select((_, index) => CreateForOption(question, runs, index, tries))];
         }
 
         if (AnswerSettings.FindCorrect(question) is not null)
@@ -68,18 +72,22 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     }
 
     private static AnswerTab CreateForOption(
-        ChoiceQuestion question, ImmutableArray<OptionRun> runs, int index, List<string> tries)
+        Question question, ImmutableArray<OptionRun> runs, int index, List<string> tries)
     {
         var run = runs[index];
-        var pick = index.ToString(CultureInfo.InvariantCulture);
+        var option = (question as ChoiceQuestion)?.Options[index];
+        var pick = question is PredictQuestion predict
+            ? predict.Read(predict.Choices[index]).Response!
+            : index.ToString(CultureInfo.InvariantCulture);
+        var grade = question.Mark(pick);
         var firstIndexWithSameResult = runs.TakeWhile(other => other != run && !ShowSameResult(other, run)).Count();
         var label = run.Label.Length > 0 ? run.Label : $"Option {index + 1}";
-        return new AnswerTab(label, question.Options[index].IsRight)
+        return new AnswerTab(label, option?.IsRight ?? grade.Score >= 1)
         {
             Run = run.Cases.IsEmpty ? null : run,
             Response = pick,
-            Text = question.Options[index].Text,
-            Grade = question.Mark(pick),
+            Text = option?.Text ?? question.Describe(pick),
+            Grade = grade,
             WidgetKey = firstIndexWithSameResult.ToString(CultureInfo.InvariantCulture),
             Try = tries.FindLastIndex(response => response.Split(',').Contains(pick, StringComparer.Ordinal)),
         };
@@ -97,7 +105,7 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
     private static List<AnswerTab> ListForSettings(Question question, string correct, List<string> tries)
     {
         var tabs = tries.Select((response, index) => CreateForSettings(question, response, index)).ToList();
-        if (!tabs.Exists(tab => tab.IsCorrect))
+        if (!tabs.Exists(tab => tab.IsCorrect || tab.Response == ClaimQuestion.Holds))
         {
             tabs.Add(CreateForSettings(question, correct, tryIndex: -1));
         }
@@ -107,7 +115,10 @@ public sealed record AnswerTab(string Label, bool IsCorrect)
 
     private static AnswerTab CreateForSettings(Question question, string response, int tryIndex)
     {
-        var link = AnswerSettings.FindForResponse(question, response);
+        // Whoever accepts a false claim gets to see the settings that refute it.
+        var link = response == ClaimQuestion.Holds
+            ? AnswerSettings.FindCorrect(question)
+            : AnswerSettings.FindForResponse(question, response);
         var grade = question.Mark(response);
         var text = question.Describe(response);
         var name = tryIndex < 0 ? "Solution" : $"Try {tryIndex + 1}";

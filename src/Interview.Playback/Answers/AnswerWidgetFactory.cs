@@ -120,10 +120,9 @@ internal sealed class AnswerWidgetFactory(QuestionBank bank, Question question, 
         var frame = full with { Query = "", Race = new RaceMarkup(board), Taps = [] };
         if (setup.Order is not null || setup.Headline is not null)
         {
-            var orders = Prose.FormatCount((double)race.Total, race.Program.Labels.Noun);
             frame = frame with
             {
-                Formula = race.Total.IsOne ? [] : [new($"This is one of the {orders} that ran.")],
+                Formula = [],
                 Outcome = full.Outcome == DesignOutcome.Lucky
                     ? full.Outcome
                     : view.Summary.ToOutcome(view.Summary.RunOutcome),

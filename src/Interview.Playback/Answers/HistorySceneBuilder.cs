@@ -37,7 +37,10 @@ internal sealed class HistorySceneBuilder
             var isWrong = result.Core?.Operations.Contains(index) == true;
             var look = isWrong ? SceneStyle.Wrong : GetStyle(operation);
             var lane = _clients.IndexOf(operation.Client);
-            scene.Bars.Add(new Bar(lane, GetX(operation.Call), GetEnd(operation), FormatLabel(operation), lane, look));
+            scene.Bars.Add(new Bar(lane, GetX(operation.Call), GetEnd(operation), FormatLabel(operation), lane, look)
+            {
+                Overlaps = DescribeOverlaps(operation),
+            });
         }
 
         if (result.IsLegal)
@@ -67,6 +70,21 @@ internal sealed class HistorySceneBuilder
             OperationEnd.Failed => $"{action}, and fails|fails",
             _ => $"{action}|{value}",
         };
+    }
+
+    /// <summary>Names the operations that are still running when this one starts.</summary>
+    private string? DescribeOverlaps(Operation<Request, string> operation)
+    {
+        var earlier = _operations.OrderBy(other => other.Call).TakeWhile(other => other != operation).ToList();
+        var running = earlier.Where(other => (other.Return ?? long.MaxValue) >= operation.Call)
+            .Select(other => $"{other.Client}'s {(other.Input.Verb == Verb.Read ? "read" : "write")}")
+            .ToList();
+        if (running.Count > 0)
+        {
+            return $"which starts during {string.Join(" and ", running)}";
+        }
+
+        return earlier.Count == 0 ? null : "which starts after all earlier ones have ended";
     }
 
     private double GetX(long time) => (time - _start) / _length;

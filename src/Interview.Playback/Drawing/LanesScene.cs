@@ -32,6 +32,9 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
 
         /// <summary>The time when the value is found to be lost and is struck out.</summary>
         public double? Lost { get; init; }
+
+        /// <summary>What a screen reader is told about the other bars that it overlaps.</summary>
+        public string? Overlaps { get; init; }
     }
 
     /// <summary>A message from one lane to another.</summary>

@@ -25,10 +25,6 @@ internal sealed record DayItem(Activity Activity, ImmutableArray<string> Subject
     public ImmutableArray<string> ToAnswer =>
         [.. Lessons.Where(lesson => lesson.NeedsAnswer).Select(lesson => lesson.Question!)];
 
-    /// <summary>The unanswered questions without a mistake or guide before them, which share one session.</summary>
-    public ImmutableArray<string> SessionQuestions =>
-        [.. Lessons.Where(lesson => lesson.NeedsAnswer && lesson.IsQuestionOnly).Select(lesson => lesson.Question!)];
-
     /// <summary>How much of it is done, from 0 to 1. A missed answer is work done, too.</summary>
     public double Progress { get; init; }
 

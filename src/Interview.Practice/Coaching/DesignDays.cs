@@ -23,12 +23,13 @@ internal static class DesignDays
     public static List<DayItem> Plan(
         DateOnly day, double minutes, StudyProgress progress, Countdown countdown, bool hasTopicsLeft)
     {
+        var daysLeft = countdown.GetDaysLeft(day);
         if (hasTopicsLeft && !progress.Goal.IsDesignRound)
         {
-            return [];
+            var needsWorkedDesign = new FixedItems(progress, countdown).NeedsWorkedDesign(daysLeft);
+            return needsWorkedDesign ? FitDesigns([Activity.ReadDesign], minutes, daysLeft, progress) : [];
         }
 
-        var daysLeft = countdown.GetDaysLeft(day);
         var wanted = ListWanted(day, progress, countdown, hasTopicsLeft);
         var designs = FitDesigns(wanted, minutes, daysLeft, progress);
         if (designs.Count > 0 || hasTopicsLeft)
@@ -165,6 +166,9 @@ internal static class DesignDays
         !progress.HasDone(StudyActionKind.Timed, design.Slug)
         && !progress.HasDone(StudyActionKind.Guided, design.Slug)
         && !progress.HasDone(StudyActionKind.ReadDesign, design.Slug);
+
+    public static bool HasSeenDesign(StudyProgress progress) =>
+        !progress.Syllabus.Designs.All(design => IsNew(design, progress));
 
     public static bool HasDoneDesign(StudyProgress progress, StudyActionKind kind, DateOnly since = default) =>
         progress.Syllabus.Designs.Any(design => progress.FindActionDate(kind, design.Slug) >= since);

@@ -57,6 +57,10 @@ internal sealed class FixedItems(StudyProgress progress, Countdown countdown)
         return daysLeft == 1 ? [mock] : exam;
     }
 
+    /// <summary>Whether a day has to make time for a worked design, which a long plan shows before its mock.</summary>
+    public bool NeedsWorkedDesign(int daysLeft) =>
+        countdown.Days.Length >= LongPlanDays && daysLeft == ExamDay + 1 && !DesignDays.HasSeenDesign(progress);
+
     /// <summary>Gets the minutes that a later day is expected to spend on its fixed item.</summary>
     public int GetMinutes(int daysLeft)
     {
@@ -69,6 +73,11 @@ internal sealed class FixedItems(StudyProgress progress, Countdown countdown)
         if (daysLeft == ExamDay + 1 && progress.Goal.IsDesignRound)
         {
             return DesignDays.FullMinutes(Activity.GuidedDesign);
+        }
+
+        if (NeedsWorkedDesign(daysLeft))
+        {
+            return DesignDays.FullMinutes(Activity.ReadDesign);
         }
 
         return daysLeft == ExamDay - 1 ? ShortMockMinutes : 0;

@@ -21,7 +21,7 @@ internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
     public bool NeedsAnswer { get; init; } = Question is not null;
 
     public static Lesson ForNewTopic(SyllabusTopic topic, StudyProgress progress) =>
-        new(topic.Slug, HasGuide: true, DrawQuestion(topic.Slug, progress))
+        new(topic.Slug, HasGuide: true, DrawQuestion(topic.Slug, progress, followsGuide: true))
         {
             Minutes = topic.FirstReadingMinutes + progress.Pace.QuestionMinutes,
         };
@@ -31,7 +31,8 @@ internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
 
     public static Lesson ForMiss(string topic, StudyProgress progress)
     {
-        var lesson = new Lesson(topic, progress.NeedsGuide(topic), DrawQuestion(topic, progress));
+        var needsGuide = progress.NeedsGuide(topic);
+        var lesson = new Lesson(topic, needsGuide, DrawQuestion(topic, progress, followsGuide: needsGuide));
         var guideMinutes = lesson.HasGuide ? progress.Syllabus.FindTopic(topic)!.GuideMinutes : 0;
         var minutes = guideMinutes + progress.Pace.QuestionMinutes;
         var miss = progress.Answers[topic].Last;
@@ -49,7 +50,8 @@ internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
     /// Draws an unseen question, or else the least recent one. It prefers one that runs or draws, and then one on a
     /// misconception that the learner holds.
     /// </summary>
-    public static string DrawQuestion(string subject, StudyProgress progress)
+    /// <param name="followsGuide">Whether the guide comes right before it, and so has to prepare for it.</param>
+    public static string DrawQuestion(string subject, StudyProgress progress, bool followsGuide = false)
     {
         var topic = progress.Syllabus.FindTopic(subject);
         if (topic is null)
@@ -60,7 +62,8 @@ internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
         }
 
         var question = topic.QuestionsFor(progress.Goal.Level)
-            .OrderBy(candidate => progress.SeenOn.GetValueOrDefault(candidate.Id))
+            .OrderBy(candidate => followsGuide && candidate.IsBeyondGuide)
+            .ThenBy(candidate => progress.SeenOn.GetValueOrDefault(candidate.Id))
             .ThenByDescending(candidate => candidate.GetPreference(progress.Goal.Level) != AnswerDisplay.Text)
             .ThenByDescending(candidate => candidate.Misconceptions.Any(progress.HoldsMisconception))
             .First();

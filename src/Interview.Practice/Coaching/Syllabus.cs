@@ -98,6 +98,9 @@ internal sealed record SyllabusQuestion(string Id, int Level, int Quizzes, bool 
     /// <summary>The misconceptions that its wrong answers stand for.</summary>
     public ImmutableArray<string> Misconceptions { get; init; } = [];
 
+    /// <summary>Whether it needs more than its topic's guide explains.</summary>
+    public bool IsBeyondGuide { get; init; }
+
     public AnswerDisplay Display { get; init; }
 
     /// <summary>A run doesn't make up for a question that's too hard.</summary>

@@ -71,6 +71,7 @@ internal sealed class BankChecks(BankContent content)
         {
             QuestionChecks.Check(question, read.ScenarioLine, faults);
             question.Drawing?.Check(content, faults);
+            question.IdeaKeys.Check(content.FindGuide(question.Topic), faults);
         }
 
         return faults.ToImmutableArray();

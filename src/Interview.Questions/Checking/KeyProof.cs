@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Kinds.TrueFalse;
 using Interview.Questions.Runs;
 
@@ -113,7 +114,12 @@ internal sealed class KeyProof
     {
         if (_question is ChoiceQuestion choice && !_run.Options.IsEmpty)
         {
-            return ProveOptions(choice);
+            return ProveOptions([.. choice.Options.Select(option => option.IsRight)]);
+        }
+
+        if (_question is PredictQuestion { Choices.IsEmpty: false } predict && !_run.Options.IsEmpty)
+        {
+            return ProveOptions([.. predict.Choices.Select(predict.Drill.IsRight)]);
         }
 
         if (_question is NumericQuestion numeric)
@@ -144,17 +150,17 @@ internal sealed class KeyProof
         return [];
     }
 
-    private IEnumerable<ProvedClaim> ProveOptions(ChoiceQuestion choice)
+    private IEnumerable<ProvedClaim> ProveOptions(List<bool> key)
     {
-        if (_run.Options.Length != choice.Options.Length)
+        if (_run.Options.Length != key.Count)
         {
-            throw new FormatException($"It needs one entry for each of the {choice.Options.Length} options.");
+            throw new FormatException($"It needs one entry for each of the {key.Count} options.");
         }
 
         foreach (var (index, option) in _run.Options.Index().Where(entry => !entry.Item.Cases.IsEmpty))
         {
             var name = option.Describe(index);
-            yield return Prove(option, name, choice.Options[index].IsRight);
+            yield return Prove(option, name, key[index]);
             if (option.WhatIf is { } whatIf)
             {
                 yield return Prove(whatIf, $"{name} under its true-with", isCorrect: true) with

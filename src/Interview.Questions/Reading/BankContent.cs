@@ -68,6 +68,10 @@ internal sealed record BankContent
         ];
     }
 
+    /// <summary>Finds a topic's own guide, or the one that covers it.</summary>
+    public Guide? FindGuide(string topic) =>
+        Guides.Find(topic)?.Guide ?? ListGuides().FirstOrDefault(guide => guide.Topic == topic);
+
     /// <summary>The misconceptions, each with the number of questions that test for it.</summary>
     public ImmutableArray<Misconception> CountMisconceptions()
     {

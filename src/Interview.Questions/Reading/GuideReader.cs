@@ -110,12 +110,15 @@ internal static class GuideReader
         }
 
         var maxWords = guide.HasShortAnswer ? MaxLongGuideWords : MaxWords;
-        if (guide.Words < MinWords || guide.Words > maxWords)
+
+        // The Say lines follow the topic's answers, so their number depends on its questions.
+        var sayWords = guide.Say.Sum(line => CountWords(line.Plain));
+        if (guide.Words < MinWords || guide.Words - sayWords > maxWords)
         {
             faults.Add(
                 body.FirstLine,
                 $"The guide has {guide.Words} words, not counting pictures.",
-                $"Write {MinWords} to {maxWords}.");
+                $"Write {MinWords} to {maxWords}. The Say lines may go beyond that.");
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Questions.Ideas;
 using Interview.Questions.Pictures;
 using Interview.Questions.Runs;
 
@@ -29,6 +30,8 @@ internal sealed record QuestionHead(
     public QuestionRun? Run { get; init; }
 
     public GuideDrawing? Drawing { get; init; }
+
+    public IdeaKeys IdeaKeys { get; init; } = IdeaKeys.None;
 
     public double? Points { get; init; }
 

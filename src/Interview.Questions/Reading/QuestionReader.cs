@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using Interview.Questions.Families;
+using Interview.Questions.Ideas;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Pictures;
@@ -31,6 +32,7 @@ internal static class QuestionReader
     [
         "id", "title", "kind", "topic", "level", "tags", "sources", "scenario", "check", Background, Retired,
         RunReader.Key, GuideDrawing.Key, FamilyReader.Vary, FamilyReader.Where, Points, Minutes, TeamTopic,
+        .. IdeaKeys.Keys,
     ];
 
     /// <summary>Parses a question file. The result has no question if the file has errors.</summary>
@@ -208,6 +210,7 @@ internal static class QuestionReader
             IsRetired = fields.IsTrue(Retired),
             Run = RunReader.Read(fields, file.OptionRuns, faults),
             Drawing = GuideDrawing.Read(fields, faults),
+            IdeaKeys = IdeaKeys.Read(fields, faults),
             Points = fields.Has(Points) ? fields.ParseNumber(Points, fields.Text(Points), MinPoints, MaxPoints) : null,
             SuggestedMinutes = fields.Has(Minutes) ? fields.Integer(Minutes, 1, MaxMinutes) : null,
             TeamTopic = fields.OptionalText(TeamTopic),

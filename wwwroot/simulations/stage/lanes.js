@@ -1,5 +1,5 @@
 // Lanes in time: who holds what, for how long, and which message arrives when. Nothing is drawn before it has happened.
-import { box, clamp, color, cross, dashed, hue, line, mix, part, pill, saying, text, tip, widthOf, wrap } from "./paint.js";
+import { box, clamp, color, cross, dashed, hue, line, mix, part, pill, sayingAt, text, tip, widthOf, wrap } from "./paint.js";
 
 const soon = 1e-6;
 
@@ -33,7 +33,7 @@ const inkOf = (look, fallback) => ({ wrong: color.wrong, right: color.right, fai
 // The first of several wordings, separated by "|", that fits.
 const fitting = (words, room, size) => words.split("|").find((one) => widthOf(one, size) <= room);
 
-function bar(scene, { lane, from, to, text: words, hue: owner, look, until, lost }, lanes) {
+function bar(scene, { lane, from, to, text: words, hue: owner, look, until, lost, overlaps }, lanes) {
   const { x, now, thick, size } = scene;
   const isLost = now >= lost - soon;
   const [left, y, ink] = [x(from), scene.middle(lane), isLost ? color.wrong : inkOf(look, look === "paused" && !owner ? color.soft : hue(owner))];
@@ -43,7 +43,7 @@ function bar(scene, { lane, from, to, text: words, hue: owner, look, until, lost
   const beside = to > now + soon && fitting(words, scene.w - left - wide - 8, size);
   const looks = { size, fill: isFilled && label ? color.stage : isLost ? color.wrong : look === "wrong" ? color.wrong : color.ink, struck: isLost, halo: !label || look === "paused" };
   return [
-    saying(words && `${lanes[lane]}: ${words.split("|")[0]}${isLost ? ", lost" : ""}`,
+    sayingAt(from, words && `${lanes[lane]}: ${words.split("|")[0]}${isLost ? ", lost" : ""}${overlaps ? `, ${overlaps}` : ""}`,
       until > now && box(left, y - thick / 2, x(until) - left, thick, { rx: 6, fill: "none", stroke: ink, "stroke-opacity": 0.6, "stroke-dasharray": "2 5", "stroke-width": 1.6 }),
       box(left, y - thick / 2, wide, thick, { rx: Math.min(6, wide / 2), fill: color.stage }),
       box(left, y - thick / 2, wide, thick, {
@@ -53,7 +53,7 @@ function bar(scene, { lane, from, to, text: words, hue: owner, look, until, lost
     label ? text(left + (wide - widthOf(label, size) > 18 ? 10 : 5), y, label, looks) : beside && text(left + wide + 6, y, beside, looks)];
 }
 
-function arrow(scene, { from, to, leaves, arrives, text: words, look, known }, { bars, marks }) {
+function arrow(scene, { from, to, leaves, arrives, text: words, look, known }, { bars, marks, lanes }) {
   const { x, now, thick, size } = scene;
   const [down, gone] = [Math.sign(to - from), known === undefined ? part(now + soon, leaves, arrives) : 1];
   const clearance = (lane, when) => {
@@ -69,7 +69,8 @@ function arrow(scene, { from, to, leaves, arrives, text: words, look, known }, {
   const half = widthOf(words, size) / 2 + 8;
   const [tx, ty] = at(Math.min(look === "lost" ? 0.2 : reached, clamp((scene.high / 2 - clearance(from, leaves)) / (Math.abs(end[1] - start[1]) || 1), 0.1, 0.5)));
   return [
-    [line(start, at(reached), ink, ink === color.line ? 1.5 : 2.4), gone >= 0.6 && look === "lost" ? cross(at(reached)) : tip(start, at(Math.max(reached, 0.01)), ink)],
+    sayingAt(leaves, words && `${lanes[from]} to ${lanes[to]}: ${words}${gone >= 0.6 && look === "lost" ? ", lost" : ""}`,
+      line(start, at(reached), ink, ink === color.line ? 1.5 : 2.4), gone >= 0.6 && look === "lost" ? cross(at(reached)) : tip(start, at(Math.max(reached, 0.01)), ink)),
     words && scene.isFree(tx, ty, half) && (ink === color.line
       ? text(tx, ty, words, { size: size - 1, fill: color.ink, anchor: "middle", halo: true })
       : pill([clamp(tx, half, scene.w - half), ty], words, ink, size - 1.5))];
@@ -82,7 +83,7 @@ function mark(scene, { lane, at, name, text: words, look, hue: owner, known = at
   const [half, wide] = [widthOf(words, size) / 2 + 4, widthOf(name, size) / 2 + 12];
   const [middle, away] = [clamp(x, half, scene.w - half), Math.max(scene.thick / 2, name ? size * 0.9 : 0) + size * 0.7];
   const place = words && [y + away, y - away].find((one) => scene.isFree(middle, one, half));
-  return saying((name || words) && `${lanes[lane]}: ${[name, words].filter(Boolean).join(", ")}`,
+  return sayingAt(at, (name || words) && `${lanes[lane]}: ${[name, words].filter(Boolean).join(", ")}`,
     name ? pill([clamp(x, wide, scene.w - wide), y], name, look === "faint" ? color.soft : ink, size) : ["circle", { cx: x, cy: y, r: small ? 4.5 : 6, fill: ink, stroke: color.stage, "stroke-width": 1.5 }],
     place && text(middle, place, words,
       { size, fill: look === "wrong" || look === "right" ? ink : color.ink, anchor: "middle", bold: look === "wrong", halo: true }));
@@ -96,14 +97,14 @@ function zone(scene, { from, to, first, last, text: words }) {
   const place = [clamp(left + wide / 2, half, scene.w - half), first === last ? top - size * 0.6 : scene.middle(first) + scene.high / 2];
   scene.isFree(...place, half);
   return [box(left - 3, top, wide + 6, scene.middle(last) + thick / 2 + 6 - top, { rx: 8, fill: color.wrong, "fill-opacity": 0.12, stroke: color.wrong, ...dashed }),
-    saying(words, text(...place, words, { size, fill: color.wrong, anchor: "middle", bold: true, halo: true }))];
+    sayingAt(from, words, text(...place, words, { size, fill: color.wrong, anchor: "middle", bold: true, halo: true }))];
 }
 
 // Two events without a path from one to the other.
 function gap(scene, { from, to, leaves, arrives, text: words }) {
   const [start, end] = [[scene.x(leaves), scene.middle(from)], [scene.x(arrives), scene.middle(to)]];
   const [x, y] = start.map((one, axis) => mix(one, end[axis], 0.5));
-  return saying(words, line(start, end, color.wrong, 2.4, dashed), cross([x, y]), text(x + 14, y, words, { size: scene.size, fill: color.wrong, bold: true, halo: true }));
+  return sayingAt(Math.max(leaves, arrives), words, line(start, end, color.wrong, 2.4, dashed), cross([x, y]), text(x + 14, y, words, { size: scene.size, fill: color.wrong, bold: true, halo: true }));
 }
 
 function axis({ x, bottom, size, w }, ticks) {

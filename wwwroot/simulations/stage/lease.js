@@ -1,6 +1,6 @@
 // @ts-check
 // The lock, both workers, and storage, over a time axis that's to scale.
-import { box, clamp, color, cross, hue, line, mix, part, saying, text, tip, widthOf, wrap } from "./paint.js";
+import { box, clamp, color, cross, hue, line, mix, part, sayingAt, text, tip, widthOf, wrap } from "./paint.js";
 
 /**
  * @typedef {keyof typeof colors} Look
@@ -81,7 +81,8 @@ function drawBar({ lane, from, to, look, labels, lostAt = Infinity }, { x, y, ha
   const start = end - 1 - width;
   const outline = { stroke, "stroke-width": 1.5, "stroke-dasharray": isDashed ? "4 4" : "none" };
   const layers = [{ fill: color.stage }, { fill: stroke, "fill-opacity": isSolid ? 1 : 0.18, ...outline }];
-  return saying(
+  return sayingAt(
+    from.second,
     `${lanes[lane]}: ${candidates[0]}`,
     layers.map((style) => box(start, y(lane) - half, width, 2 * half, { rx: half / 2, ...style })),
     text(start + width / 2, y(lane), label, { size, anchor: "middle", fill: isSolid ? color.stage : ink }),
@@ -101,7 +102,8 @@ function drawRequest({ lane, when, look, text: label }, { x, y, half, size, righ
   const [from, to] = look === "read" ? [storage, worker] : [worker, storage];
   const isLabelLeft = look === "read" || at + 12 + widthOf(label, size) > right;
   const labelStyle = { size, fill: stroke, anchor: isLabelLeft ? "end" : "start" };
-  return saying(
+  return sayingAt(
+    when.second,
     `${lanes[lane]}: ${label}`,
     line(from, to, stroke),
     direction > 0 && ["circle", { cx: at, cy: y(lane), r: 4, fill: stroke }],
@@ -115,7 +117,8 @@ function drawRequest({ lane, when, look, text: label }, { x, y, half, size, righ
 function drawMark({ lane, when, look, text: label }, { x, y, half, size, lanes, lastRenewal }) {
   const at = x(when.second);
   const style = { size, fill: colors[look], halo: true };
-  return saying(
+  return sayingAt(
+    when.second,
     `${lanes[lane]}: ${label}`,
     look === "expired" && text(at, y(lane) - half - 12, label, { ...style, anchor: "middle" }),
     look === "crashed" && [cross([at, y(lane)]), text(at + 12, y(lane), label, style)],

@@ -80,6 +80,17 @@ export const tappable = (key, { label, change }, ...parts) =>
 // A part of a picture, and what a screen reader says for it.
 export const saying = (words, ...parts) => ["g", { "data-says": words }, ...parts];
 
+// The same for a part of a timeline, which is read in order of time.
+export const sayingAt = (when, words, ...parts) => ["g", { "data-says": words, "data-when": when }, ...parts];
+
+// What a screen reader says for a picture: its timeline in order, and then each other part once.
+export function listSayings(picture) {
+  const parts = [...picture.querySelectorAll("[data-says]")].map(({ dataset }) => dataset).filter(({ says }) => says);
+  const timeline = parts.filter(({ when }) => when).sort((first, second) => first.when - second.when).map(({ says }) => says);
+  const others = new Set(parts.filter(({ when }) => !when).map(({ says }) => says));
+  return [...timeline.filter((says, index) => says !== timeline[index - 1]), ...others];
+}
+
 // Returns the size of a picture, after making its frame as tall as its painter needs.
 export function measure(svg, painter, picture) {
   const height = painter?.getMinHeight?.(picture, svg.getBoundingClientRect().width) ?? 0;

@@ -1,6 +1,6 @@
 // <scenario-stage data-scene="{...}">: a run as moments. The page brings all of it, so playing needs no server.
 // A picture is a function of the run and the time: playing, dragging, and a still image are the same thing.
-import { clamp, measure, mix, paint, write, prefersReducedMotion } from "./paint.js";
+import { clamp, listSayings, measure, mix, paint, write, prefersReducedMotion } from "./paint.js";
 
 let stages = 0;
 
@@ -262,8 +262,7 @@ class ScenarioStage extends HTMLElement {
     paint(picture, this.#picture.draw(...drawn));
     paint(overlay, this.overlay?.(this.#picture.places?.(...drawn) ?? new Map(), drawn[2]) ?? []);
     if (this.#at === this.#to) {
-      const says = [...picture.querySelectorAll("[data-says]")].map((one) => one.dataset.says).filter(Boolean);
-      picture.setAttribute("aria-label", [this.#scene.moments[this.#to].happens, ...new Set(says.map((one) => `${one}.`))].join(" "));
+      picture.setAttribute("aria-label", [this.#scene.moments[this.#to].happens, ...listSayings(picture).map((one) => `${one}.`)].join(" "));
     }
 
     this.querySelector(".track input").value = Math.max(0, slider);

@@ -1,6 +1,6 @@
 // @ts-check
 // Plays a read-only widget's picture when it first comes into view, and stops at the result.
-import { clamp, measure, mix, paint, prefersReducedMotion } from "../stage/paint.js";
+import { clamp, listSayings, measure, mix, paint, prefersReducedMotion } from "../stage/paint.js";
 import { find, findAll } from "./view.js";
 
 const stepDurationMs = 1800;
@@ -45,14 +45,14 @@ class Player {
       }
     };
     cancelAnimationFrame(this.#animation);
-    this.#button.textContent = "Skip to the result";
+    this.#showButton("Skip to the result");
     advance();
   }
 
   showResult() {
     cancelAnimationFrame(this.#animation);
     this.#animation = 0;
-    this.#button.textContent = "Replay";
+    this.#showButton("Replay");
     this.redraw();
   }
 
@@ -62,8 +62,13 @@ class Player {
     }
 
     this.#draw(this.#frame.time);
-    const parts = new Set(findAll(this.#svg, "[data-says]").map(({ dataset }) => dataset.says).filter(Boolean));
-    this.#svg.setAttribute("aria-label", ["Picture of the result", ...parts].join(". "));
+    this.#svg.setAttribute("aria-label", ["Picture of the result", ...listSayings(this.#svg)].join(". "));
+  }
+
+  /** Beside an answer, the button is an icon, which the title selects and explains. @param {string} text */
+  #showButton(text) {
+    this.#button.textContent = text;
+    this.#button.title = text;
   }
 
   /** @param {number} time */

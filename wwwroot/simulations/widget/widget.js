@@ -117,7 +117,8 @@ class Widget {
       return;
     }
 
-    this.#painter = { paint: modules[0].paint, measure: modules[0].measure, ...modules[1] };
+    const { paint, measure, listSayings } = modules[0];
+    this.#painter = { paint, measure, listSayings, ...modules[1] };
     this.#painter?.attach?.({
       svg: this.#svg,
       tools: find(this.#root, ".widget-tools"),
@@ -346,8 +347,7 @@ class Widget {
     const { picture, time } = this.#frame;
     const view = { w, h, small: w < 640, since: time, id: this.#id, isResult: true, state: this.#painterState };
     this.#painter.paint(this.#svg, this.#painter.draw(picture, time, view));
-    const parts = new Set(findAll(this.#svg, "[data-says]").map(({ dataset }) => dataset.says).filter(Boolean));
-    this.#svg.setAttribute("aria-label", ["Picture of the result", ...parts].join(". "));
+    this.#svg.setAttribute("aria-label", ["Picture of the result", ...this.#painter.listSayings(this.#svg)].join(". "));
     this.#svg.setAttribute("role", this.#svg.querySelector("[tabindex]") ? "group" : "img");
   }
 

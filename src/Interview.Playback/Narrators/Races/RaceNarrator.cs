@@ -144,7 +144,9 @@ internal abstract class RaceNarrator : Narrator
 
     private string ExplainCount(Race race)
     {
-        if (Interleavings is not { } count || count == (double)race.Total)
+        // The note is for the scenario's page. Beside an answer, the picture is in a question's words.
+        var isBesideAnswer = !ReferenceEquals(Wording, RunWording.Default);
+        if (isBesideAnswer || Interleavings is not { } count || count == (double)race.Total)
         {
             return "";
         }

@@ -86,6 +86,15 @@ public sealed record FixQuestion : DrillQuestion
         return Grade.Of(0, broken.Concat(needed));
     }
 
+    /// <summary>Says what a wrong response leaves broken, without the simulator's working.</summary>
+    internal ImmutableArray<RichText> Summarize(string response)
+    {
+        var broken = Drill.Judge(GetPicked(response)).Broken
+            .Select(verdict => RichText.Of(Phrases.Replace($"Still broken: {verdict.Invariant.Text}")))
+            .ToImmutableArray();
+        return broken.IsEmpty ? Mark(response).Findings : broken;
+    }
+
     /// <summary>The link of the scenario with the chosen mitigations switched on.</summary>
     /// <param name="response">A canonical response.</param>
     public string ScenarioAfter(string response) =>

@@ -59,15 +59,19 @@ internal sealed partial record AskedUnit(string Name, string Asking, string Prom
 
         var values = Interpret(number);
 
-        // For a count, "4 of 6" means 4.
+        // For a count, "4 of 6" and "4/6" mean 4.
         var outOf = OutOfRegex().Match(text);
-        if (outOf.Success && !IsKnown(Symbol))
+        var isDivision = outOf.Groups["slash"].Success && IsQuotient(number);
+        if (outOf.Success && !isDivision && !IsKnown(Symbol))
         {
             values = [.. Read(outOf.Result("${count} ${rest}")).Values, .. values];
         }
 
         return values.IsEmpty ? NumberReading.Refuse(Explain(number.Rest)) : new(values, number.IsFraction);
     }
+
+    /// <summary>A slash means "of" only between a part and its whole, and if the question asks for a count.</summary>
+    private bool IsQuotient(WrittenNumber number) => number.Values[0] > 1 || !CountQuestionRegex().IsMatch(Asking);
 
     private string Explain(string rest)
     {
@@ -217,9 +221,15 @@ internal sealed partial record AskedUnit(string Name, string Asking, string Prom
     [GeneratedRegex(@"\b(how\s+many|in|what)\s+(?<unit>[a-z]{2,})", Options, Timeout.Infinite)]
     private static partial Regex NamedUnitRegex();
 
+    [GeneratedRegex(@"\b(how\s+many|number\s+of)\b", Options, Timeout.Infinite)]
+    private static partial Regex CountQuestionRegex();
+
     [GeneratedRegex(@"\b(how|what)\b", Options, Timeout.Infinite)]
     private static partial Regex QuestionWordRegex();
 
-    [GeneratedRegex(@"^(?<count>[0-9,]+)\s+(out\s+)?of\s+(the\s+)?[0-9,]+(?<rest>\s\D*)?$", Options, Timeout.Infinite)]
+    [GeneratedRegex(
+        @"^(?<count>[0-9,]+)(\s+(out\s+)?of\s+(the\s+)?|\s*(?<slash>/)\s*)[0-9,]+(?<rest>\s\D*)?$",
+        Options,
+        Timeout.Infinite)]
     private static partial Regex OutOfRegex();
 }

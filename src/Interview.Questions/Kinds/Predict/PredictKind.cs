@@ -11,6 +11,7 @@ internal sealed class PredictKind : UnshuffledKind<PredictQuestion>
     public const string KindName = "predict";
 
     private const string Ask = "ask";
+    private const string Choices = "choices";
 
     public override string Name => KindName;
 
@@ -20,7 +21,7 @@ internal sealed class PredictKind : UnshuffledKind<PredictQuestion>
 
     public override string? AuthoringHint => null;
 
-    public override ImmutableArray<string> Keys => [Ask];
+    public override ImmutableArray<string> Keys => [Ask, Choices];
 
     public override Question? Read(QuestionFile file)
     {
@@ -40,22 +41,33 @@ internal sealed class PredictKind : UnshuffledKind<PredictQuestion>
             return null;
         }
 
-        return new PredictQuestion(head, file.Fields.LineOf(Ask), new PredictDrill(scenario, settings, fact));
+        var drill = new PredictDrill(scenario, settings, fact);
+        var choices = file.Fields.Texts(Choices).Select(choice => choice.Value).Distinct(StringComparer.Ordinal);
+        if (choices.Except(drill.Choices, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
+        {
+            ScenarioReader.ReportUnknown(file, Choices, unknown, $"outcome of {fact}", drill.Choices);
+            return null;
+        }
+
+        return new PredictQuestion(head, file.Fields.LineOf(Ask), drill)
+        {
+            Choices = file.Fields.Has(Choices) ? [.. choices] : drill.Choices,
+        };
     }
 
     protected override int EstimateMinutes(PredictQuestion question) => DrillQuestion.UsualMinutes;
 
     protected override double ComputeGuessChance(PredictQuestion question) =>
-        question.Drill.Choices.IsEmpty ? 0 : 1.0 / question.Drill.Choices.Length;
+        question.Choices.IsEmpty ? 0 : 1.0 / question.Choices.Length;
 
     protected override TypedInput? GetTypedInput(PredictQuestion question) =>
-        question.Drill.Choices.IsEmpty ? new(PredictQuestion.MaxLength, AcceptsNumbers: true) : null;
+        question.Choices.IsEmpty ? new(PredictQuestion.MaxLength, AcceptsNumbers: true) : null;
 
     protected override IEnumerable<QuestionOption> ListOptions(PredictQuestion question, ImmutableArray<int> order) =>
-        QuestionOption.FromWords(question.Drill.Choices.Select(word => (word.ToLowerInvariant(), word)));
+        QuestionOption.FromWords(question.Choices.Select(word => (word.ToLowerInvariant(), word)));
 
     protected override IEnumerable<RichText> ListSpokenOptions(PredictQuestion question, ImmutableArray<int> order) =>
-        question.Drill.Choices.Select(RichText.Of);
+        question.Choices.Select(RichText.Of);
 
     protected override IEnumerable<string> ListParts(PredictQuestion question) => [];
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Interview.Questions.Kinds.Drills;
@@ -33,12 +34,15 @@ public sealed record PredictQuestion : DrillQuestion
     /// <summary>The drill that defines the fact to predict and computes its value.</summary>
     public PredictDrill Drill { get; }
 
-    /// <inheritdoc/>
-    public override int MostTries =>
-        Drill.Choices.IsEmpty ? base.MostTries : Math.Clamp(Drill.Choices.Length - 1, 1, base.MostTries);
+    /// <summary>The outcomes to choose from: the drill's, or those of them that the prompt allows.</summary>
+    internal ImmutableArray<string> Choices { get; init; } = [];
 
     /// <inheritdoc/>
-    public override RichText RightAnswer => RichText.Of(WithUnit(Drill.Answer.Value.Text));
+    public override int MostTries =>
+        Choices.IsEmpty ? base.MostTries : Math.Clamp(Choices.Length - 1, 1, base.MostTries);
+
+    /// <inheritdoc/>
+    public override RichText RightAnswer => RichText.Of(FindPercentage() ?? WithUnit(Drill.Answer.Value.Text));
 
     /// <inheritdoc/>
     public override void Prepare() => _ = Drill.Answer;
@@ -57,7 +61,7 @@ public sealed record PredictQuestion : DrillQuestion
             return new ResponseReading(prediction, Problem: null);
         }
 
-        return Problem($"Choose one of {string.Join(", ", Drill.Choices)}.");
+        return Problem($"Choose one of {string.Join(", ", Choices)}.");
     }
 
     /// <inheritdoc/>
@@ -84,8 +88,12 @@ public sealed record PredictQuestion : DrillQuestion
     /// <inheritdoc/>
     public override int GetHashCode() => base.GetHashCode();
 
-    internal override DrillProof Prove() =>
-        new(Drill.Asked.Name, "a value", Drill.Answer.Value.Text, Holds: true, Advice: "");
+    internal override DrillProof Prove()
+    {
+        var isOffered = Choices.IsEmpty || Choices.Any(Drill.IsRight);
+        var expected = isOffered ? "a value" : "one of its choices";
+        return new(Drill.Asked.Name, expected, Drill.Answer.Value.Text, isOffered, Advice: "Add it to the choices.");
+    }
 
     private protected override string? FindUnreadablePart(string response)
     {
@@ -117,6 +125,21 @@ public sealed record PredictQuestion : DrillQuestion
             var format = usesMaxDecimals ? $"F{MaxDecimals}" : null;
             yield return value.ToString(format, CultureInfo.InvariantCulture);
         }
+    }
+
+    /// <summary>Writes the answer as a percentage if the prompt asks for a share, and a short one is exact.</summary>
+    private string? FindPercentage()
+    {
+        var asksForShare = Drill.Asked.Unit.Length == 0
+            && Prompt.Plain.Contains("What share", StringComparison.OrdinalIgnoreCase);
+        if (!asksForShare || WrittenNumber.Read(Drill.Answer.Value.Text) is not { Values: [var share, ..] })
+        {
+            return null;
+        }
+
+        var percent = share * 100;
+        var text = percent.ToString("0.####", CultureInfo.InvariantCulture);
+        return percent == Math.Round(percent, 4) ? $"{text}%" : null;
     }
 
     private string WithUnit(string value)

@@ -6,8 +6,8 @@ internal interface ITodayList
     /// <summary>Returns the IDs of the questions that are still due for review today.</summary>
     Task<IReadOnlySet<string>> ListDueQuestions();
 
-    /// <summary>The key of the item on today's list that a page belongs to, or null.</summary>
-    Task<string?> FindItemKey(string path);
+    /// <summary>The step of today's list that a page is, or null.</summary>
+    Task<TodayStep?> FindStep(string path);
 
     /// <summary>The design to take next, or null if the bank has none.</summary>
     Task<Suggestion?> SuggestDesign();
@@ -15,6 +15,11 @@ internal interface ITodayList
     /// <summary>The coding exercise to take next, or null once all are solved.</summary>
     Task<Suggestion?> SuggestExercise();
 }
+
+/// <summary>A page that's part of an item on today's list.</summary>
+/// <param name="ItemKey">The item's identifier in forms.</param>
+/// <param name="Label">The kind of work, such as <c>Review</c>.</param>
+internal sealed record TodayStep(string ItemKey, string Label);
 
 /// <summary>A design or an exercise that the coach suggests.</summary>
 /// <param name="Slug">Its name in URLs.</param>

@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
+using Interview.Practice;
 using Interview.Questions;
-using Interview.Questions.Kinds.Code;
 using Interview.Web.Library.Answering;
 using Interview.Web.Library.Answering.Parts;
 using Interview.Web.Shared;
@@ -13,8 +12,7 @@ using Microsoft.AspNetCore.Components;
 namespace Interview.Web.Library.Questions;
 
 /// <summary>Handles a standalone question's form. Only the first try is saved, because it decides the status.</summary>
-public sealed partial class PracticeCard(
-    QuestionBank bank, PracticeCards cards, VisitorAccounts visitors, TimeProvider time)
+public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts visitors, TimeProvider time)
 {
     private readonly List<string> _tries = [];
     private SessionItem _item = null!;
@@ -26,10 +24,6 @@ public sealed partial class PracticeCard(
     /// <summary>The question to answer.</summary>
     [Parameter, EditorRequired]
     public required Question Question { get; set; }
-
-    /// <summary>The list that the question belongs to. Defaults to the bank's questions.</summary>
-    [Parameter]
-    public ImmutableArray<Question> Among { get; set; }
 
     /// <summary>The time limit in seconds for answering an open question aloud.</summary>
     [Parameter]
@@ -43,9 +37,17 @@ public sealed partial class PracticeCard(
     [Parameter]
     public RenderFragment? Aside { get; set; }
 
-    /// <summary>The buttons shown after an answer. Defaults to links to other questions.</summary>
+    /// <summary>The learner's own links, at the end of "More".</summary>
     [Parameter]
-    public RenderFragment? NextActions { get; set; }
+    public RenderFragment? Links { get; set; }
+
+    /// <summary>The buttons shown after an answer.</summary>
+    [Parameter]
+    public RenderFragment<SessionItem>? NextActions { get; set; }
+
+    /// <summary>Whether to ask how confident the learner is.</summary>
+    [Parameter]
+    public bool AsksConfidence { get; set; }
 
     /// <summary>Lets an interview move on once the first try, or giving up, is saved.</summary>
     [Parameter]
@@ -75,24 +77,18 @@ public sealed partial class PracticeCard(
     [SupplyParameterFromForm(Name = "help")]
     private string? Help { get; set; }
 
+    [SupplyParameterFromForm(Name = "certainty")]
+    private string? ConfidenceText { get; set; }
+
+    private Certainty? Confidence => FormText.ParseInt(ConfidenceText) is int level and >= 1 and <= 3
+        ? (Certainty)level
+        : null;
+
     private bool IsInInterview => OnSaved is not null;
 
     private bool SavesDraft => !_item.IsSettled && TypedAnswers.IsTyped(Question);
 
     private QuestionCardState Card => new(_item, HasCompared: _isComparing);
-
-    /// <summary>The ID of the next question in order, wrapping around after the last.</summary>
-    private string NextQuestionId
-    {
-        get
-        {
-            var questions = Among.IsDefaultOrEmpty ? bank.Questions.RemoveAll(item => item is CodeQuestion) : Among;
-            var index = questions.Select(question => question.Id).ToList().IndexOf(Question.Id);
-            return questions[(index + 1) % questions.Length].Id;
-        }
-    }
-
-    private string NextVariantUrl => $"/questions/{Question.Id}?variant={(uint)Question.Seed + 1}";
 
     /// <inheritdoc/>
     protected override void OnInitialized() => _item = QuestionCardState.CreateItem(Question);
@@ -186,7 +182,8 @@ public sealed partial class PracticeCard(
 
     private async Task Save(string? submitted)
     {
-        await cards.Answer(await Context.EnsureVisitor(visitors), Question, new CardAnswer(submitted, _item.Hints));
+        var answer = new CardAnswer(submitted, _item.Hints, submitted is null ? null : Confidence);
+        await cards.Answer(await Context.EnsureVisitor(visitors), Question, answer);
         if (OnSaved is not null)
         {
             await OnSaved(_item);

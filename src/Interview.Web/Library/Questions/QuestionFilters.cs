@@ -22,12 +22,11 @@ internal static class QuestionFilters
         .DistinctBy(question => question.Kind, StringComparer.Ordinal)
         .Select(question => new FilterOption(question.Kind, QuestionKinds.Get(question).Label));
 
-    /// <summary>Lists the question statuses, with their counts if provided.</summary>
-    public static IEnumerable<FilterOption> ListStatuses(IReadOnlyDictionary<QuestionStatus, int>? counts = null) =>
-        from status in Enum.GetValues<QuestionStatus>()
-        let count = counts?.GetValueOrDefault(status)
-        where status != QuestionStatus.SelfChecked || count != 0
-        select new FilterOption(SearchQuery.ToQueryValue(status), QuestionStatuses.GetLabel(status), count);
+    public static IEnumerable<FilterOption> ListStatuses() =>
+        Enum.GetValues<QuestionStatus>().Select(status => CreateOption(status, count: null));
+
+    public static FilterOption CreateOption(QuestionStatus status, int? count) =>
+        new(SearchQuery.ToQueryValue(status), QuestionStatuses.GetLabel(status), count);
 
     private static IEnumerable<FilterOption> ListModuleOptions(Module module, IEnumerable<Topic> topics) => topics
         .Select(topic => new FilterOption(topic.Slug, topic.Title))

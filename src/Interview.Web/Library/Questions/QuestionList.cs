@@ -1,15 +1,18 @@
 using System.Collections.Immutable;
 using Interview.Data.Bookmarks;
 using Interview.Playback.Formatting;
+using Interview.Practice.Learning;
 using Interview.Questions;
 using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Code;
 using Interview.Web.Library.Bookmarks;
 using Interview.Web.Library.Search;
+using Interview.Web.Library.Topics;
 
 namespace Interview.Web.Library.Questions;
 
 /// <summary>The questions that match a query, with a heading and filter counts.</summary>
-/// <param name="Rows">The matching questions, ordered by relevance or else by what the learner should do next.</param>
+/// <param name="Rows">The matching questions, ordered by relevance, or else by topic and easiest first.</param>
 /// <param name="Total">The number of matches, regardless of status.</param>
 /// <param name="Counts">The number of matches for each status filter.</param>
 /// <param name="KeptCounts">The number of matches for each bookmark filter.</param>
@@ -21,6 +24,41 @@ public sealed record QuestionList(
     ImmutableDictionary<BookmarkFilter, int> KeptCounts,
     string Heading)
 {
+    /// <summary>The most questions that a practice session takes from a list.</summary>
+    public const int PracticeLength = 10;
+
+    internal SearchQuery Query { get; private init; } = new();
+
+    /// <summary>The rows that Next and a practice session can ask. A coding exercise has its own page.</summary>
+    internal IEnumerable<QuestionRow> Askable => Rows.Where(row => row.Question is not CodeQuestion);
+
+    /// <summary>The IDs of all matches in order, whatever their status, so that answering doesn't change it.</summary>
+    private ImmutableArray<string> Order { get; init; } = [];
+
+    /// <summary>Lists what's left to ask after a question, even if its answer has taken it off the list.</summary>
+    internal List<Question> ListAfter(string id)
+    {
+        var later = Order.SkipWhile(other => other != id).Skip(1).ToHashSet(StringComparer.Ordinal);
+        return [.. Askable.Select(row => row.Question).Where(question => later.Contains(question.Id))];
+    }
+
+    /// <summary>
+    /// Chooses a practice session's questions, easiest first. A long list skips what's correct or self-checked, and
+    /// prefers what's new, and then what was answered longest ago, so that each session gets further.
+    /// </summary>
+    internal List<Question> ChooseToPractice(IReadOnlyDictionary<string, SkillRecord> skills)
+    {
+        var rows = Askable.ToList();
+        var open = rows.FindAll(row => row.Statuses[0] is QuestionStatus.New or QuestionStatus.Missed);
+        if (rows.Count > PracticeLength && open.Count > 0)
+        {
+            rows = open;
+        }
+
+        var chosen = rows.OrderBy(row => skills.GetValueOrDefault(row.Question.Id)?.LastAt).Take(PracticeLength);
+        return [.. rows.Intersect(chosen).Select(row => row.Question).OrderBy(question => question.Level)];
+    }
+
     /// <summary>Runs a query and builds the list of matching questions.</summary>
     /// <param name="query">The search text and filters.</param>
     /// <param name="bank">The questions.</param>
@@ -35,10 +73,10 @@ public sealed record QuestionList(
         IReadOnlyDictionary<string, SavedItem> savedItems)
     {
         var found = find(query);
-        var allRows = found.Entries.Select(CreateRow).ToList();
+        var allRows = Sort(found.Entries.Select(CreateRow), query, bank);
         var rowsMatchingStatus = allRows.FindAll(MatchesStatusFilter);
         var rowsMatchingBookmark = allRows.FindAll(MatchesBookmarkFilter);
-        var rows = Sort(rowsMatchingStatus.Where(MatchesBookmarkFilter), query);
+        var rows = rowsMatchingStatus.Where(MatchesBookmarkFilter).ToImmutableArray();
 
         // Each filter's counts apply the other filter, but not its own.
         var statusCounts = rowsMatchingBookmark
@@ -48,7 +86,11 @@ public sealed record QuestionList(
         var bookmarkCounts = Enum.GetValues<BookmarkFilter>().ToImmutableDictionary(
             view => view, view => rowsMatchingStatus.Count(row => BookmarkList.Matches(view, row.Kept)));
         return new QuestionList(
-            rows, rowsMatchingBookmark.Count, statusCounts, bookmarkCounts, FormatHeading(rows.Length, bank, query));
+            rows, rowsMatchingBookmark.Count, statusCounts, bookmarkCounts, FormatHeading(rows.Length, bank, query))
+        {
+            Query = query,
+            Order = [.. allRows.Select(row => row.Question.Id)],
+        };
 
         bool MatchesStatusFilter(QuestionRow row) => query.Status is not { } wanted || row.Statuses.Contains(wanted);
 
@@ -68,7 +110,7 @@ public sealed record QuestionList(
         }
     }
 
-    private static ImmutableArray<QuestionRow> Sort(IEnumerable<QuestionRow> rows, SearchQuery query)
+    private static List<QuestionRow> Sort(IEnumerable<QuestionRow> rows, SearchQuery query, QuestionBank bank)
     {
         // The results of a search are already ordered by relevance.
         if (query.Text.Length > 0)
@@ -76,7 +118,13 @@ public sealed record QuestionList(
             return [.. rows];
         }
 
-        return [.. rows.OrderBy(row => QuestionStatuses.GetSortRank(row.Statuses))];
+        var topicRanks = bank.Topics.OrderBy(topic => CoreSubjects.GetRank(topic.Module.Slug)).Index()
+            .ToDictionary(topic => topic.Item.Slug, topic => topic.Index, StringComparer.Ordinal);
+        return
+        [
+            .. rows.OrderBy(row => topicRanks.GetValueOrDefault(row.Question.Topic, topicRanks.Count))
+                .ThenBy(row => row.Question.Level),
+        ];
     }
 
     private static string FormatHeading(int count, QuestionBank bank, SearchQuery query)

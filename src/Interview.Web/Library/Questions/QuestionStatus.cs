@@ -22,7 +22,7 @@ public enum QuestionStatus
     SelfChecked,
 }
 
-/// <summary>Computes, labels, and ranks question statuses.</summary>
+/// <summary>Computes and labels question statuses.</summary>
 internal static class QuestionStatuses
 {
     /// <summary>Gets a status's display name.</summary>
@@ -46,13 +46,4 @@ internal static class QuestionStatuses
         };
         return isDue ? [status, QuestionStatus.Due] : [status];
     }
-
-    /// <summary>Ranks by what a learner should do next: reviews, misses, new questions, then solved ones.</summary>
-    public static int GetSortRank(ImmutableArray<QuestionStatus> statuses) => statuses switch
-    {
-        [.., QuestionStatus.Due] => 0,
-        [QuestionStatus.Missed] => 1,
-        [QuestionStatus.New] => 2,
-        _ => 3,
-    };
 }

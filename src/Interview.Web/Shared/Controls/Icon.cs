@@ -15,6 +15,7 @@ internal static class Icon
             ["check"] = """<path d="M3 8.5 6.5 12 13 4.5"/>""",
             ["again"] = """<path d="M12.5 8A4.5 4.5 0 1 1 11 4.6M11.2 2v3h-3"/>""",
             ["cross"] = """<path d="m4 4 8 8m0-8-8 8"/>""",
+            ["sliders"] = """<path d="M2 5h7m3 0h2M2 11h2m3 0h7M10.5 3v4M5.5 9v4"/>""",
             ["plus"] = """<path d="M3 8h10M8 3v10"/>""",
             ["part"] = """<path d="M3 8h10"/>""",
             ["flag"] = """<path d="M4 14V2.5h7.5L9.5 6l2 3.5H4"/>""",

@@ -70,6 +70,7 @@ internal static class AppFeatures
             .AddPerBank<OwnQuestionSearch>()
             .AddScoped<CurrentLearner>()
             .AddScoped<VisitorProgress>()
+            .AddScoped<QuestionListReader>()
             .AddScoped<VisitorDay>()
             .AddScoped<ITodayList>(provider => provider.GetRequiredService<VisitorDay>())
             .AddSingleton<ProblemReportLimiter>()

@@ -34,11 +34,7 @@ public sealed partial class GuideStanding(QuestionBank bank)
     protected override async Task OnInitializedAsync()
     {
         var topic = Section.Topic.Slug;
-
-        // Prefer the scenario that lists this topic earliest among its topics.
-        _scenario = bank.Scenarios
-            .Where(scenario => scenario.Topics.Contains(topic, StringComparer.Ordinal))
-            .MinBy(scenario => scenario.Topics.IndexOf(topic, 0, StringComparer.Ordinal));
+        _scenario = TopicScenarios.Find(bank, topic);
         _status = (await VisitorDay.Summary).Topics.GetValueOrDefault(topic);
         var skills = await Progress.Skills;
         _answeredCount = Section.Questions.Count(question => skills.ContainsKey(question.Id));

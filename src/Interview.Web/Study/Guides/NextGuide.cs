@@ -19,8 +19,9 @@ internal sealed record NextGuide(ChapterSection Section, string Why)
         var sections = chapters.SelectMany(chapter => chapter.Written)
             .SelectMany(section => section.SelfAndCovered)
             .ToList();
-        var planned = day.Items.SelectMany(item => item.Guides).FirstOrDefault();
-        if (sections.Find(section => section.Address == planned?.Url) is { } listed)
+        var planned = day.Items.SelectMany(item => item.Steps)
+            .FirstOrDefault(step => step is { Guide: not null, IsDone: false });
+        if (sections.Find(section => section.Topic.Slug == planned?.Guide) is { } listed)
         {
             return new NextGuide(listed, "On today's list");
         }

@@ -1,5 +1,8 @@
 using Interview.Data.Sessions;
 using Interview.Data.Visitors;
+using Interview.Practice.Choosing;
+using Interview.Web.Library.Bookmarks;
+using Interview.Web.Library.Questions;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -16,7 +19,35 @@ internal static class PracticeEndpoints
     public static void MapPracticeStart(this IEndpointRouteBuilder routes)
     {
         routes.MapPost("/practice/start", Start);
+        routes.MapPost("/practice/list", StartOnList);
         routes.MapPost("/practice/weak-topics", StartOnWeakTopics);
+    }
+
+    private static async Task<IResult> StartOnList(
+        [FromForm] string? list,
+        QuestionListReader lists,
+        VisitorProgress progress,
+        CurrentLearner learner,
+        QuestionPicker picker,
+        VisitorAccounts visitors,
+        HttpContext context)
+    {
+        var found = await lists.Load(lists.Parse(list ?? ""));
+        var listUrl = found.Query.GetPageUrl(1);
+        var questions = found.ChooseToPractice(await progress.Skills);
+        if (questions.Count == 0)
+        {
+            return TypedResults.LocalRedirect(listUrl);
+        }
+
+        var options = new PracticeOptions(Wish.Best, questions.Count, Modules: [], Kinds: [])
+        {
+            Questions = [.. questions.Select(question => question.Id)],
+            ReturnUrl = listUrl,
+        };
+        var asksConfidence = await learner.GetState() is { Settings.AsksCertainty: true };
+        var session = await picker.Start(await context.EnsureVisitor(visitors), options, asksConfidence);
+        return TypedResults.LocalRedirect(session is null ? listUrl : $"/quiz/{PracticeSessions.Slug}/{session}");
     }
 
     private static async Task<IResult> StartOnWeakTopics(

@@ -43,9 +43,6 @@ internal sealed class QuestionPicker(
             .ThenBy(question => question.Level),
     ];
 
-    /// <summary>The modules of <see cref="Questions"/>, in teaching order.</summary>
-    public IReadOnlyList<Module> Modules => field ??= [.. Questions.Select(GetModule).Distinct()];
-
     public static PracticeCandidate ToCandidate(Question question) =>
         new(question.Id, question.Topic, question.Level, AnswerDisplays.Get(question));
 

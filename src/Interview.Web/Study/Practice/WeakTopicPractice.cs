@@ -36,6 +36,7 @@ internal sealed class WeakTopicPractice(QuestionPicker picker, DayReader days, T
         {
             Questions = questions,
             Title = "Your weak topics",
+            ReturnUrl = "/practice",
         };
         return await picker.Start(day.User, options, day.Learner.Settings.AsksCertainty);
 

@@ -21,6 +21,7 @@ internal static class SessionLinks
     /// <summary>Gets the page that a session was started from, and the text of a link back to it.</summary>
     public static (string Url, string Text) GetOrigin(Session session) => session switch
     {
+        { Wishes.ReturnUrl: { } url } => (url, "Keep practicing"),
         { Wishes.Questions.IsEmpty: false } => ("/", "Back to Today"),
         { Quiz: PracticeSessions.Slug } => ("/practice", "Keep practicing"),
         { Quiz: InterviewPlanEndpoints.QuizSlug } => (InterviewPlanEndpoints.Url, "Back to your plan"),

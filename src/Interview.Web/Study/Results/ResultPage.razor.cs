@@ -22,10 +22,6 @@ public sealed partial class ResultPage(QuizSessions sessions, SessionCode code, 
     private int _mistakeCount;
     private ScoreComparison? _comparison;
     private DailyPlan? _day;
-    private DaySummary _summary = DaySummary.Empty;
-
-    /// <summary>The item of today's list that the session belongs to, if any.</summary>
-    private DaySummaryItem? _listItem;
 
     [Parameter] public required string Slug { get; set; }
     [Parameter] public Guid SessionId { get; set; }
@@ -50,9 +46,6 @@ public sealed partial class ResultPage(QuizSessions sessions, SessionCode code, 
     private bool IsQuiz => _session!.Wishes is null && !TrialRuns.IsTrial(Slug);
 
     private bool OffersStudy => IsQuiz && _result!.Session.Questions.Any(item => item.WasMissed);
-
-    /// <summary>An item of today's list and the topics to study each have a button of their own.</summary>
-    private bool ShowsNextStepButton => _listItem is null && !OffersStudy;
 
     /// <summary>Each exam is drawn anew, so its sections can't be compared with the previous one's.</summary>
     private SessionResult? PreviousWithSameSections => Slug == ExamGenerator.Slug ? null : _comparison?.Previous;
@@ -82,10 +75,8 @@ public sealed partial class ResultPage(QuizSessions sessions, SessionCode code, 
 
         _result = new SessionResult(_session);
         _mistakeCount = _result.Mistakes.Length;
-        _summary = await VisitorDay.Summary;
         if (!IsQuiz)
         {
-            _listItem = _summary.FindByPath($"/quiz/{Slug}/{SessionId}");
             return;
         }
 

@@ -157,6 +157,7 @@ internal sealed class BankSyllabus(QuestionBank bank)
             question => new SyllabusQuestion(question.Id, question.Level, quizCounts.GetValueOrDefault(question.Id))
             {
                 Misconceptions = [.. bank.MisconceptionsByQuestion[question.Id]],
+                IsBeyondGuide = question.IdeaKeys.IsBeyondGuide,
                 Display = AnswerDisplays.Get(question),
             },
             StringComparer.Ordinal);

@@ -86,6 +86,6 @@ internal sealed class DayCache(
         day.Plan is null ? [] : [.. urls.ListUrlPrefixes(day, item)],
         [.. urls.ListSteps(day, item)])
     {
-        SessionLength = item.SessionQuestions.Length,
+        Label = DayText.GetLabel(item.Activity),
     };
 }

@@ -19,7 +19,7 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
     /// <summary>A guided design with fewer minutes gets shorter timers.</summary>
     private const int FullDesignMinutes = 45;
 
-    /// <summary>Gets the page to continue on, or null if it's a session that has to be started.</summary>
+    /// <summary>Gets the page to continue on, or null if it's a mock that has to be started.</summary>
     public string? FindNextUrl(DailyPlan day, DayItem item) => item.Activity switch
     {
         Activity.StillOpen => FindGapUrl(item.Gap!) ?? FindNextStepUrl(day, item),
@@ -36,27 +36,33 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         _ => null,
     };
 
-    /// <summary>Lists each lesson's mistake, guide, and question. Other reviews follow in a session.</summary>
+    /// <summary>Lists each lesson's mistake, guide, and question.</summary>
     public IEnumerable<DayStep> ListSteps(DailyPlan day, DayItem item)
     {
-        foreach (var (index, lesson) in item.Lessons.Where(lesson => !lesson.IsQuestionOnly).Index())
+        foreach (var lesson in item.Lessons)
         {
-            var title = words.GetTopicTitle(day, lesson.Subject);
             if (lesson.Mistake is not null)
             {
                 var isPast = !lesson.NeedsAnswer || lesson is { HasGuide: true, NeedsReading: false };
-                yield return new(index + 1, $"{MistakesUrl}/{lesson.Subject}", title, isPast);
+                yield return new($"{MistakesUrl}/{lesson.Subject}", isPast);
             }
 
             if (lesson.HasGuide)
             {
-                yield return new(index + 1, FindGuideUrl(lesson.Subject)!, title, !lesson.NeedsReading);
+                yield return new(FindGuideUrl(lesson.Subject)!, !lesson.NeedsReading) { Guide = lesson.Subject };
             }
 
             if (lesson.Question is { } question)
             {
-                yield return new(index + 1, $"/questions/{question}", "A question on it", !lesson.NeedsAnswer);
+                yield return new($"/questions/{question}", !lesson.NeedsAnswer) { Query = GetVariantQuery(question) };
             }
+        }
+
+        // A family's review has other values than the last time.
+        string GetVariantQuery(string question)
+        {
+            var skill = day.Learner.Answers.Skills.GetValueOrDefault(question);
+            return skill is not null && bank.Find(question)?.Family is not null ? $"?variant={skill.Answers}" : "";
         }
     }
 
@@ -70,14 +76,14 @@ internal sealed class DayItemUrls(QuestionBank bank, SpokenQuestions spoken, Day
         }
         else if (!item.Lessons.IsEmpty)
         {
-            prefixes.AddRange(ListSteps(day, item).Select(step => step.Url).OfType<string>());
+            prefixes.AddRange(ListSteps(day, item).Select(step => step.Path));
         }
         else if (FindNextUrl(day, item) is { } url)
         {
             prefixes.Add(url.Split('?')[0]);
         }
 
-        if (day.Log.FindSessionUrl(day.Date, item) is { } sessionUrl)
+        if (item.Activity == Activity.TimedDesign && day.Log.FindSessionUrl(day.Date, item) is { } sessionUrl)
         {
             prefixes.Add(sessionUrl);
         }

@@ -14,7 +14,6 @@ internal sealed class DayNavigator(
     DayItemUrls urls,
     PlanLogWriter planLog,
     QuestionPicker picker,
-    QuizSessions sessions,
     MockSessions mocks,
     QuestionBank bank)
 {
@@ -26,7 +25,7 @@ internal sealed class DayNavigator(
     private const int ShortMockMinutes = 25;
     private const int FullMockMinutes = 45;
 
-    /// <summary>Returns the URL for continuing an item, and starts a session if it needs one.</summary>
+    /// <summary>Returns the URL for continuing an item, and starts a mock if it needs one.</summary>
     public async Task<string> Open(DailyPlan day, DayItem? item)
     {
         if (item is null)
@@ -41,7 +40,7 @@ internal sealed class DayNavigator(
             return page;
         }
 
-        return await OpenSession(day, item);
+        return item.Activity == Activity.TimedDesign ? await OpenMock(day, item) : HomeUrl;
     }
 
     /// <summary>Returns where "Next" leads from an item's page: its next part, or else the next item.</summary>
@@ -57,16 +56,10 @@ internal sealed class DayNavigator(
                 day, CompletionChecker.GetActionKind(item.Activity), item.Subjects.FirstOrDefault() ?? "");
         }
 
-        var nextStepUrl = DayStep.FindNext(urls.ListSteps(day, item), page)?.Url;
-        if (nextStepUrl is not null)
+        var laterSteps = urls.ListSteps(day, item).SkipWhile(step => step.Path != page).Skip(1);
+        if (laterSteps.FirstOrDefault(step => !step.IsDone) is { } next)
         {
-            return nextStepUrl;
-        }
-
-        // A review's mistakes are followed by a session with its other questions.
-        if (!item.SessionQuestions.IsEmpty && urls.ListSteps(day, item).Any(step => step.Url == page))
-        {
-            return await OpenSession(day, item);
+            return next.Url;
         }
 
         var later = day.List.Items.SkipWhile(other => other.Key != item.Key).Skip(1);
@@ -74,14 +67,12 @@ internal sealed class DayNavigator(
     }
 
     /// <summary>Starts a session with the given questions. Returns null if there are none.</summary>
-    public async Task<string?> StartSession(
-        DailyPlan day, string title, IEnumerable<string> questions, Wish wish = Wish.Best, bool skipsRetries = false)
+    public async Task<string?> StartSession(DailyPlan day, string title, IEnumerable<string> questions, Wish wish)
     {
         var options = new PracticeOptions(wish, PracticeOptions.MaxQuestions, [], [])
         {
             Questions = [.. questions],
             Title = title,
-            SkipsRetries = skipsRetries,
         };
         if (options.Questions.IsEmpty)
         {
@@ -89,12 +80,10 @@ internal sealed class DayNavigator(
         }
 
         var started = await picker.Start(day.User, options, day.Learner.Settings.AsksCertainty);
-        return started is { } session ? GetSessionUrl(session) : null;
+        return started is null ? null : $"/quiz/{PracticeSessions.Slug}/{started}";
     }
 
     public static bool CanBeOpened(DayItem item) => item is { IsDone: false, Moves: false };
-
-    private static string GetSessionUrl(Guid session) => $"/quiz/{PracticeSessions.Slug}/{session}";
 
     /// <summary>Reads the ID of the session in which an item was last started. It's empty if there's none.</summary>
     private static Guid FindStartedSessionId(DailyPlan day, DayItem item)
@@ -103,50 +92,16 @@ internal sealed class DayNavigator(
         return url is null ? Guid.Empty : Guid.Parse(url.Split('/')[^1]);
     }
 
-    private static bool CanResume(Session running, DayItem item)
+    private async Task<string> OpenMock(DailyPlan day, DayItem item)
     {
-        var planned = running.Wishes!.Questions;
-        var notYetAsked = planned.Except(running.Items.Select(asked => asked.Question.Id), StringComparer.Ordinal);
-        return planned.Any(item.ToAnswer.Contains) && notYetAsked.All(item.ToAnswer.Contains);
-    }
-
-    private async Task<string> OpenSession(DailyPlan day, DayItem item)
-    {
-        var isMock = item.Activity == Activity.TimedDesign;
         var previousId = FindStartedSessionId(day, item);
-        var address = isMock
-            ? await ResumeOrStartMock(day, item, previousId)
-            : await ResumeOrStartSession(day, item, previousId);
-        if (address is null)
-        {
-            return HomeUrl;
-        }
-
+        var address = await ResumeOrStartMock(day, item, previousId);
         var entryPrefix = PlanLog.FormatEntry(PlanLog.ItemStarted, day.Date, item.Key);
         await planLog.Write(day, [$"{entryPrefix} {address}"], entry => PlanLog.HasPrefix(entry, entryPrefix));
-        if (isMock && await mocks.Find(day.User, previousId) is { IsEnded: true })
-        {
-            return $"{address}/report";
-        }
-
-        return address;
+        return await mocks.Find(day.User, previousId) is { IsEnded: true } ? $"{address}/report" : address;
     }
 
-    /// <summary>
-    /// Resumes a running session, unless it would ask questions that have since moved to another day.
-    /// </summary>
-    private async Task<string?> ResumeOrStartSession(DailyPlan day, DayItem item, Guid previousId)
-    {
-        var previous = await sessions.Find(day.User, previousId);
-        if (previous is { FinishedAt: null } && CanResume(previous, item))
-        {
-            return GetSessionUrl(previousId);
-        }
-
-        return await StartSession(day, "Review", item.SessionQuestions, skipsRetries: true);
-    }
-
-    private async Task<string?> ResumeOrStartMock(DailyPlan day, DayItem item, Guid previousId)
+    private async Task<string> ResumeOrStartMock(DailyPlan day, DayItem item, Guid previousId)
     {
         if (await mocks.Find(day.User, previousId) is not null)
         {

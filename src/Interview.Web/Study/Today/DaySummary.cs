@@ -1,12 +1,11 @@
 using System.Collections.Immutable;
-using Interview.Playback.Formatting;
 using Interview.Practice.Coaching;
 using Interview.Questions;
 
 namespace Interview.Web.Study.Today;
 
 /// <summary>
-/// What every page shows of a learner's day: the review count and, on the day's pages, the navigation bar.
+/// What every page shows of a learner's day: the review count and, on the day's pages, the frame.
 /// </summary>
 /// <param name="DueQuestions">The IDs of the questions that are still due for review today.</param>
 /// <param name="Items">The items on today's list, except those postponed to another day.</param>
@@ -41,9 +40,12 @@ internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, Immutab
             item.UrlPrefixes.Any(prefix => path.StartsWithSegments(prefix, StringComparison.Ordinal));
     }
 
-    /// <summary>Finds the next unfinished item, or returns null.</summary>
-    public DaySummaryItem? FindNext(DaySummaryItem item) => Items.SkipWhile(other => other != item).Skip(1)
-        .FirstOrDefault(other => !other.IsDone);
+    /// <summary>Gets a page's one-based place among all of the day's steps.</summary>
+    public int GetStepNumber(DaySummaryItem item, string path)
+    {
+        var earlierSteps = Items.TakeWhile(other => other != item).Sum(other => other.StepCount);
+        return earlierSteps + item.Steps.TakeWhile(step => step.Path != path).Count() + 1;
+    }
 }
 
 /// <summary>An item on today's list.</summary>
@@ -61,29 +63,22 @@ internal sealed record DaySummaryItem(
     ImmutableArray<string> UrlPrefixes,
     ImmutableArray<DayStep> Steps)
 {
-    /// <summary>The number of reviews that follow the steps, in a session.</summary>
-    public int SessionLength { get; init; }
+    /// <summary>The kind of work, such as <c>Review</c>.</summary>
+    public required string Label { get; init; }
 
-    /// <summary>The guides that are left to read in it.</summary>
-    public IEnumerable<DayStep> Guides =>
-        Steps.Where(step => !step.IsDone && step.Url.StartsWith("/guides/", StringComparison.Ordinal));
+    /// <summary>An exam, a mock, or any other item that's a single page counts as one step.</summary>
+    public int StepCount => Math.Max(1, Steps.Length);
 
-    /// <summary>Returns the title of the item's next unfinished step after a page, or null.</summary>
-    public string? FindNextPartTitle(string? page)
-    {
-        if (DayStep.FindNext(Steps, page) is { } step)
-        {
-            return step.Title;
-        }
-
-        return SessionLength > 0 ? Numbers.Pluralize(SessionLength, "more review") : null;
-    }
+    public DayStep? FindStep(string path) => Steps.FirstOrDefault(step => step.Path == path);
 }
 
 /// <summary>A mistake, guide, or question of an item on today's list.</summary>
-/// <param name="Number">Its topic's position in the item, from 1.</param>
-internal sealed record DayStep(int Number, string Url, string Title, bool IsDone)
+internal sealed record DayStep(string Path, bool IsDone)
 {
-    public static DayStep? FindNext(IEnumerable<DayStep> steps, string? page) =>
-        steps.SkipWhile(step => step.Url != page).Skip(1).FirstOrDefault(step => !step.IsDone);
+    /// <summary>The topic, if the step is its guide.</summary>
+    public string? Guide { get; init; }
+
+    public string Query { get; init; } = "";
+
+    public string Url => Path + Query;
 }

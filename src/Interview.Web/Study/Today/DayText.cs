@@ -23,6 +23,14 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         _ => "Concurrency",
     };
 
+    /// <summary>Names the kind of work above a step.</summary>
+    public static string GetLabel(Activity activity) => activity switch
+    {
+        Activity.NewTopics => "Learn",
+        Activity.Drill => "Drill",
+        _ => "Review",
+    };
+
     /// <summary>The title of a topic, or of one of the learner's own questions.</summary>
     public string GetTopicTitle(DailyPlan day, string slug) =>
         bank.FindTopic(slug)?.Title ?? day.Own.FirstOrDefault(question => question.Id == slug)?.Title ?? slug;

@@ -14,7 +14,6 @@ public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
     private QuestionCardState? _card;
     private Lesson? _lesson;
     private int _position;
-    private int _count;
     private string? _heading;
     private string? _nextText;
     private DayMistakes? _mistakes;
@@ -79,15 +78,12 @@ public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
 
     private DayAnswer? SelectLesson(DailyPlan day)
     {
-        var lessons = day.List[Activity.Reviews]?.Lessons.Where(lesson => !lesson.IsQuestionOnly).ToList() ?? [];
-        _lesson = lessons.Find(lesson => lesson.Subject == $"{Module}/{Name}");
+        _lesson = day.List[Activity.Reviews]?.Lessons.FirstOrDefault(lesson => lesson.Subject == $"{Module}/{Name}");
         if (_lesson is null)
         {
             return null;
         }
 
-        _position = lessons.IndexOf(_lesson) + 1;
-        _count = lessons.Count + day.List[Activity.Reviews]!.SessionQuestions.Length;
         _nextText = _lesson switch
         {
             { NeedsReading: true } => "Read the guide",
@@ -116,7 +112,6 @@ public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
             return null;
         }
 
-        _count = _mistakes.Count;
         _nextText = GetNextText(_mistakes, number);
         _position = number;
         var miss = answers[number - 1];

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Handles the buttons on today's list and its navigation bar. They work without JavaScript.</summary>
+/// <summary>Handles the buttons on today's list and in its frame. They work without JavaScript.</summary>
 internal static class TodayEndpoints
 {
     public static void MapToday(this IEndpointRouteBuilder routes)
@@ -44,18 +44,34 @@ internal static class TodayEndpoints
             return await navigator.Open(day, requested ?? remaining.FirstOrDefault());
         });
 
+    /// <summary>Leads to the next step. A change of <c>skip</c> or <c>exclude</c> sets the guide aside.</summary>
     private static Task<IResult> Advance(
-        [FromForm] string? item, [FromForm] string? page, DayNavigator navigator, HttpContext context) =>
-        context.RunWithDay(async day =>
+        [FromForm] string? item,
+        [FromForm] string? page,
+        [FromForm] string? change,
+        DayNavigator navigator,
+        DayItemUrls urls,
+        PlanLogWriter planLog,
+        DayReader days,
+        HttpContext context) => context.RunWithDay(async day =>
+    {
+        var current = day.List.Items.FirstOrDefault(dayItem => dayItem.Key == item);
+        if (current is null)
         {
-            var current = day.List.Items.FirstOrDefault(dayItem => dayItem.Key == item);
-            if (current is null)
-            {
-                return null;
-            }
+            return null;
+        }
 
+        var topic = current.Subjects.FirstOrDefault(subject => page is not null && urls.FindGuideUrl(subject) == page);
+        if (topic is null || change is not ("skip" or "exclude"))
+        {
             return await navigator.Advance(day, current, page);
-        });
+        }
+
+        await ApplyTopicChange(day, change, [topic], planLog);
+        var changed = (await days.Load(day.User))!;
+        var remaining = changed.List.Items.FirstOrDefault(dayItem => dayItem.Key == item);
+        return remaining is null ? null : await navigator.Advance(changed, remaining, page);
+    });
 
     /// <summary>A number of minutes that isn't offered restores the full day.</summary>
     private static Task<IResult> ReduceTime([FromForm] string? minutes, PlanLogWriter planLog, HttpContext context) =>

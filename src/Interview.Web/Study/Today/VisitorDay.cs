@@ -18,7 +18,8 @@ internal sealed class VisitorDay(CurrentLearner learner, DayReader days, DayCach
 
     public async Task<IReadOnlySet<string>> ListDueQuestions() => (await Summary).DueQuestions;
 
-    public async Task<string?> FindItemKey(string path) => (await Summary).FindByPath(path)?.Key;
+    public async Task<TodayStep?> FindStep(string path) =>
+        (await Summary).FindByPath(path) is { } item ? new TodayStep(item.Key, item.Label) : null;
 
     public Task<Suggestion?> SuggestDesign() =>
         Suggest(day => day.NextDesign, Activity.ReadDesign, Activity.GuidedDesign, Activity.TimedDesign);

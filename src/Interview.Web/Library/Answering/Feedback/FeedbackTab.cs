@@ -16,6 +16,9 @@ internal sealed record FeedbackTab(int Id, AnswerVerdict Verdict)
 
     public ImmutableArray<RichText> Findings { get; init; } = [];
 
+    /// <summary>How the simulator worked out a drill's answer, which waits under "More".</summary>
+    public ImmutableArray<RichText> Working { get; init; } = [];
+
     public ImmutableArray<Remark> Remarks { get; init; } = [];
 
     /// <summary>Whether it spells out the correct answer, because no option is marked with it.</summary>

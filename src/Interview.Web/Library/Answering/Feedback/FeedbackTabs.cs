@@ -65,7 +65,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         var wasChosen = option.Try >= 0;
         var isMiss = wasChosen && !option.IsRight;
         var hasRoomForWhy = wasChosen && run is null && !card.HasDrawing;
-        return new FeedbackTab(option.Tab!.Value, GetVerdict(option))
+        var tab = new FeedbackTab(option.Tab!.Value, GetVerdict(option))
         {
             // After the last try, an option is always selected and opens its own tab, so no tab is the default.
             IsDefault = option.IsDefault && !card.IsRevealed,
@@ -75,6 +75,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
             RepeatsAnswer = card.IsRevealed && isMiss && Question is SingleChoiceQuestion,
             ShowsWhy = card.IsRevealed && (option.IsRight || hasRoomForWhy || !hasOwnReason),
         };
+        return DrillFeedback.Rearrange(tab, card, option.Option.Response);
     }
 
     private AnswerVerdict GetVerdict(MarkedOption option)
@@ -124,7 +125,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
 
         // The findings for a partly right answer would hint at the solution.
         var showsFindings = card.IsRevealed || (run.Run is not null && grade.Score == 0);
-        return new FeedbackTab(Id: run.Try + 1, GetVerdict(run.Try))
+        var tab = new FeedbackTab(Id: run.Try + 1, GetVerdict(run.Try))
         {
             IsDefault = card.OpensOnAnswer ? run.IsCorrect : run.Try == card.OpenTry,
             Run = run,
@@ -133,6 +134,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
             ShowsAnswer = card.IsRevealed && (run.Try < 0 || !run.IsCorrect),
             ShowsWhy = card.IsRevealed && run.IsCorrect,
         };
+        return DrillFeedback.Rearrange(tab, card, run.Response);
     }
 
     private FeedbackTab CreateForAnswer(AnswerTab? run)
@@ -143,7 +145,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         var hasOwnSolution = Question is OpenQuestion or CodeQuestion;
         var isAnswerRedundant = isExact || hasOwnSolution;
         var comparesNumbers = canGrade && card.IsRevealed && run is not null;
-        return new FeedbackTab(Id: 0, GetVerdict(card.OpenTry))
+        var tab = new FeedbackTab(Id: 0, GetVerdict(card.OpenTry))
         {
             IsDefault = true,
             Run = run,
@@ -153,5 +155,6 @@ internal sealed class FeedbackTabs(QuestionCardState card)
             Numbers = comparesNumbers ? NumberComparison.Create(Question, card.Tries[card.OpenTry]) : null,
             ShowsWhy = card.IsRevealed,
         };
+        return DrillFeedback.Rearrange(tab, card, canGrade ? card.Tries[card.OpenTry] : null);
     }
 }

@@ -1,0 +1,101 @@
+using System.Collections.Immutable;
+using Interview.Questions.Reading;
+
+namespace Interview.Questions.Ideas;
+
+/// <summary>What a question's file says about its <see cref="Idea"/>, and about the guide that teaches it.</summary>
+/// <param name="Name">The name, if it isn't the topic's title.</param>
+/// <param name="SayStart">The first words of one of the guide's Say lines.</param>
+/// <param name="SayText">A line of the question's own.</param>
+/// <param name="SayLine">The line of the file that has <c>say</c>.</param>
+internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText, int SayLine)
+{
+    private const string NameKey = "idea";
+    private const string SayKey = "say";
+    private const string SayTextKey = "say-text";
+    private const string BeyondGuideKey = "beyond-guide";
+
+    public static ImmutableArray<string> Keys { get; } = [NameKey, SayKey, SayTextKey, BeyondGuideKey];
+
+    public static IdeaKeys None { get; } = new(Name: null, SayStart: null, SayText: null, SayLine: 1);
+
+    /// <summary>Whether the question needs more than its topic's guide explains.</summary>
+    public bool IsBeyondGuide { get; private init; }
+
+    public static IdeaKeys Read(Fields question, FaultList faults)
+    {
+        if (question.Has(SayKey) && question.Has(SayTextKey))
+        {
+            faults.Add(question.LineOf(SayKey), $"The question has both {SayKey} and {SayTextKey}.", "Remove one.");
+        }
+
+        return new IdeaKeys(
+            question.OptionalText(NameKey),
+            question.OptionalText(SayKey),
+            question.OptionalText(SayTextKey),
+            question.LineOf(SayKey))
+        {
+            IsBeyondGuide = question.IsTrue(BeyondGuideKey),
+        };
+    }
+
+    /// <summary>Returns null if there's no name to show.</summary>
+    public Idea? Resolve(Topic? topic, Guide? guide)
+    {
+        if ((Name ?? topic?.Title) is not { } name)
+        {
+            return null;
+        }
+
+        // A stored copy of a question can outlive the guide's line that it names.
+        var guideLine = ListMatches(guide) is [var only] ? only : null;
+        return new Idea(name, SayText ?? guideLine, Summarize(topic, guide));
+    }
+
+    public void Check(Guide? guide, FaultList faults)
+    {
+        if (SayStart is null)
+        {
+            return;
+        }
+
+        var count = ListMatches(guide).Count;
+        if (count == 0)
+        {
+            faults.Add(
+                SayLine,
+                $"No Say line in the topic's guide begins with \"{SayStart}\".",
+                $"Copy the first words of one, or write a line under {SayTextKey}.");
+        }
+        else if (count > 1)
+        {
+            faults.Add(
+                SayLine, $"{count} Say lines in the topic's guide begin with \"{SayStart}\".", "Copy more words.");
+        }
+    }
+
+    private string? Summarize(Topic? topic, Guide? guide)
+    {
+        if (topic is null || guide is null)
+        {
+            return null;
+        }
+
+        // A covered topic's summary is a whole paragraph.
+        var summary = guide.CoveredBy is null ? guide.Summary : $"{guide.Summary.Split(". ")[0].TrimEnd('.', ':')}.";
+
+        // Beside another name, the summary would seem to define that one.
+        return Name is null ? summary : $"{topic.Title}: {summary}";
+    }
+
+    private List<string> ListMatches(Guide? guide)
+    {
+        if (SayStart is null || guide is null)
+        {
+            return [];
+        }
+
+        var lines = guide.Say.Select(line => line.Plain.ReplaceLineEndings(" ").Trim('"', '“', '”'));
+        return [.. lines.Where(line => line.StartsWith(SayStart, StringComparison.Ordinal))];
+    }
+}

@@ -1,0 +1,84 @@
+using System.Globalization;
+using Interview.Data.Questions;
+using Interview.Questions;
+using Interview.Web.Library.Bookmarks;
+using Interview.Web.Shared.Visitors;
+using Microsoft.AspNetCore.Components;
+
+namespace Interview.Web.Library.Questions;
+
+/// <summary>Finds a question's place in the list or the day that it was opened from.</summary>
+public sealed partial class QuestionStep(QuestionBank bank)
+{
+    private QuestionList? _list;
+    private List<Question> _later = [];
+    private TodayStep? _dayStep;
+    private bool _asksConfidence;
+
+    [Parameter, EditorRequired] public required Question Question { get; set; }
+
+    /// <summary>The title and details of a question by itself. A step has only the quiz's one-line heading.</summary>
+    [Parameter, EditorRequired] public required RenderFragment Header { get; set; }
+
+    /// <summary>Whether a step shows the header, too, because it has buttons.</summary>
+    [Parameter] public bool KeepsHeader { get; set; }
+
+    /// <summary>The learner's own links. A step has them under "More".</summary>
+    [Parameter] public RenderFragment? Aside { get; set; }
+
+    /// <summary>The URL of the list that the question was opened from.</summary>
+    [SupplyParameterFromQuery] private string? List { get; set; }
+
+    /// <summary>The place in that list. The URL has it, because answers can take earlier questions off it.</summary>
+    [SupplyParameterFromQuery] private string? At { get; set; }
+
+    [Inject] private QuestionListReader Lists { get; set; } = null!;
+    [Inject] private ITodayList Today { get; set; } = null!;
+    [Inject] private CurrentLearner Learner { get; set; } = null!;
+
+    private string Path => $"/questions/{Question.Id}";
+
+    private bool IsInList => List is not null;
+
+    private bool IsFramed => IsInList || _dayStep is not null;
+
+    private int Number => ushort.TryParse(At, CultureInfo.InvariantCulture, out var number) ? Math.Max(1, +number) : 1;
+
+    private int Count => Number + _later.Count;
+
+    private string ListUrl => _list!.Query.GetPageUrl(1);
+
+    private string Heading
+    {
+        get
+        {
+            var subject = bank.FindTopic(Question.Topic)?.Module.Title ?? "Your questions";
+            return _dayStep is null ? subject : $"{_dayStep.Label} · {subject}";
+        }
+    }
+
+    private string NextUrl
+    {
+        get
+        {
+            if (_later.Count == 0)
+            {
+                return ListUrl;
+            }
+
+            return IsInList ? QuestionUrls.GetInList(_later[0], _list!.Query, Number + 1) : QuestionUrls.Get(_later[0]);
+        }
+    }
+
+    private string NextText => _later.Count == 0 ? "Back to the list" : "Next question";
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        _dayStep = IsInList ? null : await Today.FindStep(Path);
+        _asksConfidence = _dayStep is not null && await Learner.GetState() is { Settings.AsksCertainty: true };
+        var ownList = OwnQuestions.IsOwn(Question.Id) ? "?kept=mine" : QuestionUrls.GetListUrl(Question.Topic);
+        _list = await Lists.Load(Lists.Parse(List ?? ownList));
+        _later = _list.ListAfter(Question.Id);
+    }
+}
