@@ -106,7 +106,7 @@ topics: # most asked first; every topic once
   - { topic: api/webhooks, sources: 2, after: [messaging/delivery-semantics, resilience/retries-backoff-jitter] }
   - { topic: api/gateway, sources: 2, after: [load/load-balancer] }
   - { topic: concurrency/read-modify-write, sources: 1, rounds: [concurrency], after: [concurrency/race-condition] }
-  - { topic: replication/lag, sources: 1, after: [replication/single-leader] }
+  - { topic: replication/lag, sources: 1, rounds: [distributed], after: [replication/single-leader] }
   - { topic: replication/failover, sources: 1, after: [replication/sync-async, detection/heartbeat-timeout] }
   - { topic: replication/conflict-resolution, sources: 1, rounds: [distributed], after: [replication/multi-leader] }
   - { topic: replication/rpo-rto, sources: 1, after: [replication/sync-async] }
@@ -114,7 +114,7 @@ topics: # most asked first; every topic once
   - { topic: consensus/problem, sources: 1, after: [failures/majority-quorum] }
   - { topic: consensus/raft-election, sources: 1, rounds: [distributed], basic: true,
       after: [replication/single-leader] }
-  - { topic: consensus/raft-log-replication, sources: 1, rounds: [distributed], basic: true,
+  - { topic: consensus/raft-log-replication, sources: 1, rounds: [distributed],
       after: [replication/quorum, consensus/raft-election] }
   - { topic: consensus/paxos, sources: 1, after: [consensus/problem] }
   - { topic: consensus/zab, sources: 1, after: [consensus/replicated-state-machine] }

@@ -35,7 +35,7 @@ public sealed record Guide(
     /// <summary>Whether its first paragraph is a 30-second answer.</summary>
     internal bool HasShortAnswer => IsLong || Title is not null;
 
-    /// <summary>The word count, excluding diagrams.</summary>
+    /// <summary>The word count, excluding diagrams, and the Say lines, which learners meet after answers.</summary>
     internal int Words { get; init; }
 
     /// <summary>The sections in page order: the introduction, then one per heading.</summary>

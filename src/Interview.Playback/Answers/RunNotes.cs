@@ -1,11 +1,7 @@
 using Interview.Playback.Drawing;
-using Interview.Playback.Narrators.Races;
-using Interview.Playback.Playground.Programs;
 using Interview.Playback.Races;
-using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Kinds;
-using Interview.Questions.Kinds.Fix;
 using Interview.Questions.Runs;
 using Interview.Simulation.Races;
 

@@ -7,7 +7,6 @@ using Interview.Playback.Widgets;
 using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Questions.Runs;
-using Interview.Simulation.Races;
 
 namespace Interview.Playback.Answers;
 

@@ -50,7 +50,7 @@ public static class Wording
 
     /// <summary>Lines that hold values, citations or a learner's words.</summary>
     private static readonly Regex DataLineRegex = new(
-        @"^\s*(- )?(answer|tolerance|value|expect):|^\s*- \w+-(\w+-)*\d{4}|> Terms:", Options);
+        @"^\s*(- )?(answer|tolerance|value|expect|choices):|^\s*- \w+-(\w+-)*\d{4}|> Terms:", Options);
 
     /// <summary>Returns wording suggestions for a content folder, sorted by file and line.</summary>
     /// <param name="folder">The content folder.</param>

@@ -39,7 +39,7 @@ internal static class GuideReader
             Say = say,
             Interview = ReadInterview(fields, file.Faults),
             IsLong = GuideHeadings.IsLong(markdown.Body),
-            Words = parts.OfType<TextPart>().Sum(part => CountWords(part.Text.Plain)),
+            Words = parts.OfType<TextPart>().Sum(part => CountWords(part.Text.Plain)) - CountWords(say),
         };
         GuideHeadings.Check(markdown.Body, hasOwnHeadings: guide.Title is not null, file.Faults);
         CheckParts(guide, markdown.Body, file.Faults);
@@ -110,17 +110,16 @@ internal static class GuideReader
         }
 
         var maxWords = guide.HasShortAnswer ? MaxLongGuideWords : MaxWords;
-
-        // The Say lines follow the topic's answers, so their number depends on its questions.
-        var sayWords = guide.Say.Sum(line => CountWords(line.Plain));
-        if (guide.Words < MinWords || guide.Words - sayWords > maxWords)
+        if (guide.Words + CountWords(guide.Say) < MinWords || guide.Words > maxWords)
         {
             faults.Add(
                 body.FirstLine,
-                $"The guide has {guide.Words} words, not counting pictures.",
-                $"Write {MinWords} to {maxWords}. The Say lines may go beyond that.");
+                $"The guide has {guide.Words} words, not counting pictures and Say lines.",
+                $"Write {MinWords} to {maxWords}.");
         }
     }
+
+    private static int CountWords(ImmutableArray<RichText> lines) => lines.Sum(line => CountWords(line.Plain));
 
     private static int CountWords(string text) =>
         text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Count(word => word.Any(char.IsLetterOrDigit));

@@ -148,7 +148,7 @@ internal sealed class Ada(Visitor visitor, AppProcess app)
     private async Task Practice()
     {
         await _page.GotoAsync("/practice?length=2&wish=Cram&kind=multiple-choice");
-        await _page.GetByRole(AriaRole.Button, new() { Name = "Start" }).ClickAsync();
+        await _page.GetByRole(AriaRole.Button, new() { Name = "Practice 2 questions" }).ClickAsync();
         var quiz = new QuizPage(_page);
         await quiz.IsAt(1);
         var question = Repository.Bank.Find(app.Database.QuestionAt(quiz.Session, 0))!;

@@ -143,7 +143,7 @@ public sealed class PartTests(Chromium chromium, PartAppProcess app)
     private async Task<QuizPage> StartInOwnWords()
     {
         await Page.GotoAsync("/practice?kind=open");
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Start" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Practice 10 questions" }).ClickAsync();
         var quiz = new QuizPage(Page);
         await quiz.IsAt(1);
         return quiz;

@@ -117,7 +117,7 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
 
         await Page.GetByRole(AriaRole.Link, new() { Name = "Clear filters" }).ClickAsync();
 
-        await Expect(Page.Locator(".data-list tbody tr")).ToHaveCountAsync(20);
+        await Expect(Page.Locator(".question-row")).ToHaveCountAsync(20);
         await Expect(Page.GetByRole(AriaRole.Searchbox, new() { Name = "Search questions" })).ToBeHiddenAsync();
     }
 

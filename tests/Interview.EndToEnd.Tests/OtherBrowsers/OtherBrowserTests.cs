@@ -94,13 +94,13 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
     }
 
     [Fact]
-    public async Task A_row_of_a_table_opens_itself()
+    public async Task A_row_of_a_list_opens_itself()
     {
-        const string Row = ".data-list tbody tr:nth-child(2)";
+        const string Row = ".question-row:nth-child(2)";
         await Open("/questions");
         var question = await browser.Evaluate($"document.querySelector('{Row} a').pathname");
 
-        await browser.Click($"{Row} td:nth-child(2)");
+        await browser.Click($"{Row} .count");
 
         await browser.Until("location.pathname !== '/questions'");
         Assert.Equal(question, await browser.Evaluate("location.pathname"));

@@ -42,8 +42,8 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
     public async Task A_practice_session_of_ten_takes_no_mouse()
     {
         await Page.GotoAsync("/practice?kind=single-choice");
-        await Expect(Page.GetByRole(AriaRole.Checkbox, new() { Name = "One answer" })).ToBeCheckedAsync();
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Start" }).FocusAsync();
+        await Expect(Page.Locator(".page-header form")).ToContainTextAsync("One answer");
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Practice 10 questions" }).FocusAsync();
         await Page.Keyboard.PressAsync("Enter");
         var quiz = new QuizPage(Page);
         var retries = 0;
@@ -105,7 +105,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
 
         await Expect(Page.Locator(".pager")).ToContainTextAsync("Page 2 of");
         await Expect(Focused.Locator(".pager")).ToBeVisibleAsync();
-        await Expect(Page.Locator(".data-list tbody tr").First).ToBeInViewportAsync();
+        await Expect(Page.Locator(".question-row").First).ToBeInViewportAsync();
     }
 
     /// <summary>Selects an option, alternating among shortcut keys, arrow keys, and the space bar.</summary>

@@ -26,17 +26,17 @@ public sealed class FirstMinutesTests(Chromium chromium, BuiltAppProcess app)
         await Page.GetByRole(AriaRole.Button, new() { Name = "Start", Exact = true }).ClickAsync();
 
         await Expect(Page.Locator(".guide").First).ToBeVisibleAsync();
-        await Page.Locator(".day-bar button").ClickAsync();
+        Assert.Empty(await Axe.Findings(Page, "a guide in the day's frame"));
+        await Page.Locator(".day-actions .primary").ClickAsync();
         await new QuizPage(Page).Press("Show answer");
         await new QuizPage(Page).OpenMore();
         Assert.Empty(await Axe.Findings(Page, "feedback"));
-        await Page.Locator(".answer-more").GetByRole(AriaRole.Link, new() { Name = "Guide:" }).ClickAsync();
+        await Expect(Page.Locator(".answer-idea a[href^='/guides/']")).ToBeVisibleAsync();
 
-        await Expect(Page.Locator(".guide").First).ToBeVisibleAsync();
         await Page.GetByRole(AriaRole.Link, new() { Name = "Back to today's list" }).ClickAsync();
         await Page.GetByRole(AriaRole.Button, new() { Name = "Continue", Exact = true }).ClickAsync();
 
-        await Expect(Page.Locator(".day-bar p b")).ToContainTextAsync("2 of");
+        await Expect(Page.Locator(".quiz-bar")).ToContainTextAsync("3 of");
         await Page.GotoAsync("/plans/interview");
         await Expect(Page.Locator(".interview-days summary")).ToHaveCountAsync(10);
         Assert.Empty(await Axe.Findings(Page, "the plan"));

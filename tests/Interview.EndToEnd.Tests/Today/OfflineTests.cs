@@ -126,7 +126,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
             await Page.Locator("[name=item][value=NewTopics]").ClickAsync();
             foreach (var _ in guides)
             {
-                await Page.Locator(".day-bar button").ClickAsync();
+                await Page.Locator(".day-actions .primary").ClickAsync();
                 await RevealAndContinue();
             }
 

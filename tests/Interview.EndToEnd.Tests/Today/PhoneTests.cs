@@ -93,7 +93,7 @@ public sealed class PhoneTests(Chromium chromium, AppProcess app) : BrowserTest(
 
         await Page.ReloadAsync();
         await Button("Start").TapAsync();
-        await Page.Locator(".day-bar button").TapAsync();
+        await Page.Locator(".day-actions .primary").TapAsync();
         var form = Page.Locator("offline-session form.question");
         await Expect(form.Locator("h2")).ToBeFocusedAsync();
         var question = Repository.Bank.Find((await form.GetAttributeAsync("data-id"))!)!;
@@ -105,7 +105,7 @@ public sealed class PhoneTests(Chromium chromium, AppProcess app) : BrowserTest(
         await Visitor.Context.SetOfflineAsync(false);
         await Expect(Page.Locator("[data-waiting]")).ToBeEmptyAsync();
         await Page.GotoAsync($"/questions?topic={question.Topic}");
-        await Expect(Page.Locator(".question-status:is([data-status=Solved], [data-status=Missed])").First)
+        await Expect(Page.Locator(".status-mark:is([data-status=Solved], [data-status=Missed])").First)
             .ToBeAttachedAsync();
     }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -9,7 +10,8 @@ public sealed class AnswerRunTests(Chromium chromium, AppProcess app) : BrowserT
 {
     private const string MeasureLayout = """
         () => JSON.stringify([...document.querySelectorAll(".prompt, .option, .question-actions .primary")]
-            .map(element => element.getBoundingClientRect()))
+            .map(element => element.getBoundingClientRect())
+            .map(({ top, width, height }) => [top, width, height]))
         """;
 
     private ILocator Headline => Page.Locator(".widget-sentence:visible");
@@ -29,7 +31,7 @@ public sealed class AnswerRunTests(Chromium chromium, AppProcess app) : BrowserT
         await Expect(Headline).ToHaveTextAsync("All 6 timings work.");
         await ExpectInView(".option[data-state=right]", ".verdict", ".why", ".question-actions .primary");
 
-        var races = await Page.RunAndWaitForPopupAsync(() => quiz.Panel.Locator(".run-caption a:visible").ClickAsync());
+        var races = await Page.RunAndWaitForPopupAsync(() => quiz.Panel.Locator(".run-settings:visible").ClickAsync());
         await Expect(races.Locator(".race-tiles button")).ToHaveCountAsync(6);
     }
 
@@ -51,7 +53,7 @@ public sealed class AnswerRunTests(Chromium chromium, AppProcess app) : BrowserT
     }
 
     [Fact]
-    public async Task Nothing_moves_from_unanswered_to_finished()
+    public async Task The_question_only_slides_sideways_from_unanswered_to_finished()
     {
         var quiz = await OpenFix(1280, 800);
         var layout = await Page.EvaluateAsync<string>(MeasureLayout);
@@ -64,6 +66,54 @@ public sealed class AnswerRunTests(Chromium chromium, AppProcess app) : BrowserT
 
         await Expect(Page.Locator(".answer-more .sources")).ToBeInViewportAsync();
         Assert.Equal(layout, await Page.EvaluateAsync<string>(MeasureLayout));
+    }
+
+    [Fact]
+    public async Task A_pressed_option_stays_under_the_pointer_while_the_question_slides()
+    {
+        await Page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });
+        var quiz = await OpenFix(1366, 650);
+        await quiz.Options.Filter(new() { HasText = "qty > 0" }).ClickAsync();
+        var pressed = quiz.Options.Filter(new() { HasText = "one transaction" });
+        var box = (await pressed.BoundingBoxAsync())!;
+        Assert.InRange(box.X + (box.Width / 2), (1366 / 2) - 12, (1366 / 2) + 12);
+
+        await Page.Mouse.MoveAsync(box.X + box.Width - 40, box.Y + (box.Height / 2));
+        await Page.Mouse.DownAsync();
+        await quiz.Primary.DispatchEventAsync("click");
+        await Expect(Page.Locator(".question")).ToHaveCSSAsync("left", "0px");
+        await Page.Mouse.UpAsync();
+
+        await Expect(pressed.Locator("input")).ToBeCheckedAsync();
+        await Expect(Page.Locator(".question")).ToHaveCSSAsync("translate", "none");
+    }
+
+    [Fact]
+    public async Task A_final_miss_announces_the_correct_option_and_offers_no_picture_twice()
+    {
+        await Page.GotoAsync("/questions/failures/failover-across-a-broken-link");
+        var quiz = new QuizPage(Page);
+
+        await Try(quiz, "the old one had stopped");
+
+        var announcer = Page.Locator("[data-announcer]");
+        await Expect(announcer).ToContainTextAsync("Correct answer: Two primaries, each with orders");
+        await Expect(announcer).ToContainTextAsync("Split brain. Say:");
+        await Expect(quiz.Primary).ToHaveAccessibleNameAsync("Next question");
+    }
+
+    [Theory]
+    [InlineData("concurrency/fencing-stale-holder", "asks the lock service", "still current.*expires.*late write")]
+    [InlineData("consistency/four-reports", "at the same time", "Client B: reads .10, which starts during .*Client A")]
+    public async Task A_timeline_is_read_in_order_of_time(string id, string option, string order)
+    {
+        await Page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
+        await Page.GotoAsync($"/questions/{id}");
+
+        await Try(new QuizPage(Page), option);
+
+        await Expect(new QuizPage(Page).Panel.Locator(".widget-picture svg:visible"))
+            .ToHaveAttributeAsync("aria-label", new Regex(order, RegexOptions.None, TimeSpan.FromSeconds(1)));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using Interview.Questions.Checking;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Predict;
 using Interview.Questions.Kinds.SingleChoice;
 using Interview.Questions.Kinds.TrueFalse;
 
@@ -40,7 +41,9 @@ public sealed class ShippedKeyTests(ITestOutputHelper output)
         output.WriteLine($"{Bank.Questions.Count(Coverage.IsProved)} questions have the badge.");
 
         Assert.All(runs, question => Assert.False(question.Run!.HasScript, question.Id));
-        Assert.All(runs, question => Assert.True(question.Run!.Options.IsEmpty || question.Run.HasOptionBlocks));
+        Assert.All(
+            runs.OfType<ChoiceQuestion>(),
+            question => Assert.True(question.Run!.Options.IsEmpty || question.Run.HasOptionBlocks));
     }
 
     [Theory]
@@ -99,6 +102,7 @@ public sealed class ShippedKeyTests(ITestOutputHelper output)
         TrueFalseQuestion statement => [statement with { Answer = !statement.Answer }],
         NumericQuestion numeric => ListWrongNumbers(numeric)
             .Select(value => numeric with { Answer = new Quantity(value, numeric.Unit) }),
+        PredictQuestion predict => [predict with { Choices = [.. predict.Choices.Reverse()] }],
         _ => throw new NotSupportedException($"Falsify the key of {question.Id}."),
     };
 

@@ -53,7 +53,7 @@ internal sealed record NearMiss(string File, string Response, double Points, str
             "open" => new(file, "0,1\nMajorities overlap.", 2.0 / 3, "You made 2 of 3 points", "Because it is so"),
             "code" => Wrong(CodeSamples.Broken, "(?i)lost|assert|fail"),
             "predict" => Wrong("5", "Correct answer: 6"),
-            "schedule" => Wrong(DrillSamples.LostUpdate(0, 0, 0, 0), "Correct answer"),
+            "schedule" => Wrong(DrillSamples.LostUpdate(0, 0, 0, 0), "the invariant still holds"),
             "claim" => Wrong("holds", "finds a counterexample"),
             "fix" => new(file, "0,1", 0.5, "Partly right (50%), which counts as a miss", "Correct answer: Check the"),
             "history" => Wrong("linearizable", "The times and results of these operations"),

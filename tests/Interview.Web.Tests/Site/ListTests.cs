@@ -53,7 +53,6 @@ public sealed class ListTests(App app)
     }
 
     [Theory]
-    [InlineData("/questions?q=&topic=consensus", "Level", "/questions?q=&topic=consensus&sort=-level")]
     [InlineData("/mock", "Minutes", "/mock?sort=-minutes")]
     [InlineData("/coverage", "Topics", "/coverage?sort=-topics")]
     [InlineData("/coverage", "Minutes", "/coverage?quizzes-sort=-minutes")]
@@ -178,7 +177,10 @@ public sealed class ListTests(App app)
     private static string Text(IElement element) => element.TextContent.Trim();
 
     private static string[] Cells(IHtmlDocument page) =>
-        [.. page.QuerySelectorAll(".data-list").Last(IsMain).QuerySelectorAll("td:first-child > a").Select(Text)];
+    [
+        .. page.QuerySelectorAll(".data-list, .link-rows").Last(IsMain)
+            .QuerySelectorAll("td:first-child > a, .question-row a").Select(Text),
+    ];
 
     /// <summary>Identifies the main list. Other lists prefix their sort parameter.</summary>
     private static bool IsMain(IElement list) => list.QuerySelector("th a[href*='-sort=']") is null;

@@ -111,7 +111,7 @@ public sealed partial class MarkupTests(App app)
 
         // Races, sequences, and bars have style attributes, which contain only numbers of their own.
         var styled = page.QuerySelectorAll(
-            "[style]:not([data-race] *, .race *, .sentence, .quiz-progress *, .score-scale, .score-goal)");
+            "[style]:not([data-race] *, .race *, .sentence, .quiz-progress *, .score-scale, .score-goal, .ring)");
         Assert.All(styled, element => Assert.Contains(
             element.ClassList, name => name.StartsWith("mud-", StringComparison.Ordinal)));
         Assert.All(page.All.SelectMany(element => element.Attributes), attribute =>

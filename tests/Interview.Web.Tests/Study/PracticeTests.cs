@@ -103,7 +103,8 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
 
         Assert.Equal(
             values.Split(' '),
-            form.QuerySelectorAll("[name=wish], [checked]").Select(input => input.GetAttribute("value")));
+            form.QuerySelectorAll("[name=wish], [name=length], [name=module], [name=kind]")
+                .Select(input => input.GetAttribute("value")));
     }
 
     [Fact]

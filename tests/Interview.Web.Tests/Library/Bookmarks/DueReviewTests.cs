@@ -33,13 +33,13 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
 
         app.Pass(1);
 
-        var missed = Assert.Single((await browser.Page("/questions?status=missed")).QuerySelectorAll("tbody tr"));
+        var missed = Assert.Single((await browser.Page("/questions?status=missed")).QuerySelectorAll(".question-row"));
         var due = Assert.Single(
-            (await browser.Page("/questions?status=due&topic=replication/quorum")).QuerySelectorAll("tbody tr"));
-        Assert.Equal($"/questions/{Question}", missed.QuerySelector("a")!.GetAttribute("href"));
+            (await browser.Page("/questions?status=due&topic=replication/quorum")).QuerySelectorAll(".question-row"));
+        Assert.Equal($"/questions/{Question}", missed.QuerySelector("a")!.GetAttribute("href")!.Split('?')[0]);
         Assert.Equal("Due", due.QuerySelectorAll(".question-status")[^1].TextContent.Trim());
-        Assert.DoesNotContain("Missed", due.TextContent, StringComparison.Ordinal);
-        Assert.Equal("1 review due", (await browser.Page("/practice")).QuerySelector(".lead a")!.TextContent);
+        Assert.Equal("New", due.QuerySelector(".status-mark")!.GetAttribute("aria-label"));
+        Assert.Equal("1 review due", await Due(browser));
     }
 
     private static async Task<string?> Due(HttpClient browser) =>

@@ -47,14 +47,15 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
     }
 
     [Theory]
-    [InlineData("concurrency/oversell-one-update", "", true)]
-    [InlineData("concurrency/refund-during-checkout", "One chosen order", true)]
-    [InlineData("failures/three-of-five-gone", "The same picture for every option", false)]
-    public async Task A_run_says_if_it_is_only_one_order_or_the_same_for_all(string id, string caption, bool hasBadge)
+    [InlineData("concurrency/snapshot-and-write-skew", null, true)]
+    [InlineData("concurrency/refund-during-checkout", "The picture shows one chosen order of events.", true)]
+    [InlineData("failures/three-of-five-gone", "Every option has the same picture.", false)]
+    public async Task How_a_run_was_made_is_under_More(string id, string? note, bool hasBadge)
     {
         var page = await _browser.Answer(id, ("help", "reveal"));
 
-        Assert.Equal(caption, page.QuerySelector($"{Widget} .run-caption span")!.TextContent);
+        Assert.Equal(note, page.QuerySelector(".answer-more .answer-notes p")?.TextContent);
+        Assert.DoesNotMatch("chosen order|same picture|Questions count", page.QuerySelector(Widget)!.TextContent);
         Assert.Equal(hasBadge, page.QuerySelector(".proved") is not null);
     }
 
@@ -117,10 +118,8 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
     }
 
     [Theory]
-    [InlineData("concurrency/oversell-one-update", "SELECT qty FROM stock", "(&gt;|>)=|−2|stale|Reads|Writes")]
-    [InlineData("concurrency/refund-during-checkout", "Refund job", "120|UPDATE wallet|overwrites")]
-    [InlineData("concurrency/forty-second-job", "Worker B", "Worker C|Deletes|running")] // Only the answer names C.
-    [InlineData("concurrency/redlock-restart", "S5", "restart|lost|has lock")]
+    [InlineData("concurrency/fencing-stale-holder", "A stalls with number 33", "late write|rejected|overwrit")]
+    [InlineData("failures/failover-across-a-broken-link", "West promotes its replica", "lacks")]
     public async Task The_picture_before_an_answer_has_no_outcome_even_in_its_source(
         string id, string stated, string outcome)
     {
@@ -130,10 +129,14 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
         Assert.DoesNotMatch(outcome, source.OuterHtml);
     }
 
-    [Fact]
-    public async Task A_question_with_nothing_safe_to_draw_has_no_frame_before_its_answer()
+    [Theory]
+    [InlineData("consensus/homegrown-raft")]
+    [InlineData("consistency/four-reports")]
+    [InlineData("concurrency/oversell-one-update")]
+    [InlineData("replication/drill-two-down-of-five")]
+    public async Task A_question_without_a_real_picture_has_no_panel_before_its_answer(string id)
     {
-        var page = await _browser.Page("/questions/consensus/homegrown-raft");
+        var page = await _browser.Page($"/questions/{id}");
 
         Assert.Null(page.QuerySelector("question-screen[data-runs]")!.QuerySelector(".answer-panel"));
     }
@@ -186,7 +189,7 @@ public sealed class AnswerWidgetTests(App app) : IClassFixture<App>
 
         Assert.NotNull(running.QuerySelector("form.question"));
         Assert.NotNull(finished.QuerySelector(".explanation"));
-        Assert.All([running, finished], page => Assert.Null(page.QuerySelector("scenario-widget")));
+        Assert.All([running, finished], page => Assert.Null(page.QuerySelector("scenario-widget, .answer-idea")));
     }
 
     private static IEnumerable<string> ListTabs(IHtmlDocument page) =>

@@ -45,5 +45,8 @@ internal static class Importer
 
     /// <summary>Returns the URLs of the user's own questions on a page.</summary>
     public static string[] OwnQuestions(this IHtmlDocument page) =>
-        [.. page.QuerySelectorAll("main a[href^='/questions/own/']").Select(link => link.GetAttribute("href")!)];
+    [
+        .. page.QuerySelectorAll("main a[href^='/questions/own/']")
+            .Select(link => link.GetAttribute("href")!.Split('?')[0]),
+    ];
 }

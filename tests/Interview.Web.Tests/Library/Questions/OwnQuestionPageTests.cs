@@ -42,7 +42,7 @@ public sealed class OwnQuestionPageTests(SmallApp app) : IClassFixture<SmallApp>
 
         using var answered = await _browser.Submit(question, "main form", ("answer", "0"));
         Assert.NotNull((await answered.Page()).QuerySelector(".verdict"));
-        var status = (await _browser.Page("/questions?kept=mine")).QuerySelector(".question-status");
+        var status = (await _browser.Page("/questions?kept=mine")).QuerySelector(".status-mark .icon");
         Assert.NotNull(status);
     }
 

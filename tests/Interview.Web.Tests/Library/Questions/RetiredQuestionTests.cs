@@ -13,7 +13,7 @@ public sealed class RetiredQuestionTests(App app)
 {
     private const string Id = "concurrency/redlock-validity";
     private const string Topic = "concurrency/redlock";
-    private const string Link = $"main a[href='/questions/{Id}']";
+    private const string Link = $"main a[href^='/questions/{Id}']";
 
     private readonly HttpClient _browser = app.CreateClient();
 
@@ -24,7 +24,7 @@ public sealed class RetiredQuestionTests(App app)
     {
         var page = await _browser.Page(url);
 
-        Assert.NotNull(page.QuerySelector("main a[href='/questions/concurrency/redlock-restart']"));
+        Assert.NotNull(page.QuerySelector("main a[href^='/questions/concurrency/redlock-restart']"));
         Assert.Null(page.QuerySelector(Link));
     }
 

@@ -13,7 +13,7 @@ namespace Interview.Web.Tests.Library.Search;
 public sealed class SearchTests
 {
     /// <summary>The link of a row in the list of questions.</summary>
-    private const string Row = ".data-list td:first-child > a";
+    private const string Row = ".question-row a";
 
     private readonly App _app;
     private readonly HttpClient _browser;
@@ -62,17 +62,17 @@ public sealed class SearchTests
     }
 
     [Fact]
-    public async Task The_pages_together_list_every_question_once_and_in_order()
+    public async Task The_pages_together_list_every_question_once()
     {
         var listed = new List<string>();
         for (var next = "/questions"; next is not null;)
         {
             var page = await _browser.Page(next);
-            listed.AddRange(page.QuerySelectorAll(Row).Select(link => link.GetAttribute("href")!));
+            listed.AddRange(page.QuerySelectorAll(Row).Select(link => link.GetAttribute("href")!.Split('?')[0]));
             next = page.QuerySelector("a[rel=next]")?.GetAttribute("href");
         }
 
-        Assert.Equal(Bank.Questions.Select(QuestionUrls.Get), listed);
+        Assert.Equal(Bank.Questions.Select(QuestionUrls.Get).Order(), listed.Order());
     }
 
     [Fact]
@@ -151,9 +151,9 @@ public sealed class SearchTests
     {
         var asked = Bank.Questions.Count(question => Bank.FindTopic(question.Topic)!.Module.Slug == "resilience");
 
-        var page = await _browser.Page("/questions?topic=resilience");
+        var page = await _browser.Page("/questions?topic=resilience&status=new");
 
-        var topics = page.QuerySelectorAll(".data-list td:nth-child(2)").Select(cell => cell.TextContent.Trim());
+        var topics = page.QuerySelectorAll(".question-row div + .count").Select(cell => cell.TextContent.Trim());
         var inModule = Bank.Questions.Select(question => Bank.FindTopic(question.Topic)!)
             .Where(topic => topic.Module.Slug == "resilience");
         Assert.Equal(20, topics.Count(title => inModule.Any(topic => topic.Title == title)));

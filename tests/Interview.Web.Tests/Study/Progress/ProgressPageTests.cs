@@ -120,8 +120,8 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
 
         var list = await Browser.Page("/questions?status=selfchecked");
 
-        Assert.Empty((await Browser.Page("/questions?status=missed")).QuerySelectorAll(".question-status"));
-        Assert.Equal("Self-checked", Text(list.QuerySelector(".question-status")));
+        Assert.Empty((await Browser.Page("/questions?status=missed")).QuerySelectorAll(".question-row"));
+        Assert.Equal("Self-checked", list.QuerySelector(".status-mark")!.GetAttribute("aria-label"));
         Assert.Empty((await Browser.Page("/progress")).QuerySelectorAll(".score-row"));
     }
 

@@ -1,7 +1,5 @@
 using System.Net;
-using Interview.Questions;
 using Interview.Web.Tests.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Study.Quizzes;
 
@@ -64,11 +62,8 @@ public sealed class QuizStartTests(App app)
         var page = await browser.Page("/practice");
 
         Assert.EndsWith("/practice#quizzes", old.Headers.Location!.OriginalString, StringComparison.Ordinal);
-        Assert.Equal("30 questions", page.Read($"a[href='{Quiz}'] small"));
+        Assert.Equal("30 min", page.Read($"a[href='{Quiz}'] span"));
         Assert.Equal(session, page.QuerySelector(".continue a")!.GetAttribute("href"));
-        Assert.Equal(
-            app.Services.GetRequiredService<QuestionBank>().Quizzes.Length + 1, // and the drawn exam
-            page.QuerySelectorAll("a.line[href^='/quiz/']").Length);
     }
 
     [Theory]

@@ -94,7 +94,9 @@ internal sealed class Student(IServiceProvider services, Guid user)
     /// <summary>Answers the question of a page. A drill's answer is revealed.</summary>
     public Task AnswerCard(string address)
     {
-        var question = services.GetRequiredService<QuestionBank>().Find(address["/questions/".Length..])!.Draw(0);
+        var parts = address["/questions/".Length..].Split("?variant=");
+        var variant = ulong.Parse(parts.ElementAtOrDefault(1) ?? "0", CultureInfo.InvariantCulture);
+        var question = services.GetRequiredService<QuestionBank>().Find(parts[0])!.Draw(variant);
         var isRight = question is not DrillQuestion && Knows(question);
         var response = question is DrillQuestion ? null : Response(question, isRight);
         OnAnswer(question, isRight, null);

@@ -116,9 +116,6 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
         var path = url.Split('?', '#')[0];
         switch (path.Split('/')[1..])
         {
-            case ["quiz", "practice", _]:
-                await _student.Practice(path);
-                return await Next($"{path}/result");
             case ["quiz", "exam"]:
                 await _student.TakeExam(await Send(url, "form.ways"), _examMistakes);
                 return (await Home()).QuerySelector(".day-end") is not null ? "/" : await Open();
@@ -163,9 +160,7 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
     {
         var page = await Say(url);
         Assert.Contains("points", Text(page.QuerySelector(".verdict")), StringComparison.Ordinal);
-        var isGuidedDesign = page.QuerySelectorAll(".day-bar p span")
-            .Any(title => Text(title).StartsWith("Design ", StringComparison.Ordinal));
-        if (isGuidedDesign && page.QuerySelector("a:contains('Next stage')") is { } nextStage)
+        if (page.QuerySelector("a:contains('Next stage')") is { } nextStage)
         {
             return nextStage.GetAttribute("href")!;
         }

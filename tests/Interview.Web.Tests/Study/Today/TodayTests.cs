@@ -12,13 +12,13 @@ namespace Interview.Web.Tests.Study.Today;
 public sealed class TodayTests(AppWithClock app) : PlanTest(app)
 {
     [Fact]
-    public async Task The_bar_leads_through_a_first_day_and_nothing_vanishes_on_the_way()
+    public async Task The_frame_leads_through_a_first_day_and_nothing_vanishes_on_the_way()
     {
         var student = await Start(10, ("round", "Design"), ("minutes", "120"));
         var morning = await List();
         Assert.Equal("now: Learn 12 new topics", morning[0]);
         var second = await Browser.Page(await Next(await Next(await Open())));
-        Assert.Equal("2 of 12", Text(second.QuerySelector(".day-bar b")));
+        Assert.StartsWith("3 of 26", Text(second.QuerySelector(".day-frame .quiz-bar")), StringComparison.Ordinal);
         Assert.Null(second.QuerySelector("nav[aria-label=Main]"));
         await student.AnswerCard(await Open());
 
@@ -42,8 +42,9 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         await Start(10);
         var guide = await Open();
 
-        await Send(guide, ".topic-choices", ("change", change));
-        Assert.Equal(await Next(guide), await Open());
+        var next = await Send(guide, "#next-step", ("change", change));
+        Assert.Equal(next, await Open());
+        Assert.NotEqual(guide, next, StringComparer.Ordinal);
         Assert.StartsWith("/guides/", await Open(), StringComparison.Ordinal);
 
         await Send(Plan, "#set-aside form", ("change", "restore"));
@@ -63,13 +64,36 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
+    public async Task A_day_with_mistakes_reviews_and_new_topics_has_one_counter_and_no_result_of_its_own()
+    {
+        var student = await Start(10);
+        await Learn(student);
+        App.Pass(1);
+        await Learn(student);
+        App.Pass(2);
+
+        List<(string Area, string Counter)> steps = [];
+        for (var url = await Open(); !url.StartsWith("/speak/", StringComparison.Ordinal); url = await Next(url))
+        {
+            var page = await Browser.Page(url);
+            steps.Add((url.Split('/')[1], Text(Assert.Single(page.QuerySelectorAll(".quiz-bar"))).Split(':')[0]));
+        }
+
+        var total = steps[0].Counter.Split(' ')[^1];
+        Assert.Equal(steps.Select((_, index) => $"{index + 1} of {total}"), steps.Select(step => step.Counter));
+        Assert.Equal(
+            ["guides", "questions", "today"],
+            steps.Select(step => step.Area).Except(["scenarios", "lookup"]).Order());
+    }
+
+    [Fact]
     public async Task A_guide_ends_with_what_the_list_has_next()
     {
         await Start(20);
         var guide = await Open();
         Assert.Equal(guide, await Send("/guides/fundamentals/middleware", ".after-guide form"));
 
-        var next = await Send(guide, ".after-guide form");
+        var next = await Next(guide);
 
         Assert.Equal(guide, $"/guides/{Bank.Find(next["/questions/".Length..])!.Topic}");
     }
@@ -132,7 +156,8 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
 
         await Send("/", "form.less", ("minutes", "20"));
 
-        Assert.Equal("1 of 1", Text((await Browser.Page(await Open())).QuerySelector(".day-bar b")));
+        var counter = (await Browser.Page(await Open())).QuerySelector(".day-frame .quiz-bar");
+        Assert.StartsWith("2 of 3", Text(counter), StringComparison.Ordinal); // A guide, its question, an interview.
     }
 
     [Fact]

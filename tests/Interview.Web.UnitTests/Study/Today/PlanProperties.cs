@@ -16,7 +16,7 @@ public sealed class PlanProperties
     private static readonly string[] Basics =
     [
         "concurrency/race-condition", "concurrency/distributed-lock", "replication/single-leader", "replication/quorum",
-        "failures/cap", "consensus/raft-log-replication",
+        "failures/cap", "consensus/raft-election",
     ];
 
     public static MatrixTheoryData<string, int, double, bool> Learners =>
@@ -46,6 +46,25 @@ public sealed class PlanProperties
                 Assert.Empty(Basics.Except(done.SelectMany(list => list[Activity.NewTopics]?.Subjects ?? [])));
             }
         });
+
+    [Theory, InlineData(0.3), InlineData(0.9)]
+    public void The_default_ten_days_prepare_for_what_they_ask(double accuracy)
+    {
+        var progress = new StudyProgress(Syllabuses.WithOwnQuestions([]), new Goal(Start, [Start.AddDays(10)], 3, 90));
+
+        var (_, days) = Live(progress, new Random(1), accuracy, skipsDays: false);
+
+        var items = days.SelectMany(day => day.Items).ToList();
+        var topics = items.Where(item => item.Activity == Activity.NewTopics).SelectMany(item => item.Subjects);
+        Assert.Contains(
+            "consensus/raft-log-replication", topics.SkipWhile(topic => topic != "consensus/raft-election"));
+        Assert.Contains(
+            items.TakeWhile(item => item.Activity != Activity.TimedDesign),
+            item => item.Activity is Activity.ReadDesign or Activity.GuidedDesign);
+        Assert.All(
+            items.SelectMany(item => item.Lessons).Where(lesson => lesson.HasGuide),
+            lesson => Assert.False(ShippedContent.Bank.Find(lesson.Question!)!.IdeaKeys.IsBeyondGuide));
+    }
 
     /// <summary>It's offered until it's done. In 45 minutes, a late exam and the mock can't share a day.</summary>
     private static void AssertFixedItem(Activity activity, List<DayList> offered, List<DayList> done, int minutes)

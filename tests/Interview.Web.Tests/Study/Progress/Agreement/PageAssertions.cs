@@ -58,7 +58,7 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
     private async Task CheckPractice()
     {
         var page = await browser.Page("/practice");
-        Assert.Equal(model.Due.Count(), ReadCount(page, ".lead a"));
+        Assert.Equal(model.Missed.Count(), ReadCount(page, ".lead a[href$='status=missed']"));
         Assert.Equal(model.Due.Count(), ReadCount(await browser.Page("/practice/due"), ".due"));
     }
 

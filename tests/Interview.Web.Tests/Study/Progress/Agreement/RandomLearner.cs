@@ -31,24 +31,19 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
         var url = await Submit("/", "form[action='/today/open']", ("item", item.Key));
         if (url.StartsWith("/today/mistakes/", StringComparison.Ordinal))
         {
-            url = await Submit(url, ".day-bar form");
+            url = await Submit(url, "#next-step");
         }
 
         while (url.Split('?')[0].Split('/', 3) is [_, ("guides" or "scenarios") and var area, var slug])
         {
-            url = await Submit(url, ".day-bar form");
+            url = await Submit(url, "#next-step");
             model.Mark($"{area.TrimEnd('s')}/{slug}");
         }
 
-        if (url.Split('/', 3) is [_, "questions", var id])
+        if (url.Split('?')[0].Split('/', 3) is [_, "questions", var id])
         {
             await browser.Answer(id, ("help", "reveal"));
             model.Answer(_bank.Find(id)!.Draw(0), firstTryCredit: 0);
-        }
-
-        if (url.StartsWith("/quiz/practice/", StringComparison.Ordinal))
-        {
-            await _player.Play(url);
         }
     }
 
