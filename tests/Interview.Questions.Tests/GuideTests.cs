@@ -86,8 +86,8 @@ public sealed class GuideTests : IDisposable
     [InlineData("\n- \"It is a majority.\"\n", "", 21, "There is nothing under \"Don't say\".")]
     [InlineData(Beginning, "", 5, "The guide does not say what its topic is.")]
     [InlineData("[Two of three](/scenarios/quorum?n=3&w=2&r=2)", "Two of three.", 5, "The guide has no picture.")]
-    [InlineData("word word word word ", "", 5, "The guide has 28 words, not counting pictures.")]
-    [InlineData("word word ", "word word word word ", 5, "The guide has 382 words, not counting pictures.")]
+    [InlineData("word word word word ", "", 5, "The guide has 26 words, not counting pictures and Say")]
+    [InlineData("word word ", "word word word word ", 5, "The guide has 380 words, not counting pictures")]
     [InlineData("[gifford-1979]", "[giford-1979]", 3, "The source \"giford-1979\" is unknown.")]
     [InlineData("[gifford-1979]", "[]", 3, "No source is named.")]
     [InlineData("summary: Sets that meet.\n", "", 2, "The key \"summary\" is missing.")]
@@ -134,7 +134,7 @@ public sealed class GuideTests : IDisposable
 
     [Theory]
     [InlineData("word word ", "word word word word ", null)]
-    [InlineData("word word ", "w w w w w w w w w w ", "words, not counting pictures. Write 180 to 900.")]
+    [InlineData("word word ", "w w w w w w w w w w ", "pictures and Say lines. Write 180 to 900.")]
     [InlineData("## Numbers\n", "", "The heading \"Say\" appears where \"Numbers\" is expected.")]
     [InlineData("A replica was lost.", "### Lost",
         "The heading \"Lost\" appears where \"When they push back\" is expected.")]

@@ -94,6 +94,7 @@ public sealed class QuestionListTests(AppWithClock app) : PlanTest(app)
     {
         const string Subject = "/questions?topic=failures";
         var student = await Start(10);
+        student.Misses = _ => true;
         var first = (await student.Practice(await Practice(Subject))).Wishes!.Questions;
 
         var second = (await student.GetSession(await Practice(Subject))).Wishes!.Questions;

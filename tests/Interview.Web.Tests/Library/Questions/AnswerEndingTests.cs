@@ -33,10 +33,12 @@ public sealed class AnswerEndingTests(App app)
     [Fact]
     public async Task A_try_that_can_be_repeated_gives_away_neither()
     {
-        var page = await _browser.Answer("replication/drill-two-down-of-five", ("answer", "0"));
+        using var response =
+            await _browser.Submit("/questions/replication/drill-two-down-of-five", "main form", ("answer", "0"));
 
+        var page = await response.Page();
         Assert.StartsWith("Still broken: Every read", page.Read(".finding"), StringComparison.Ordinal);
-        Assert.Null(page.QuerySelector(".answer-idea, .why")?.OuterHtml);
+        Assert.Null(page.QuerySelector(".answer-idea, .why"));
     }
 
     [Theory]

@@ -134,7 +134,7 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
                 _tally.AddRow(App.Today, "Code");
                 break;
             case ["questions", ..]:
-                await _student.AnswerCard(path);
+                await _student.AnswerCard(url);
                 break;
         }
 

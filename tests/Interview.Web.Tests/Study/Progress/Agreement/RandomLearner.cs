@@ -59,9 +59,8 @@ internal sealed class RandomLearner(App app, HttpClient browser, Guid user, Rand
     {
         model.IsCramming = random.Next(3) == 0;
         await _player.Play(await Submit(
-            "/practice",
+            "/practice?length=5",
             "form[action='/practice/start']",
-            ("length", "5"),
             ("wish", model.IsCramming ? "Cram" : "Best"),
             ("kind", Pick(["single-choice", "multiple-choice", "order", "match"]))));
         model.IsCramming = false;
