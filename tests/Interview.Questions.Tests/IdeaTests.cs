@@ -25,12 +25,12 @@ public sealed class IdeaTests
 
     [Fact]
     public void A_line_that_is_gone_falls_back_to_the_summary() => Assert.Equal(
-        new Idea("Split brain", Line: null, Guide.Summary),
+        new Idea("Split brain", Line: null, Guide.Summary, HasGuide: true),
         Resolve(new IdeaKeys(Name: null, SayStart: "No line begins this way", SayText: null, SayLine: 1)));
 
     [Fact]
-    public void Beside_another_name_the_summary_names_its_topic() => Assert.Equal(
-        new Idea("Stale read", Line: null, $"Split brain: {Guide.Summary}"),
+    public void Beside_another_name_the_topics_summary_is_left_out() => Assert.Equal(
+        new Idea("Stale read", Line: null, Summary: null, HasGuide: true),
         Resolve(IdeaKeys.None with { Name = "Stale read" }));
 
     [Theory]

@@ -19,8 +19,13 @@ internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText,
 
     public static IdeaKeys None { get; } = new(Name: null, SayStart: null, SayText: null, SayLine: 1);
 
-    /// <summary>Whether the question needs more than its topic's guide explains.</summary>
-    public bool IsBeyondGuide { get; private init; }
+    /// <summary>
+    /// Whether the question needs more than its topic's guide explains: its author says so, or it's about another idea
+    /// that no line of the guide states.
+    /// </summary>
+    public bool IsBeyondGuide => IsMarkedBeyondGuide || (Name is not null && SayStart is null);
+
+    private bool IsMarkedBeyondGuide { get; init; }
 
     public static IdeaKeys Read(Fields question, FaultList faults)
     {
@@ -35,7 +40,7 @@ internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText,
             question.OptionalText(SayTextKey),
             question.LineOf(SayKey))
         {
-            IsBeyondGuide = question.IsTrue(BeyondGuideKey),
+            IsMarkedBeyondGuide = question.IsTrue(BeyondGuideKey),
         };
     }
 
@@ -49,7 +54,10 @@ internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText,
 
         // A stored copy of a question can outlive the guide's line that it names.
         var guideLine = ListMatches(guide) is [var only] ? only : null;
-        return new Idea(name, SayText ?? guideLine, Summarize(topic, guide));
+
+        // Beside another name, the summary would seem to define that one. A covered topic's is a whole paragraph.
+        var summary = Name is null && guide is { CoveredBy: null } ? guide.Summary : null;
+        return new Idea(name, SayText ?? guideLine, summary, HasGuide: guide is not null);
     }
 
     public void Check(Guide? guide, FaultList faults)
@@ -72,20 +80,6 @@ internal sealed record IdeaKeys(string? Name, string? SayStart, string? SayText,
             faults.Add(
                 SayLine, $"{count} Say lines in the topic's guide begin with \"{SayStart}\".", "Copy more words.");
         }
-    }
-
-    private string? Summarize(Topic? topic, Guide? guide)
-    {
-        if (topic is null || guide is null)
-        {
-            return null;
-        }
-
-        // A covered topic's summary is a whole paragraph.
-        var summary = guide.CoveredBy is null ? guide.Summary : $"{guide.Summary.Split(". ")[0].TrimEnd('.', ':')}.";
-
-        // Beside another name, the summary would seem to define that one.
-        return Name is null ? summary : $"{topic.Title}: {summary}";
     }
 
     private List<string> ListMatches(Guide? guide)

@@ -7,7 +7,9 @@ public sealed class ShareTests
     [Theory]
     [InlineData("failures/commit-on-two-of-five", "4/5", 1)]
     [InlineData("failures/commit-on-two-of-five", "3/5", 0)]
-    [InlineData("failures/commit-on-two-of-five", "4/2", 0)]
+    [InlineData("failures/commit-on-two-of-five", "4/9", 0)]
+    [InlineData("partitioning/months-until-you-start", "3/4", 0)]
+    [InlineData("storage/write-units-with-two-indexes", "3/4", 0)]
     [InlineData("fundamentals/drill-ten-services-twice", "99.9%", 1)]
     public void A_part_of_a_whole_counts_as_people_write_it(string id, string typed, double score)
     {

@@ -61,7 +61,8 @@ internal sealed partial record AskedUnit(string Name, string Asking, string Prom
 
         // For a count, "4 of 6" and "4/6" mean 4.
         var outOf = OutOfRegex().Match(text);
-        var isDivision = outOf.Groups["slash"].Success && IsQuotient(number);
+        var isDivision = outOf.Groups["slash"].Success
+            && (number.Values[0] > 1 || !IsWholeOfCount(outOf.Groups["whole"].Value));
         if (outOf.Success && !isDivision && !IsKnown(Symbol))
         {
             values = [.. Read(outOf.Result("${count} ${rest}")).Values, .. values];
@@ -70,8 +71,13 @@ internal sealed partial record AskedUnit(string Name, string Asking, string Prom
         return values.IsEmpty ? NumberReading.Refuse(Explain(number.Rest)) : new(values, number.IsFraction);
     }
 
-    /// <summary>A slash means "of" only between a part and its whole, and if the question asks for a count.</summary>
-    private bool IsQuotient(WrittenNumber number) => number.Values[0] > 1 || !CountQuestionRegex().IsMatch(Asking);
+    /// <summary>A slash means "of" only if the question asks for a count, and its prompt states that whole.</summary>
+    private bool IsWholeOfCount(string whole)
+    {
+        var asksForCount = CountQuestionRegex().IsMatch(Asking) && Unit.Words.All(NeutralWords.Contains);
+        var stated = Prompt.Split(' ', '-', '\n').SelectMany(word => WrittenNumber.Read(word)?.Values ?? []);
+        return asksForCount && stated.Intersect(WrittenNumber.Read(whole)?.Values ?? []).Any();
+    }
 
     private string Explain(string rest)
     {
@@ -228,7 +234,7 @@ internal sealed partial record AskedUnit(string Name, string Asking, string Prom
     private static partial Regex QuestionWordRegex();
 
     [GeneratedRegex(
-        @"^(?<count>[0-9,]+)(\s+(out\s+)?of\s+(the\s+)?|\s*(?<slash>/)\s*)[0-9,]+(?<rest>\s\D*)?$",
+        @"^(?<count>[0-9,]+)(\s+(out\s+)?of\s+(the\s+)?|\s*(?<slash>/)\s*)(?<whole>[0-9,]+)(?<rest>\s\D*)?$",
         Options,
         Timeout.Infinite)]
     private static partial Regex OutOfRegex();

@@ -19,7 +19,7 @@ internal interface ITodayList
 /// <summary>A page that's part of an item on today's list.</summary>
 /// <param name="ItemKey">The item's identifier in forms.</param>
 /// <param name="Label">The kind of work, such as <c>Review</c>.</param>
-internal sealed record TodayStep(string ItemKey, string Label)
+internal sealed record TodayStep(string ItemKey, string Label, bool IsDone)
 {
     /// <summary>The ID of the frame's form that leads to the day's next step.</summary>
     public const string FormId = "next-step";

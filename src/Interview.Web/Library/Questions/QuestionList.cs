@@ -29,6 +29,9 @@ public sealed record QuestionList(
 
     internal SearchQuery Query { get; private init; } = new();
 
+    /// <summary>The title of the list's topic or module, or null if it has none.</summary>
+    internal string? TopicTitle { get; private init; }
+
     /// <summary>The rows that Next and a practice session can ask. A coding exercise has its own page.</summary>
     internal IEnumerable<QuestionRow> Askable => Rows.Where(row => row.Question is not CodeQuestion);
 
@@ -74,6 +77,7 @@ public sealed record QuestionList(
     {
         var found = find(query);
         var allRows = Sort(found.Entries.Select(CreateRow), query, bank);
+        allRows = [.. LegacyQuestionSort.Apply(allRows, query.Sort)];
         var rowsMatchingStatus = allRows.FindAll(MatchesStatusFilter);
         var rowsMatchingBookmark = allRows.FindAll(MatchesBookmarkFilter);
         var rows = rowsMatchingStatus.Where(MatchesBookmarkFilter).ToImmutableArray();
@@ -89,6 +93,7 @@ public sealed record QuestionList(
             rows, rowsMatchingBookmark.Count, statusCounts, bookmarkCounts, FormatHeading(rows.Length, bank, query))
         {
             Query = query,
+            TopicTitle = FindTopicTitle(bank, query),
             Order = [.. allRows.Select(row => row.Question.Id)],
         };
 
@@ -127,10 +132,13 @@ public sealed record QuestionList(
         ];
     }
 
+    private static string? FindTopicTitle(QuestionBank bank, SearchQuery query) =>
+        bank.Topics.FirstOrDefault(topic => topic.Slug == query.Topic)?.Title
+        ?? bank.Topics.FirstOrDefault(topic => topic.Module.Slug == query.Topic)?.Module.Title;
+
     private static string FormatHeading(int count, QuestionBank bank, SearchQuery query)
     {
-        var topicTitle = bank.Topics.FirstOrDefault(topic => topic.Slug == query.Topic)?.Title
-            ?? bank.Topics.FirstOrDefault(topic => topic.Module.Slug == query.Topic)?.Module.Title;
+        var topicTitle = FindTopicTitle(bank, query);
         var number = count == 0 ? "No" : Numbers.FormatCount(count);
         var noun = count == 1 ? "question" : "questions";
         var subject = query.Kept switch

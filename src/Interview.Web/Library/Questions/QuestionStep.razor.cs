@@ -32,6 +32,8 @@ public sealed partial class QuestionStep(QuestionBank bank)
     /// <summary>The place in that list. The URL has it, because answers can take earlier questions off it.</summary>
     [SupplyParameterFromQuery] private string? At { get; set; }
 
+    [CascadingParameter] private HttpContext Context { get; set; } = null!;
+
     [Inject] private QuestionListReader Lists { get; set; } = null!;
     [Inject] private ITodayList Today { get; set; } = null!;
     [Inject] private CurrentLearner Learner { get; set; } = null!;

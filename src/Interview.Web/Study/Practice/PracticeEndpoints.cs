@@ -44,6 +44,7 @@ internal static class PracticeEndpoints
         {
             Questions = [.. questions.Select(question => question.Id)],
             ReturnUrl = listUrl,
+            Title = found.TopicTitle ?? "Practice",
         };
         var asksConfidence = await learner.GetState() is { Settings.AsksCertainty: true };
         var session = await picker.Start(await context.EnsureVisitor(visitors), options, asksConfidence);

@@ -37,7 +37,11 @@ internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, Immutab
         return Items.FirstOrDefault(item => !item.IsDone && HasPage(item)) ?? Items.FirstOrDefault(HasPage);
 
         bool HasPage(DaySummaryItem item) =>
-            item.UrlPrefixes.Any(prefix => path.StartsWithSegments(prefix, StringComparison.Ordinal));
+            item.UrlPrefixes.Any(prefix => path.StartsWithSegments(prefix, StringComparison.Ordinal)) && IsStep(item);
+
+        // A finished item's guides are ordinary pages again. Its last question still has to lead on.
+        bool IsStep(DaySummaryItem item) =>
+            item.Steps.IsEmpty || (item.FindStep(path.Value!) is { } step && (step.Guide is null || !item.IsDone));
     }
 
     /// <summary>Gets a page's one-based place among all of the day's steps.</summary>

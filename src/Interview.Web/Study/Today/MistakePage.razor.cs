@@ -18,6 +18,9 @@ public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
     private string? _nextText;
     private DayMistakes? _mistakes;
 
+    /// <summary>Whether the day's frame is around it. That's gone once the learner has ended the day.</summary>
+    private bool _isInDay;
+
     /// <summary>Whether this is the last step, which lists the mistakes that other pages explain.</summary>
     private bool _showsGroups;
 
@@ -42,6 +45,7 @@ public sealed partial class MistakePage(AnswerLog log, QuestionBank bank)
             return;
         }
 
+        _isInDay = await VisitorDay.FindStep($"{DayItemUrls.MistakesUrl}/{Module}/{Name}") is not null;
         var selected = Number is { } number ? await SelectMistake(day, number) : SelectLesson(day);
         if (selected is not { } mistake)
         {

@@ -18,8 +18,15 @@ internal sealed class VisitorDay(CurrentLearner learner, DayReader days, DayCach
 
     public async Task<IReadOnlySet<string>> ListDueQuestions() => (await Summary).DueQuestions;
 
-    public async Task<TodayStep?> FindStep(string path) =>
-        (await Summary).FindByPath(path) is { } item ? new TodayStep(item.Key, item.Label) : null;
+    public async Task<TodayStep?> FindStep(string path)
+    {
+        if ((await Summary).FindByPath(path) is not { } item)
+        {
+            return null;
+        }
+
+        return new TodayStep(item.Key, item.Label, item.FindStep(path)?.IsDone ?? item.IsDone);
+    }
 
     public Task<Suggestion?> SuggestDesign() =>
         Suggest(day => day.NextDesign, Activity.ReadDesign, Activity.GuidedDesign, Activity.TimedDesign);

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Interview.Exchange.OwnMarkdown;
 using Interview.Questions;
 using Interview.Questions.Checking;
+using Interview.Questions.Ideas;
 using Interview.Questions.Kinds.Drills;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
@@ -26,6 +27,13 @@ internal static partial class CopiedRuns
         var (keys, body) = FrontMatter.Split(original.Source);
         keys?.Set("id", "");
         keys?.Set("retired", "");
+
+        // The form doesn't show these, so they would outlast a new prompt or topic.
+        foreach (var key in IdeaKeys.Keys)
+        {
+            keys?.Set(key, "");
+        }
+
         var text = $"{keys}{body}";
 
         // A drill has no written key, because its run computes it.

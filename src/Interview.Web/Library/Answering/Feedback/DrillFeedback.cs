@@ -45,6 +45,8 @@ internal static class DrillFeedback
         return drill switch
         {
             FixQuestion fix => fix.Summarize(response),
+            ClaimQuestion { Drill.IsTrue: false } when response == ClaimQuestion.Holds =>
+                [RichText.Of("The claim is false.")],
             ScheduleQuestion or ClaimQuestion => grade.Findings,
             _ => [],
         };

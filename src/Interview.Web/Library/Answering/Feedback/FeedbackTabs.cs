@@ -3,6 +3,7 @@ using Interview.Playback.Answers;
 using Interview.Questions;
 using Interview.Questions.Kinds.Cloze;
 using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Match;
 using Interview.Questions.Kinds.MultipleChoice;
 using Interview.Questions.Kinds.Numeric;
@@ -88,6 +89,12 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         if (option.Try >= 0)
         {
             return GetVerdict(option.Try);
+        }
+
+        // A drill has one reason for all of its options.
+        if (Question is DrillQuestion && !option.IsRight)
+        {
+            return new AnswerVerdict("Not this one", State: null);
         }
 
         return new AnswerVerdict(option.IsRight ? "Why this one is right" : "Why this one is wrong", State: null);

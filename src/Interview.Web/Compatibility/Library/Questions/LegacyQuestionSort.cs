@@ -1,6 +1,4 @@
-using Interview.Web.Library.Questions;
-
-namespace Interview.Web.Study.Practice;
+namespace Interview.Web.Library.Questions;
 
 /// <summary>Orders a list as a saved URL's <c>sort</c> asks. Up to release 1.2, the list's columns had links.</summary>
 internal static class LegacyQuestionSort
