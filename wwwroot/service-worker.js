@@ -129,7 +129,7 @@ async function save(page, coming) {
 
 // A saved guide needs these to draw its pictures.
 async function saveModule({ href }) {
-  const imports = (await (await file(href)).text()).matchAll(/^import .* from "(.+)";/gm);
+  const imports = (await (await file(href)).text()).matchAll(/(?:^import .* from |await import\()"(.+)"/gm);
   await Promise.all([...imports].map(([, name]) => saveModule(new URL(name, href))));
 }
 

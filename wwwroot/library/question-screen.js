@@ -47,7 +47,10 @@ function holdPressedOption({ target, button }) {
     const now = option.getBoundingClientRect();
     offset.x += start.x - now.x;
     offset.y += start.y - now.y;
-    held.setKeyframes(offset.x || offset.y ? { translate: `${offset.x}px ${offset.y}px` } : null);
+
+    // The answer's panel may have arrived where the option is held.
+    const position = { translate: `${offset.x}px ${offset.y}px`, zIndex: 2 };
+    held.setKeyframes(offset.x || offset.y ? [position, position] : null);
   };
   const pressed = new AbortController();
   const follow = () => {
@@ -112,6 +115,7 @@ class QuestionScreen extends HTMLElement {
     this.addEventListener("click", (event) => this.#handleClick(event), options);
     this.addEventListener("change", (event) => this.#handleChange(event), options);
     this.addEventListener("toggle", (event) => this.#handleToggle(event), options);
+    this.addEventListener("load", (event) => this.#handleLoad(event), options);
     this.attributeChangedCallback();
   }
 
@@ -233,15 +237,30 @@ class QuestionScreen extends HTMLElement {
     }
 
     this.#optionTops.clear();
+    this.#revealPanel(panel);
+    const parts = findAll(panel, ".answer-reason > :not([data-narrow]), .widget-sentence").filter(isVisible);
+    this.#announce([...parts.map(({ innerText }) => innerText), ...ending]);
+  }
+
+  /** @param {HTMLElement} panel */
+  #revealPanel(panel) {
+    const option = this.#openOption;
     if (panel.scrollHeight > panel.clientHeight || getComputedStyle(panel).position === "sticky") {
       panel.scrollTo(0, 0);
     } else {
       const mistake = find(this, ":is(.part, .gap)[data-state=wrong]");
       this.#reveal(panel, option && this.#fitsWithReason(option) ? option : mistake ?? panel);
     }
+  }
 
-    const parts = findAll(panel, ".answer-reason > :not([data-narrow]), .widget-sentence").filter(isVisible);
-    this.#announce([...parts.map(({ innerText }) => innerText), ...ending]);
+  /**
+   * A picture's stylesheet can arrive after its panel, and change the panel's height.
+   * @param {Event} event
+   */
+  #handleLoad({ target }) {
+    if (target instanceof HTMLLinkElement && this.#panel?.contains(target)) {
+      this.#revealPanel(this.#panel);
+    }
   }
 
   /** @param {HTMLElement} option */

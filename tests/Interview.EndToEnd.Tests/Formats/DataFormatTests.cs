@@ -65,7 +65,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         var question = Repository.MainQuiz.Questions[0];
         await Page.GotoAsync($"/questions/{question.Id}");
         await new QuizPage(Page).FillIn(question, isRight: true);
-        await Page.Locator("article button[type=submit].primary").ClickAsync();
+        await Page.Locator(".question-actions .primary").ClickAsync();
         await Expect(Page.Locator(".answer-panel")).ToBeVisibleAsync();
         await Page.GotoAsync("/plans/four-weeks");
         await Page.GetByText("Make my plan").ClickAsync();

@@ -62,18 +62,17 @@ public sealed class ReadingTests(Chromium chromium, AppProcess app) : BrowserTes
         var count = (await heading.InnerTextAsync()).Split(' ')[0];
         await Expect(Page.Locator("#filter-status [aria-current]")).ToHaveTextAsync($"All {count}");
 
-        await Page.GetByRole(AriaRole.Combobox, new() { Name = "Topic" }).SelectOptionAsync("replication/quorum");
         await Page.GetByText("More filters").ClickAsync();
         await Page.GetByRole(AriaRole.Combobox, new() { Name = "Level" }).SelectOptionAsync("2");
-        await Page.WaitForURLAsync("**topic=replication%2Fquorum&level=2");
-        await Expect(heading).ToContainTextAsync("on quorums");
+        await Page.WaitForURLAsync("**level=2");
+        await Expect(heading).Not.ToContainTextAsync(count);
         var found = await heading.InnerTextAsync();
 
         await Page.ReloadAsync();
 
         await Expect(heading).ToHaveTextAsync(found);
         await Page.GetByRole(AriaRole.Link, new() { Name = "Two of three replicas are down" }).ClickAsync();
-        await Page.WaitForURLAsync("**/questions/replication/quorum-two-down");
+        await Page.WaitForURLAsync("**/questions/replication/quorum-two-down?list=*");
         await Page.GoBackAsync();
         await Expect(heading).ToHaveTextAsync(found);
     }

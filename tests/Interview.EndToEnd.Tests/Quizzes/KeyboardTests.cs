@@ -105,7 +105,7 @@ public sealed class KeyboardTests(Chromium chromium, AppProcess app) : BrowserTe
 
         await Expect(Page.Locator(".pager")).ToContainTextAsync("Page 2 of");
         await Expect(Focused.Locator(".pager")).ToBeVisibleAsync();
-        await Expect(Page.Locator(".question-row").First).ToBeInViewportAsync();
+        await Expect(Page.Locator(".question-row, .data-list tbody tr").First).ToBeInViewportAsync();
     }
 
     /// <summary>Selects an option, alternating among shortcut keys, arrow keys, and the space bar.</summary>

@@ -1,11 +1,13 @@
 // @ts-check
 // Plays a read-only widget's picture when it first comes into view, and stops at the result.
 import { clamp, listSayings, measure, mix, paint, prefersReducedMotion } from "../stage/paint.js";
-import { find, findAll } from "./view.js";
 
 const stepDurationMs = 1800;
 const timelineDurationMs = 7000;
 let playerCount = 0;
+
+/** @type {(root: Element, selector: string) => HTMLElement} */
+const find = (root, selector) => /** @type {HTMLElement} */ (root.querySelector(selector));
 
 class Player {
   #id = `player${playerCount++}`;
@@ -89,10 +91,8 @@ class Player {
  * @param {AbortSignal} signal Aborts when the element is removed, or the server renders it again.
  */
 export async function start(root, signal) {
-  const painter = await import(root.dataset.painterSrc ?? "").catch(() => {
-    find(root, ".widget-status").textContent = "The picture didn't load. Try reloading the page.";
-  });
-  if (!painter || signal.aborted) {
+  const painter = await import(root.dataset.painterSrc ?? "");
+  if (signal.aborted) {
     return;
   }
 

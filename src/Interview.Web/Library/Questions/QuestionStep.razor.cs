@@ -44,6 +44,9 @@ public sealed partial class QuestionStep(QuestionBank bank)
 
     private bool IsFramed => IsInList || _dayStep is not null;
 
+    /// <summary>Whether it looks like a quiz's question, with nothing around it.</summary>
+    private bool IsPlain => IsFramed && !KeepsHeader;
+
     private int Number => ushort.TryParse(At, CultureInfo.InvariantCulture, out var number) ? Math.Max(1, +number) : 1;
 
     private int Count => Number + _later.Count;

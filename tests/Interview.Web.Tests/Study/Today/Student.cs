@@ -8,6 +8,7 @@ using Interview.Questions.Kinds.Cloze;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Kinds.Match;
 using Interview.Questions.Kinds.Numeric;
+using Interview.Questions.Kinds.Open;
 using Interview.Questions.Kinds.Order;
 using Interview.Questions.Kinds.TrueFalse;
 using Interview.Web.Study.Practice;
@@ -76,7 +77,7 @@ internal sealed class Student(IServiceProvider services, Guid user)
 
             var isMissed = isNew && !Knows(item.Question);
             OnAnswer(item.Question, !isMissed, null);
-            if (isMissed)
+            if (isMissed || item.Question is OpenQuestion)
             {
                 await services.GetRequiredService<PracticeSessions>().Reveal(user, session.Id, item, Cancel);
             }

@@ -1,0 +1,370 @@
+// @ts-check
+// Shows the frame for a widget's controls. It prefetches every frame that's one change away (a sweep), which
+// colors the tracks and means that dragging doesn't wait for the network.
+import { applyChange, FrameStore } from "./frames.js";
+import { assignChanged, Control, find, findAll, showChallenges, showResult, showSavedChallenges } from "./view.js";
+
+/** @typedef {import("./frames.js").Frame} Frame */
+
+const clearView = "&selected=&seed=";
+const minPictureWidth = 100;
+let widgetCount = 0;
+
+export class WidgetController {
+  #id = `widget${widgetCount++}`;
+  #root;
+  #signal;
+  #store;
+  #controls;
+  #svg;
+  /** @type {Frame} */
+  #frame;
+  /** The controls' values. They're ahead of the frame while it loads. */
+  #query;
+  /** The control in use, and the settings before that. Lowering N and raising it again then restores W. */
+  #drag = { name: "", query: "" };
+  /** Whether a pointer or a key is still down on a slider. */
+  #isHeld = false;
+  /** Whether the rest of the page waits for the slider's release. Updating it would stall the drag. */
+  #isPageStale = false;
+  #lastRequested = 0;
+  #lastShown = 0;
+  #isSweeping = false;
+  #needsSweep = false;
+  /** @type {{ paint: Function, measure: Function, draw: Function, attach?: Function, getMinHeight?: Function }=} */
+  #painter;
+  #painterState = {};
+  /** @type {DOMRect | undefined} The picture's size, until it's resized. Measuring it forces a layout. */
+  #size;
+  /** @type {import("./race.js").RaceBoard | undefined} Takes the painter's place in a race. */
+  #race;
+
+  /**
+   * @param {HTMLElement} root
+   * @param {AbortSignal} signal Aborts when the element is removed, or the server renders it again.
+   */
+  constructor(root, signal) {
+    this.#root = root;
+    this.#signal = signal;
+    this.#frame = JSON.parse(root.dataset.frame ?? "");
+    this.#query = this.#frame.query;
+    this.#store = new FrameStore(root.dataset.url ?? "", this.#frame, root.dataset.body);
+    this.#svg = find(root, ".widget-picture svg");
+    const legend = Object.fromEntries(
+      findAll(root, ".widget-legend i").map((key) => [key.dataset.outcome, key.parentElement?.textContent]));
+    this.#controls = findAll(root, ".widget-control[data-name]").map((element) => new Control(element, legend));
+    this.#listen();
+    this.#showControls();
+    showChallenges(root, this.#frame);
+    showSavedChallenges(root);
+    if (root.closest("scenario-page")) {
+      this.#loadPainter(); // Elsewhere, the painter waits until the widget may come into view.
+    }
+  }
+
+  #listen() {
+    const options = { signal: this.#signal };
+    const form = this.#root.querySelector(".widget-controls");
+    form?.addEventListener("input", (event) => this.#handleInput(event), options);
+    form?.addEventListener("change", (event) => this.#handleInput(event), options);
+    form?.addEventListener("submit", (event) => event.preventDefault(), options);
+    for (const type of ["pointerdown", "keydown"]) {
+      form?.addEventListener(type, ({ target }) => {
+        this.#isHeld = /** @type {Element} */ (target).closest(".widget-slider") !== null;
+      }, options);
+    }
+
+    for (const type of ["pointerup", "pointercancel", "keyup", "blur"]) {
+      addEventListener(type, () => this.#release(), options);
+    }
+
+    this.#root.addEventListener("click", (event) => this.#handleClick(event), options);
+    this.#svg?.addEventListener("keydown", (event) => {
+      if (event.key === "Enter" || event.key === " ") {
+        this.#handleClick(event);
+      }
+    }, options);
+    addEventListener("scroll", () => this.#loadPainter(), { ...options, once: true });
+
+    const size = new ResizeObserver(() => {
+      this.#size = undefined;
+      this.#draw();
+    });
+    const visibility = new IntersectionObserver((entries) => {
+      if (entries.at(-1)?.isIntersecting) {
+        this.#loadPainter();
+        this.#sweep();
+      }
+    });
+    size.observe(find(this.#root, ".widget-picture, .race"));
+    visibility.observe(this.#root);
+    this.#signal.addEventListener("abort", () => [size, visibility].forEach((observer) => observer.disconnect()));
+  }
+
+  async #loadPainter() {
+    const imports = Promise.all([import("../stage/paint.js"), import(this.#root.dataset.painterSrc ?? "")]);
+    const modules = await imports.catch(() => this.#setStatus("The picture didn't load. Try reloading the page."));
+    if (!modules || this.#painter || this.#race || this.#signal.aborted) {
+      return;
+    }
+
+    if (this.#frame.race) {
+      this.#race = new modules[1].RaceBoard(this.#root, this.#change.bind(this), this.#signal);
+      if (this.#lastShown > 0) {
+        this.#race?.show(this.#frame.race); // A control changed while the module was loading.
+      }
+
+      return;
+    }
+
+    const { paint, measure, listSayings } = modules[0];
+    this.#painter = { paint, measure, listSayings, ...modules[1] };
+    this.#painter?.attach?.({
+      svg: this.#svg,
+      tools: find(this.#root, ".widget-tools"),
+      state: this.#painterState,
+      signal: this.#signal,
+      getFrame: () => this.#frame,
+      change: (/** @type {string} */ change) => this.#change(change),
+      prefetch: (/** @type {string[]} */ changes) => this.#store.prefetch(this.#query, changes),
+      redraw: () => this.#draw(),
+      setHint: (/** @type {string} */ text) => assignChanged(find(this.#root, ".widget-hint"), { textContent: text }),
+    });
+    this.#draw();
+  }
+
+  /** @param {Event} event */
+  #handleInput({ type, target }) {
+    const field = /** @type {HTMLInputElement} */ (target);
+    const control = this.#controls.find(({ element }) => element.contains(field));
+    if (!control || type !== (field.type === "number" ? "change" : "input")) {
+      return;
+    }
+
+    if (field.type === "range") {
+      this.#change(`${control.name}=${control.values[field.valueAsNumber]}`, control.name);
+    } else if (field.type !== "number") {
+      this.#change(`${control.name}=${field.value}`, control.name);
+    } else if (field.validity.valid) {
+      this.#change(`${control.name}=${Number(field.valueAsNumber.toFixed(6))}`, control.name);
+    } else {
+      this.#setStatus(`Enter a ${field.step === "1" ? "whole " : ""}number from ${field.min} to ${field.max}.`);
+    }
+  }
+
+  /** @param {MouseEvent | KeyboardEvent} event */
+  #handleClick(event) {
+    const selector = "[data-change], [data-preset], [data-more-settings], [data-next-challenge]";
+    const target = /** @type {HTMLElement | null} */ (/** @type {Element} */ (event.target).closest(selector));
+    if (!target || event.defaultPrevented || event.ctrlKey || event.metaKey) {
+      return;
+    }
+
+    event.preventDefault();
+    if ("moreSettings" in target.dataset) {
+      target.textContent = this.#root.toggleAttribute("data-more") ? "Main settings" : "More settings";
+      this.#sweep();
+    } else if ("nextChallenge" in target.dataset) {
+      const challenges = findAll(this.#root, ".widget-challenge");
+      const next = challenges[challenges.findIndex((challenge) => challenge.contains(target)) + 1] ?? challenges[0];
+      challenges.forEach((challenge) => challenge.toggleAttribute("data-current", challenge === next));
+      find(next, "[data-next-challenge]").focus();
+    } else {
+      if (target.closest(".widget-challenge")) {
+        find(this.#root, ".widget-controls").focus({ preventScroll: true }); // "Set it up" is about to disappear.
+      }
+
+      this.#change(target.dataset.change ?? target.dataset.preset + clearView);
+    }
+  }
+
+  /**
+   * @param {string} change
+   * @param {string} [controlName]
+   */
+  async #change(change, controlName = "") {
+    if (!controlName || controlName !== this.#drag.name) {
+      this.#drag = { name: controlName, query: this.#query };
+    }
+
+    const request = ++this.#lastRequested;
+    const query = applyChange(this.#drag.query, change);
+    this.#query = query;
+    if (!this.#store.get(query)) {
+      this.#root.ariaBusy = "true";
+      this.#showControls();
+      await this.#store.load(query, [""]);
+    }
+
+    // A late reply never replaces a newer one.
+    if (request < this.#lastShown || this.#signal.aborted) {
+      return;
+    }
+
+    const frame = this.#store.get(query);
+    this.#lastShown = request;
+    this.#setStatus(frame ? "" : "We can't reach the server, so that change was undone. Try again in a moment.");
+    if (frame) {
+      this.#showFrame(frame);
+    }
+
+    if (request === this.#lastRequested) {
+      this.#query = this.#frame.query;
+      this.#root.ariaBusy = null;
+      this.#judgeChallenges();
+      this.#sweep();
+    }
+  }
+
+  #release() {
+    if (this.#isHeld) {
+      this.#isHeld = false;
+      this.#judgeChallenges();
+      this.#showControls();
+    }
+
+    if (this.#isPageStale) {
+      this.#isPageStale = false;
+      this.#updatePage((page) => page.update(this.#root, this.#frame.query, false, this.#signal));
+    }
+  }
+
+  /** Only the settings that the user stops at count, and not those that a slider passes. */
+  #judgeChallenges() {
+    if (!this.#isHeld && this.#lastShown === this.#lastRequested) {
+      showChallenges(this.#root, this.#frame);
+      this.#root.dispatchEvent(new CustomEvent("settled", { bubbles: true, detail: this.#frame }));
+      this.#updatePage((page) => page.saveChallenges(this.#root));
+    }
+  }
+
+  /** @param {(page: typeof import("./page.js")) => void} update */
+  #updatePage(update) {
+    if (this.#root.matches("scenario-page .desk")) {
+      import("./page.js").then(update, () => {}); // Offline, the widget works on without the rest of the page.
+    }
+  }
+
+  /** @param {Frame} frame */
+  #showFrame(frame) {
+    const playback = this.#root.querySelector(".widget-playback");
+    const hadFocus = playback?.contains(document.activeElement);
+    playback?.remove();
+    this.#root.querySelector(".choice-list")?.remove();
+    this.#root.dataset.mode = "result";
+    if (hadFocus) {
+      find(this.#root, "[data-suffix], [data-focus=next]").focus();
+    }
+
+    this.#frame = frame;
+    showResult(this.#root, frame);
+    this.#race?.show(frame.race ?? {});
+    this.#draw();
+    this.#isPageStale = this.#isHeld && !playback;
+    if (!this.#isPageStale) {
+      this.#updatePage((page) => page.update(this.#root, frame.query, !!playback, this.#signal));
+    }
+  }
+
+  /** Runs one sweep at a time, and then another if the settings changed meanwhile. */
+  async #sweep() {
+    this.#needsSweep = true;
+    this.#root.removeAttribute("data-swept");
+    this.#showControls();
+    if (this.#frame.race) {
+      // One move follows another quickly, so the next ones can't wait for a sweep of the controls.
+      this.#store.prefetch(this.#query, this.#frame.taps);
+    }
+
+    if (this.#isSweeping) {
+      return;
+    }
+
+    this.#isSweeping = true;
+    while (this.#needsSweep && !this.#signal.aborted) {
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))); // Paint first.
+      this.#needsSweep = false;
+      const query = this.#query;
+      const isLoaded = await this.#loadNeighbors(query);
+      if (!this.#signal.aborted) {
+        this.#showControls(query, isLoaded);
+        this.#root.toggleAttribute("data-swept", !this.#needsSweep);
+      }
+    }
+
+    this.#isSweeping = false;
+  }
+
+  /** @param {string} query */
+  async #loadNeighbors(query) {
+    const listChanges = (/** @type {Control} */ { name, values }) => values.map((value) => `${name}=${value}`);
+    const visible = this.#controls.filter(({ element }) => element.offsetParent);
+    const dragged = visible.filter(({ name }) => name === this.#drag.name);
+    return await this.#store.load(this.#drag.query, dragged.flatMap(listChanges)) && this.#store.load(query, [
+      ...visible.filter((control) => !dragged.includes(control)).flatMap(listChanges),
+      ...findAll(this.#root, "[data-preset]").map(({ dataset }) => dataset.preset + clearView),
+      ...(this.#frame.race ? [] : this.#frame.taps),
+    ]);
+  }
+
+  /**
+   * @param {string} sweptQuery The settings that the tracks are drawn for.
+   * @param {boolean} keepOldTracks Whether a track stays as it is until all of its frames have arrived.
+   */
+  #showControls(sweptQuery = this.#query, keepOldTracks = true) {
+    const settings = new URLSearchParams(this.#query);
+    for (const control of this.#controls) {
+      const query = control.name === this.#drag.name ? this.#drag.query : sweptQuery;
+      control.readOutcomes(this.#store, query, keepOldTracks);
+      control.show(settings);
+      if (!this.#isHeld) {
+        control.hideIfInactive();
+      }
+    }
+
+    const shown = this.#root.hasAttribute("data-more") ? "[data-secondary]" : ":not([data-secondary])";
+    for (const key of findAll(this.#root, ".widget-legend span")) {
+      const { outcome } = find(key, "i").dataset;
+      key.hidden = !this.#root.querySelector(
+        `.widget-control${shown}:not([data-no-effect]) i[data-outcome=${outcome}]`);
+    }
+  }
+
+  #draw() {
+    if (!this.#painter) {
+      return;
+    }
+
+    if (!this.#size || this.#painter.getMinHeight) {
+      this.#size = this.#measure();
+    }
+
+    const { width: w, height: h } = this.#size;
+    if (w < minPictureWidth) {
+      return;
+    }
+
+    const { picture, time } = this.#frame;
+    const view = { w, h, small: w < 640, since: time, id: this.#id, isResult: true, state: this.#painterState };
+    this.#painter.paint(this.#svg, this.#painter.draw(picture, time, view));
+    this.#svg.setAttribute("aria-label", ["Picture of the result", ...this.#painter.listSayings(this.#svg)].join(". "));
+    this.#svg.setAttribute("role", this.#svg.querySelector("[tabindex]") ? "group" : "img");
+  }
+
+  /** @returns {DOMRect} */
+  #measure() {
+    this.#svg.style.removeProperty("--measured-height");
+    const size = this.#painter?.measure(this.#svg, this.#painter, this.#frame.picture);
+    if (size.width >= minPictureWidth) {
+      this.#svg.style.setProperty("--measured-height", `${size.height}px`);
+      this.#svg.setAttribute("viewBox", `0 0 ${size.width} ${size.height}`);
+    }
+
+    return size;
+  }
+
+  /** @param {string} text */
+  #setStatus(text) {
+    find(this.#root, ".widget-status").textContent = text;
+  }
+}
