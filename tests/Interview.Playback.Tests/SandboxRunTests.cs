@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Interview.Playback.Sandbox.Runs;
-using Interview.Playback.Sandbox.Systems;
+using Interview.Simulation.Sandbox.Runs;
+using Interview.Simulation.Sandbox.Systems;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Interview.Playback.Tests;

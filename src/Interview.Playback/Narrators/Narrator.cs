@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Collections.Immutable;
 using Interview.Playback.Drawing;
 using Interview.Playback.Steering;
+using Interview.Playback.Widgets;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios;
 using Interview.Simulation.Traces;
@@ -42,6 +43,12 @@ internal abstract class Narrator
     /// <summary>A setting that otherwise chooses the design, and its value for this design with a fault.</summary>
     public virtual (string Name, string Value)? FaultSetting => null;
 
+    /// <summary>Whether the run's events are those of the picture, so that the page can list them.</summary>
+    public virtual bool ShowsEvents => true;
+
+    /// <summary>The invariant that the picture is about, if it isn't the story's.</summary>
+    protected virtual string? Invariant => null;
+
     protected virtual ImmutableArray<StageRow> Rows => [];
 
     /// <summary>What the user selected in the picture. It comes from the URL, so it may be invalid.</summary>
@@ -60,7 +67,8 @@ internal abstract class Narrator
         narrator.Run = run;
         narrator.Selection = selection;
         narrator.Wording = wording ?? RunWording.Default;
-        narrator.Verdict = run.Verdicts.FirstOrDefault(verdict => verdict.Invariant.Name == story?.Invariant)
+        var invariant = narrator.Invariant ?? story?.Invariant;
+        narrator.Verdict = run.Verdicts.FirstOrDefault(verdict => verdict.Invariant.Name == invariant)
             ?? run.Verdicts.FirstOrDefault(verdict => !verdict.Holds)
             ?? run.Verdicts[0];
         return narrator;
@@ -94,6 +102,12 @@ internal abstract class Narrator
     /// <param name="situation">The story from the scenario's file, or else the narrator's own.</param>
     public abstract StageScene Draw(Situation situation);
 
+    /// <summary>Builds the scene for a widget's result, which is sent again for every change of a setting.</summary>
+    public virtual StageScene DrawResult(Situation situation) => Draw(situation);
+
+    /// <summary>Whether a fact or an invariant concerns the picture, and so belongs under "Numbers".</summary>
+    public virtual bool IsRelevant(string name) => true;
+
     /// <summary>Builds a scene that ends before the run is decided, or returns null if there is none.</summary>
     /// <remarks>A question shows it before it's answered, so its data must not include what happens later.</remarks>
     public virtual StageScene? DrawStart() => null;
@@ -124,6 +138,9 @@ internal abstract class Narrator
     /// <summary>A moment that ends with an event.</summary>
     protected Moment NarrateAt(RunEvent last, string happens, string why) =>
         new(happens, why, [], IsKept: null, last.Number) { At = GetTime(last.Number) };
+
+    /// <summary>Turns a result's sentence or formula into plain text, for a moment.</summary>
+    protected static string RemoveColors(string markup) => TextSpan.RemoveColors(markup);
 
     protected Moment WithVerdict(Moment moment) => moment with { IsKept = InvariantHolds };
 

@@ -23,6 +23,15 @@ internal sealed record ScenarioResult(
 
     /// <summary>The changes that a tap on the picture can make, as queries. Their results are prefetched.</summary>
     public IReadOnlyList<string> Taps { get; init; } = [];
+
+    /// <summary>The time from which the picture replays after a tap, or null to show the result at once.</summary>
+    public double? ReplayFrom { get; init; }
+
+    /// <summary>The setting that the hint suggests changing. Its control is highlighted.</summary>
+    public string? SuggestedSetting { get; init; }
+
+    /// <summary>Replaces the story's main controls, for a picture that doesn't depend on those.</summary>
+    public IReadOnlyList<string>? MainControls { get; init; }
 }
 
 internal sealed record KeyFigure(string Label, string Value);
@@ -39,4 +48,7 @@ internal enum DesignOutcome
 
     /// <summary>Nothing goes wrong in this run, but the same design fails with other timing or faults.</summary>
     Lucky,
+
+    /// <summary>No fault has been caused yet, so there's nothing to judge.</summary>
+    Normal,
 }

@@ -51,6 +51,6 @@ internal sealed record RaceMarkup(string Board, string Tiles = "", string Script
             Element("p", null, "Time runs down. ", Element("span", null, hint)),
             values.Exists(value => value.Writer is not null) ? Element("small", "race-pending", "not committed") : null,
             values.Exists(value => value.Holder is not null) ? Element("small", "race-locked", "locked") : null,
-            Button("next", view.NextStep, "Play step by step"));
+            Button("next", view.NextStep, "Play"));
     }
 }

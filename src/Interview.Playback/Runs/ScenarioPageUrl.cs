@@ -22,6 +22,9 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
     /// <summary>The prefix of the search query keys.</summary>
     public const string FindKey = "find";
 
+    /// <summary>The query key that opens the player at one of its steps, and waits there.</summary>
+    public const string StepKey = "step";
+
     private const string PreviousRunKey = "was";
     private const string DelayedKey = "late";
     private const string ClocksKey = "vector-clocks";
@@ -90,7 +93,7 @@ internal sealed record ScenarioPageUrl(ScenarioState State)
         .BuildUrl($"/scenarios/{State.Scenario.Id}?{ScenarioState.RunKey}={RunLink.Write(run)}");
 
     private static bool IsPageKey(string key) =>
-        key is ReplayKey or RandomKey or FinishKey or PreviousRunKey or DelayedKey or ClocksKey
+        key is ReplayKey or RandomKey or FinishKey or PreviousRunKey or DelayedKey or ClocksKey or StepKey
         || key.StartsWith(FindKey, StringComparison.Ordinal);
 
     private static RunId? ParseRunId(IScenario scenario, string text)

@@ -61,8 +61,8 @@ public sealed class ScenarioView
     internal ScenarioState WidgetState => field ??= RaceLinks.Resolve(State);
 
     /// <summary>Whether the page plays a run on the stage instead of showing its result.</summary>
-    internal bool IsPlayback =>
-        (Resolved.Search is not null && !IsRace) || WidgetState is { Choices: not null } or { At: not null };
+    internal bool IsPlayback => WidgetState is { Choices: not null } or { At: not null }
+        || (!IsRace && (Resolved.Search is not null || Step is not null));
 
     /// <summary>The moment that the stage opens at.</summary>
     /// <remarks>In the default run, each step is one event, for compatibility with existing URLs.</remarks>
@@ -78,6 +78,11 @@ public sealed class ScenarioView
             if (Steered is { } steered)
             {
                 return steered.Step;
+            }
+
+            if (Step is { } step)
+            {
+                return Math.Min(step, LastStep);
             }
 
             if (State.At is null or 0)
@@ -99,20 +104,26 @@ public sealed class ScenarioView
     private ScenarioStory? SteeredStory =>
         Story is null ? null : Story with { Names = Story.Names.SetItems(Narrator.SteeredNames) };
 
+    private int? Step => ScenarioPageUrl.ParseNumber(Query[ScenarioPageUrl.StepKey].FirstOrDefault());
+
     private int LastStep => Staged.Situation.Moments.Length - 1;
 
     /// <summary>Parses a URL without running any search that it requests.</summary>
     /// <param name="story">Its story, or null.</param>
-    /// <param name="query">The query string. The story's first situation supplies what it omits.</param>
+    /// <param name="query">The query string. The story's defaults supply what it omits.</param>
     /// <param name="runs">The cache of computed runs.</param>
     internal static ScenarioView Parse(IScenario scenario, ScenarioStory? story, string? query, SituationRunCache runs)
     {
-        var given = UrlQuery.Parse(query, defaults: story?.Situations[0].Settings);
+        var given = UrlQuery.Parse(query, defaults: story?.Defaults);
         var words = story.GetSettingWords();
         var address = ScenarioPageUrl.Parse(scenario, given, words);
         address = address with { State = RaceLinks.Normalize(address.State) };
         return new(story, given, runs, ResolvedRun.Resolve(address, given, new RunRenamer(story)));
     }
+
+    /// <summary>The query that a page's bare URL stands for: the first preset, with every setting.</summary>
+    internal static string GetOpeningQuery(IScenario scenario, ScenarioStory? story) =>
+        Settings.Read(scenario, story?.Situations[0].Settings ?? "").Settings.Query;
 
     /// <summary>The same page after a search.</summary>
     internal ScenarioView WithSearch(RunSearch search) => new(Story, Query, _runs, Resolved.WithSearch(search));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Playback.Narrators;
 using Interview.Playback.Runs;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
@@ -113,7 +114,7 @@ internal sealed record RunSearch(ModelProperty Property, SearchAnswer Answer, in
             };
         }
 
-        if (view.Narrator.Summarize().Outcome != Narrators.DesignOutcome.Lucky)
+        if (view.Narrator.Summarize().Outcome is not (DesignOutcome.Lucky or DesignOutcome.Normal))
         {
             return this;
         }

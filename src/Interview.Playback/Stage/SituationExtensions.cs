@@ -11,6 +11,18 @@ internal static class SituationExtensions
         story.Situations.FirstOrDefault(
             situation => Settings.Read(scenario, situation.Settings).Settings.Equals(settings));
 
+    /// <summary>The situation whose written moments tell this very run, or null if the narrator has to.</summary>
+    public static Situation? FindWritten(
+        this ScenarioStory story, IScenario scenario, Settings settings, ulong seed, string selection)
+    {
+        if (seed != SituationRunCache.Seed || selection.Length > 0)
+        {
+            return null;
+        }
+
+        return story.FindSituation(scenario, settings) is { Moments.IsEmpty: false } situation ? situation : null;
+    }
+
     /// <summary>The labels of the settings and their values, as the widget's controls show them.</summary>
     public static SettingWords GetSettingWords(this ScenarioStory? story)
     {
@@ -27,5 +39,5 @@ internal static class SituationExtensions
 
     /// <summary>The URL of a situation's page.</summary>
     public static string GetUrl(this Situation situation, IScenario scenario) =>
-        $"/scenarios/{scenario.Id}?{situation.Settings}".TrimEnd('?');
+        $"/scenarios/{scenario.Id}?{Settings.Read(scenario, situation.Settings).Settings.Query}";
 }

@@ -4,7 +4,6 @@ using System.Text.Json.Serialization;
 using Interview.Playback.Drawing;
 using Interview.Playback.Narrators;
 using Interview.Questions.Stories;
-using Interview.Simulation.Kernel;
 using Interview.Simulation.Scenarios;
 
 namespace Interview.Playback.Stage;
@@ -12,8 +11,7 @@ namespace Interview.Playback.Stage;
 /// <summary>A run as the stage plays it: its moments, and its picture.</summary>
 /// <param name="Promise">The invariant's text.</param>
 /// <param name="Situation">The nodes and the moments.</param>
-/// <param name="Guess">The prediction question to ask before the run, if any.</param>
-public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? Guess)
+public sealed record StagedRun(string Promise, Situation Situation)
 {
     private const string CustomSettingsName = "Your settings";
 
@@ -28,21 +26,18 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
         new
         {
             Promise,
-            Guess?.Question,
-            Guess?.Answer,
-            Asks = Situation.Asking,
             Picture = Picture.ToJson(TextRewriter),
             Moments = Situation.Moments.Select((moment, index) =>
                 new { moment.Happens, moment.Why, moment.IsKept, moment.Event, At = GetTime(index) }),
         },
         JsonOptions);
 
-    /// <summary>The JSON for a still image at the moment of the prediction, which doesn't reveal the answer.</summary>
+    /// <summary>The JSON for a still image of the moment that decides the run.</summary>
     internal string Still => JsonSerializer.Serialize(
         new
         {
             Picture = Picture.ToJson(),
-            At = GetTime(Math.Max(1, Situation.Asking - 1)),
+            At = GetTime(Math.Min(Situation.Deciding, Situation.Moments.Length - 1)),
         },
         JsonOptions);
 
@@ -59,13 +54,10 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
         IScenario scenario, ScenarioStory? story, Settings settings, ScenarioRun run, string selection = "")
     {
         var narrator = Narrator.Create(story, settings, run, selection);
-        var isStandard = run.Id.Seed == SituationRunCache.Seed && selection.Length == 0;
-        var storySituation = isStandard ? story?.FindSituation(scenario, settings) : null;
         var situation =
-            storySituation is { Moments.IsEmpty: false } ? storySituation : narrator.Narrate(CustomSettingsName);
-        var guess = situation == story?.Situations[0] ? Shuffle(story.Guess) : null;
+            story?.FindWritten(scenario, settings, run.Id.Seed, selection) ?? narrator.Narrate(CustomSettingsName);
         var promise = story?.Promise ?? narrator.Verdict.Invariant.Text.TrimEnd('.');
-        return new StagedRun(promise, situation, guess).WithScene(narrator);
+        return new StagedRun(promise, situation).WithScene(narrator);
     }
 
     /// <summary>The same run with its text rewritten, such as with different server names.</summary>
@@ -74,9 +66,6 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
         Promise = words(Promise),
         Picture = Picture,
         TextRewriter = TextRewriter is { } earlier ? text => words(earlier(text)) : words,
-        Guess = Guess is null
-            ? null
-            : new StoryGuess(words(Guess.Question), [.. Guess.Choices.Select(words)], words(Guess.Answer)),
         Situation = Situation with
         {
             Moments =
@@ -84,10 +73,6 @@ public sealed record StagedRun(string Promise, Situation Situation, StoryGuess? 
                     moment with { Happens = words(moment.Happens), Why = words(moment.Why) })],
         },
     };
-
-    /// <summary>Orders the choices by a hash, so that their position says nothing about the answer.</summary>
-    private static StoryGuess Shuffle(StoryGuess guess) =>
-        guess with { Choices = [.. guess.Choices.OrderBy(choice => Fingerprint.Of(choice + guess.Question))] };
 
     private static double? FindTime(Moment moment, Narrator narrator)
     {

@@ -27,7 +27,7 @@ internal sealed class SteeredRunNarrator(SteeredRun run, ScenarioStory? story, N
             .. Enumerable.Range(1, run.Length).Select(step => WithVerdict(NarrateStep(step), step)),
         ];
         var situation = new Situation("Your run", "", BuildRows(), [.. moments]);
-        return new StagedRun(promise, situation, Guess: null) { Picture = narrator.DrawSteered(run, situation) };
+        return new StagedRun(promise, situation) { Picture = narrator.DrawSteered(run, situation) };
     }
 
     private int? FindLastEvent(int step) => run.Ends[step] == 0 ? null : run.Ends[step] - 1;

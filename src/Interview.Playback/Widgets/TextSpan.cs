@@ -21,6 +21,8 @@ internal sealed partial record TextSpan(string Text, int? Hue = null)
         yield return new TextSpan(markup[position..]);
     }
 
+    public static string RemoveColors(string markup) => ColoredTextRegex().Replace(markup, "${text}");
+
     [GeneratedRegex(@"\[(?<key>[a-z0-9-]+)\|(?<text>[^\]]*)\]", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex ColoredTextRegex();
 }

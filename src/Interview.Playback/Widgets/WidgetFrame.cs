@@ -6,6 +6,7 @@ using Interview.Playback.Narrators;
 using Interview.Playback.Narrators.Races;
 using Interview.Playback.Races;
 using Interview.Playback.Runs;
+using Interview.Playback.Stage;
 using Interview.Simulation.Scenarios;
 
 namespace Interview.Playback.Widgets;
@@ -47,6 +48,21 @@ internal sealed record WidgetFrame
     /// <inheritdoc cref="ScenarioResult.Taps"/>
     public required IReadOnlyList<string> Taps { get; init; }
 
+    /// <inheritdoc cref="ScenarioResult.ReplayFrom"/>
+    public double? ReplayFrom { get; init; }
+
+    /// <inheritdoc cref="ScenarioResult.SuggestedSetting"/>
+    public string? SuggestedSetting { get; init; }
+
+    /// <inheritdoc cref="ScenarioResult.MainControls"/>
+    public IReadOnlyList<string>? MainControls { get; init; }
+
+    /// <summary>Whether the hint says what to try next, instead of explaining the picture.</summary>
+    public bool HasAdvice => Race is null && (SuggestedSetting is not null || Taps.Count > 0);
+
+    /// <summary>The name of each step that the player goes through. A step's name may be empty.</summary>
+    public IReadOnlyList<string> Steps { get; init; } = [];
+
     /// <summary>For each challenge, what's still missing, or null if it's solved.</summary>
     public required IReadOnlyList<string?> ChallengeHints { get; init; }
 
@@ -65,7 +81,9 @@ internal sealed record WidgetFrame
         var run = getRun(settings);
         var narrator = Narrator.Create(widget.Story, settings, run, selection, wording);
         var result = narrator.Summarize();
-        var picture = narrator.Draw(narrator.Narrate(""));
+        var situation = narrator.Narrate("");
+        var picture = narrator.DrawResult(situation);
+        var played = widget.Story?.FindWritten(widget.Scenario, settings, run.Id.Seed, selection) ?? situation;
         var query = UrlQuery.Append(
             $"?{settings.Query}",
             [
@@ -84,6 +102,10 @@ internal sealed record WidgetFrame
             Race = narrator is RaceNarrator race ? RaceMarkup.Create(race.View, rename) : null,
             Time = result.Time ?? picture.End,
             Taps = result.Taps,
+            ReplayFrom = result.ReplayFrom,
+            SuggestedSetting = result.SuggestedSetting,
+            MainControls = result.MainControls,
+            Steps = [.. played.Moments.Select(moment => Rename(moment.Name))],
             ChallengeHints =
                 [.. widget.Challenges.Select(goal => goal.FindHint(settings, widget.Words, getRun, result.Selection))],
         };
@@ -116,7 +138,7 @@ internal sealed record WidgetFrame
             Sentence = [.. sentence],
             Formula = wording.HidesFix && race is null ? [] : [.. TextSpan.Parse(result.Formula, widget.Controls)],
             Figures = [],
-            Hint = picture is RingScene ? result.Hint : race?.Note ?? "", // Only the ring's hint is a legend.
+            Hint = race?.Note ?? "",
             Race = race is null ? null : RaceMarkup.CreateReadOnly(race),
             Picture = JsonSerializer.SerializeToElement(picture.ToJson(wording.Rename)),
             Time = result.Time ?? picture.End,

@@ -31,8 +31,9 @@ public sealed class WidgetModel
 
         var differing = Controls
             .Where(control => shown.Any(other => other.Text(control.Name) != settings.Text(control.Name)));
-        var colored = Controls.Where(control => control.Hue is not null);
-        MainControls = [.. differing.Union(colored).Take(MaxMainControls)];
+        var usual = Controls.Where(control =>
+            frame.MainControls?.Contains(control.Name, StringComparer.Ordinal) ?? control.Hue is not null);
+        MainControls = [.. differing.Union(usual).Take(MaxMainControls)];
 
         Settings Read(WidgetPreset preset) => Settings.Read(definition.Scenario, preset.Query).Settings;
     }

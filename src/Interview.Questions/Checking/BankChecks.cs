@@ -132,12 +132,17 @@ internal sealed class BankChecks(BankContent content)
     private static ImmutableArray<Fault> CheckScenarioFile(ReadScenario read, LinkTargets targets)
     {
         var faults = CheckLinks(read.File.Path, read.Links, targets);
-        CheckScenario(read.Slug, read.Story, faults);
+        CheckScenario(read.Slug, read.Story, targets, faults);
         return faults.ToImmutableArray();
     }
 
-    private static void CheckScenario(string slug, ReadStory? story, FaultList faults)
+    private static void CheckScenario(string slug, ReadStory? story, LinkTargets targets, FaultList faults)
     {
+        if (story?.Story?.CheckQuestion is { } id && !targets.Questions.Contains(id))
+        {
+            faults.Add(1, $"There is no question \"{id}\".", "Correct check, or remove it.");
+        }
+
         var scenario = ScenarioCatalog.Find(slug);
         if (scenario is null)
         {
@@ -166,7 +171,7 @@ internal sealed class BankChecks(BankContent content)
     private ImmutableArray<Fault> CheckStory(ReadStory read, LinkTargets targets)
     {
         var faults = CheckLinks(read.File.Path, read.Links, targets);
-        CheckScenario(read.Slug, read, faults);
+        CheckScenario(read.Slug, read, targets, faults);
         if (content.Scenarios.Find(read.Slug) is { Story: not null } scenarioFile)
         {
             faults.Add(

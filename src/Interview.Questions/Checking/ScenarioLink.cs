@@ -20,6 +20,17 @@ internal static class ScenarioLink
         return $"{id}?{string.Join('&', query.Split('&').Where(parameter => !IsSlot(parameter)))}";
     }
 
+    /// <summary>Gets the URL of a link's run. It spells out the defaults, because a bare URL opens a preset.</summary>
+    public static string GetUrl(string link)
+    {
+        if (ScenarioCatalog.Find(link) is { } scenario)
+        {
+            return $"{Folder}{link}?{Settings.Read(scenario, "").Settings.Query}";
+        }
+
+        return Folder + link;
+    }
+
     /// <summary>Returns the error messages for a scenario link, or none if it's valid.</summary>
     public static ImmutableArray<string> FindProblems(string link)
     {

@@ -17,8 +17,8 @@ internal sealed record ScenarioSetup(string Link) : RunSetup
 
     /// <summary>The scenario's page, with the same run.</summary>
     public string Url => Selection.Length == 0
-        ? $"/scenarios/{Link}"
-        : $"/scenarios/{Link}&{SelectionKey}={Uri.EscapeDataString(Selection)}";
+        ? ScenarioLink.GetUrl(Link)
+        : $"{ScenarioLink.GetUrl(Link)}&{SelectionKey}={Uri.EscapeDataString(Selection)}";
 
     public override ImmutableArray<RunResult> Run()
     {

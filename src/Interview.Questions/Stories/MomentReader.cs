@@ -47,7 +47,6 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
             lastPointer?.Number)
         {
             At = codes.Max(ReadTime),
-            Asks = codes.Contains("asks"),
         };
         if (lastPointer is { Number: null })
         {
@@ -59,6 +58,7 @@ internal sealed class MomentReader(string link, MarkdownBody body, FaultList fau
 
     private static bool IsPointer(CodeInline span) => span.Content.StartsWith('@');
 
+    /// <summary>Files of earlier releases mark a moment with "asks", which has no effect.</summary>
     private static bool IsAction(string code) => code is not ("kept" or "broken" or "asks") && ReadTime(code) is null;
 
     private static bool? ReadIsKept(string[] codes)

@@ -4,14 +4,14 @@ namespace Interview.Questions.Stories;
 
 /// <summary>The narrated walkthrough of a scenario, from <c>scenarios/&lt;slug&gt;.md</c>.</summary>
 /// <param name="Slug">The scenario's ID, which is the file name without its extension.</param>
-/// <param name="Title">What an interviewer would ask.</param>
+/// <param name="Title">The idea's name and a question, such as "Quorums: can a read miss a write?".</param>
 /// <param name="Summary">What the first situation is about; gives no result away.</param>
-/// <param name="Rank">The one-based rank among the most asked scenarios, or null if unranked.</param>
+/// <param name="Rank">The one-based place among the gallery's pictures, or null.</param>
 /// <param name="Promise">A short label for the guarantee, such as "Reads see saved writes".</param>
 /// <param name="Invariant">The invariant behind the guarantee, or null if a fact decides it.</param>
-/// <param name="Guess">The question before the first run.</param>
+/// <param name="Guess">A prediction question, which pages no longer ask. It's empty if the file has none.</param>
 /// <param name="Words">Names of settings (<c>w</c>) and of their values (<c>crash=p3</c>) in words.</param>
-/// <param name="Situations">Named settings, each with its story; the first is shown when the page opens.</param>
+/// <param name="Situations">Named settings, each with its story; the page's bare URL opens the first.</param>
 /// <param name="Say">What to say in an interview.</param>
 /// <param name="Avoid">What not to say, and why.</param>
 public sealed record ScenarioStory(
@@ -53,6 +53,15 @@ public sealed record ScenarioStory(
 
     internal ImmutableArray<Challenge> Challenges { get; init; } = [];
 
+    /// <summary>The settings that fill in what a URL omits, as a query. They stay when the presets change.</summary>
+    internal string Defaults { get => field ?? Situations[0].Settings; init; }
+
+    /// <summary>The ID of the question that "Check yourself" asks first, or null.</summary>
+    internal string? CheckQuestion { get; init; }
+
+    /// <summary>The ID of the sandbox's system that this scenario is about, or null.</summary>
+    internal string? Sandbox { get; init; }
+
     /// <summary>Returns a setting's display name, or a fallback if the story has none.</summary>
     /// <param name="parameter">The setting's name in URLs.</param>
     /// <param name="otherwise">The fallback name.</param>
@@ -84,17 +93,6 @@ public sealed record Situation(
 
     /// <summary>The index of the moment that decides whether the guarantee holds.</summary>
     internal int Deciding => Moments.TakeWhile(moment => moment.IsKept is null).Count();
-
-    /// <summary>The index of the moment that follows the prediction question. By default, the second.</summary>
-    internal int Asking
-    {
-        get
-        {
-            var markedIndex = Moments.ToList().FindIndex(moment => moment.Asks);
-            var preferredIndex = Math.Max(1, markedIndex);
-            return Math.Min(Deciding, preferredIndex);
-        }
-    }
 
     internal bool HasActions => Moments.Any(moment => !moment.Actions.IsEmpty);
 }
@@ -132,8 +130,8 @@ public sealed record Moment(
         }
     } = Event;
 
-    /// <summary>Whether the prediction question is asked just before this moment.</summary>
-    internal bool Asks { get; init; }
+    /// <summary>A word or two for its place in the player, or empty.</summary>
+    internal string Name { get; init; } = "";
 
     /// <summary>The moment's position on the diagram's timeline, or null to use its event's time.</summary>
     internal double? At { get; init; }

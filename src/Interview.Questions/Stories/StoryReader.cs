@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using Interview.Questions.Checking;
 using Interview.Questions.Reading;
 using Interview.Questions.Rendering;
+using Interview.Simulation.Sandbox.Systems;
 using Interview.Simulation.Scenarios;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
@@ -36,7 +38,7 @@ internal sealed class StoryReader
     public static ImmutableArray<string> Keys { get; } =
     [
         "rank", "promise", "invariant", "question", "choices", "answer", "stage", "words", "names", "terms", "steering",
-        "controls", "legend", "challenges", "assumes",
+        "controls", "legend", "challenges", "assumes", "defaults", "check", "sandbox",
     ];
 
     /// <summary>Parses a file in <c>stories/</c>. The result has no story if the file has errors.</summary>
@@ -88,9 +90,44 @@ internal sealed class StoryReader
             Controls = [.. ReadPairs("controls")],
             Legend = ReadTexts("legend"),
             Challenges = ReadChallenges(),
+            Defaults = ReadDefaults() ?? situations.FirstOrDefault()?.Situation.Settings ?? "",
+            CheckQuestion = _fields.OptionalText("check"),
+            Sandbox = ReadSandbox(),
         };
         return new ReadStory(
             _slug, _file, _file.Faults.IsEmpty ? story : null, story.Invariant, situations, Links: []);
+    }
+
+    private string? ReadDefaults()
+    {
+        var link = _fields.OptionalText("defaults");
+        if (link is null)
+        {
+            return null;
+        }
+
+        var parts = link.Split('?', 2);
+        var problems = parts[0] == _slug ? ScenarioLink.FindProblems(link) : [$"`{link}` is another scenario."];
+        foreach (var problem in problems)
+        {
+            _file.Faults.Add(_fields.LineOf("defaults"), problem, $"Write {_slug} with its settings.");
+        }
+
+        return parts.ElementAtOrDefault(1) ?? "";
+    }
+
+    private string? ReadSandbox()
+    {
+        var id = _fields.OptionalText("sandbox");
+        if (id is not null && SystemKind.Find(id) is null)
+        {
+            _file.Faults.Add(
+                _fields.LineOf("sandbox"),
+                $"The sandbox has no system \"{id}\".",
+                $"It has {string.Join(", ", SystemKind.All.Select(system => system.Id))}.");
+        }
+
+        return id;
     }
 
     private string? ReadAssumptions()
@@ -112,6 +149,11 @@ internal sealed class StoryReader
 
     private StoryGuess ReadGuess()
     {
+        if (!_fields.Has("question"))
+        {
+            return new StoryGuess(Question: "", Choices: [], Answer: "");
+        }
+
         var choices = _fields.Texts("choices").Select(choice => choice.Value).ToImmutableArray();
         var answer = _fields.Text("answer");
         if (!choices.Contains(answer, StringComparer.Ordinal))

@@ -19,12 +19,11 @@ document.addEventListener("keydown", (event) => {
 save.addEventListener("click", async () => {
   const { pictureOf } = await import("./picture.js");
   const shown = stage?.isConnected ? stage : widget;
-  const isAsking = shown.dataset.card === "guess";
   const said = (selector) => shown.querySelector(selector)?.textContent.trim() ?? "";
   const file = await pictureOf(shown.querySelector(".floor svg, .sb-picture, .widget-picture svg, .race-board"), {
     promise: widget ? "" : `${said(".sb-promise b")}: ${said(".sb-promise span")}`,
-    happens: said(isAsking ? ".guess h2" : ".moment h2, .sb-told h2, .widget-sentence").replace(/^Your guess /, ""),
-    why: isAsking ? "" : said(".moment .why, .widget-formula"),
+    happens: said(".moment h2, .sb-told h2, .widget-sentence"),
+    why: said(".moment .why, .widget-formula"),
     note: note?.matches(":not([data-step]), [data-now]") ? note.lastElementChild.textContent : "",
     source: `${document.title} · Interview`,
   });

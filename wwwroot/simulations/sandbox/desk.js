@@ -49,6 +49,7 @@ export class Desk {
       button.hidden = (button.dataset.of ?? chosen.system) !== chosen.system;
       button.setAttribute("aria-pressed", button.value === `${chosen[button.dataset.set]}`);
     }
+    this.stage.querySelectorAll(".sb-links").forEach((links) => { links.hidden = links.dataset.of !== chosen.system; });
     const lists = JSON.stringify([this.run.branches, saves()]);
     if (lists === this.#lists) return;
     this.#lists = lists;

@@ -4,10 +4,10 @@ export const clamp = (share) => Math.max(0, Math.min(1, share));
 export const between = ([x1, y1], [x2, y2], share) => [mix(x1, x2, share), mix(y1, y2, share)];
 export const distance = ([x1, y1], [x2, y2]) => Math.hypot(x2 - x1, y2 - y1);
 
-export function layOut(moment, width, height) {
+export function layOut(moment, width, height, hasLogs = true) {
   const { members, nodes, at } = moment;
   const isNarrow = width < 600;
-  const ringHeight = isNarrow ? Math.min(300, height * 0.66) : height;
+  const ringHeight = isNarrow && hasLogs ? Math.min(300, height * 0.66) : height;
   const r = Math.min(isNarrow ? 26 : members > 5 ? 32 : 37, Math.max(22, ringHeight / 10));
   const center = [isNarrow ? width / 2 : width * 0.28, ringHeight / 2 + 8];
   const high = Math.min(ringHeight / 2 - r - 16, 205);
@@ -30,7 +30,7 @@ export function layOut(moment, width, height) {
   const box = isNarrow
     ? { x: 12, y: ringHeight + 26, width: width - 24, height: height - ringHeight - 28 }
     : { x: width * 0.56, y: 30, width: width * 0.44 - 24, height: height - 42 };
-  return { isNarrow, r, put, way, box, width };
+  return { isNarrow, hasLogs, r, put, way, box, width };
 }
 
 function offLine(point, start, stop) {

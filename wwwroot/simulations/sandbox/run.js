@@ -8,8 +8,10 @@ export const readActs = (text) => text.split("_").filter(Boolean).map((word) => 
   return { at: +at, kind, target: target.split("-").sort().join("-") };
 });
 
+export const writeActs = (acts) => acts.map(({ at, kind, target }) => at + kind + target).join("_");
+
 export function address({ acts, ...settings }, more = {}) {
-  const written = acts.map(({ at, kind, target }) => at + kind + target).join("_");
+  const written = writeActs(acts);
   return new URLSearchParams({ ...settings, ...(written && { acts: written }), ...more }).toString();
 }
 
@@ -19,6 +21,24 @@ export async function ask(path, signal) {
   const answer = await response?.json().catch(() => null);
   if (!response?.ok || !answer) throw new Error(answer?.refusal ?? unreachable);
   return answer;
+}
+
+const isInEffect = (acts, kind, undone, target) =>
+  acts.findLast((act) => act.target === target && [kind, undone].includes(act.kind))?.kind === kind;
+
+// Everything at one time of a stretch.
+export function getMoment(stretch, now, done) {
+  const at = Math.max(now, stretch.from);
+  const frames = stretch.frames.filter((frame) => frame.at <= at);
+  return {
+    at,
+    members: stretch.members,
+    score: frames.at(-1).score,
+    nodes: stretch.names.map((name, id) => ({ id, name, ...frames.findLast((frame) => frame.node === id) })),
+    links: stretch.links.map((ends) => ({ ends, key: ends.join("-"), isCut: isInEffect(done, "x", "h", ends.join("-")) })),
+    flights: stretch.flights.filter(({ sent, end }) => sent <= at && at < end),
+    news: stretch.news.filter((news) => news.at <= at),
+  };
 }
 
 export class Run {
@@ -58,7 +78,7 @@ export class Run {
 
   // What the acts so far have left behind, such as a cut: known at once, before the server has answered.
   is(kind, undone, target) {
-    return this.done.findLast((act) => act.target === target && [kind, undone].includes(act.kind))?.kind === kind;
+    return isInEffect(this.done, kind, undone, target);
   }
 
   seek(at) {
@@ -119,20 +139,8 @@ export class Run {
     this.seek(this.now);
   }
 
-  // Everything at one time; null until its stretch has come.
+  // It's null until its stretch has come.
   moment(now = this.now) {
-    const { stretch } = this;
-    if (!stretch) return null;
-    const at = Math.max(now, stretch.from);
-    const frames = stretch.frames.filter((frame) => frame.at <= at);
-    return {
-      at,
-      members: stretch.members,
-      score: frames.at(-1).score,
-      nodes: stretch.names.map((name, id) => ({ id, name, ...frames.findLast((frame) => frame.node === id) })),
-      links: stretch.links.map((ends) => ({ ends, key: ends.join("-"), isCut: this.is("x", "h", ends.join("-")) })),
-      flights: stretch.flights.filter(({ sent, end }) => sent <= at && at < end),
-      news: stretch.news.filter((news) => news.at <= at),
-    };
+    return this.stretch ? getMoment(this.stretch, now, this.done) : null;
   }
 }

@@ -71,7 +71,7 @@ class SandboxStage extends HTMLElement {
     });
     [this.picture, this.past.parentElement].forEach((part) => this.resizing.observe(part));
     this.desk.show();
-    const chosen = this.#find(".tabs [aria-pressed=true]");
+    const chosen = this.#find(".sb-head [aria-pressed=true]");
     chosen.parentElement.scrollLeft = chosen.offsetLeft - 60;
     this.play(!this.isCalm && !isLinked);
   }

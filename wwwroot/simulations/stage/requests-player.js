@@ -27,7 +27,7 @@ export function drawControls({ picture, phase, time, view, w, h, margin, chartLe
   const y = (chartTop + h) / 2 - 2;
   const spokenTime = view.isMoving ? phase.from : time; // Screen readers announce every change.
   return [
-    ["g", { key: "play", role: "button", tabindex: 0, "aria-label": action },
+    !view.hasPlayer && ["g", { key: "play", role: "button", tabindex: 0, "aria-label": action },
       // A saved picture has no style sheet, so the button disappears from it.
       box(margin, y - 22, isNarrow ? 44 : 84, 44, { rx: 22, fill: "var(--stage-ink, none)" }),
       drawPath(`M${margin + 21} ${y}${icons[action]}`, color.stage, 2.4, { fill: color.stage }),

@@ -13,7 +13,7 @@ export { attach } from "./requests-player.js";
 /**
  * @typedef {import("./requests-timeline.js").Picture} Picture
  * @typedef {{ w: number, h: number, id: string, isResult?: boolean, isMoving?: boolean,
- *   state?: import("./requests-player.js").State }} View
+ *   hasPlayer?: boolean, state?: import("./requests-player.js").State }} View
  * @typedef {ReturnType<typeof createScene>} Scene
  */
 
@@ -21,7 +21,7 @@ const maxDotsPerSecond = 16;
 const maxDotsAtRest = 50;
 
 /** Requests leave along `outY`, and return along `backY`. The boxes reach from `top` to `bottom`. @param {View} view */
-function createLayout({ w, h, state }) {
+function createLayout({ w, h, state, hasPlayer }) {
   const isNarrow = w < 560;
   const chartTop = h - (h < 280 ? 52 : 68);
   const scale = Math.min(isNarrow ? 0.7 : 1.15, chartTop / 270);
@@ -33,7 +33,7 @@ function createLayout({ w, h, state }) {
   const playWidth = isNarrow ? 50 : 94;
   return {
     w, h, isNarrow, scale, size, margin, left, right, bottom, chartTop,
-    chartLeft: margin + (state ? playWidth : 0),
+    chartLeft: margin + (state && !hasPlayer ? playWidth : 0),
     gateX: (left + right) / 2,
     ceiling: Math.max(5, bottom - 290 * scale),
     top: bottom - 124 * scale,

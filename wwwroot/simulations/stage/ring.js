@@ -1,86 +1,276 @@
-// Keys and their servers, before and after one comes or goes. On the ring, the inner band says who had a key, and the outer
-// one who has it now. Beside it, each server has a pile of dots. A dot is red if it moved for nothing.
-import { box, clamp, color, dashed, ease, figure, hue, line, mix, part, saying, tappable, text } from "./paint.js";
+// @ts-check
+// Keys and their servers, on a ring or in buckets, beside each server's share. RingScene.cs supplies the data.
+import { box, clamp, color, dashed, hue, mix, part, saying, widthOf } from "./paint.js";
+import {
+  arc, arrowhead, badge, between, curve, disc, distance, findFitting, fitSize, label, legendKey, polar, segment,
+  tapAreas, tile, tint,
+} from "./shapes.js";
 
-const few = 6;
-const maxPiles = 16;
+/**
+ * @typedef {import("./shapes.js").Target} Target
+ * @typedef {import("./shapes.js").Area} Area
+ * @typedef {{ name: string, before: number, after: number, kept: number, needless: number, isOverloaded: boolean,
+ *   target?: Target }} Server
+ * @typedef {{ servers: Server[], keys: { name: string, at: number, before: number, after: number }[],
+ *   followed: number, changed?: number, adds: boolean, rules: string[], shareTitle: string,
+ *   points?: { at: number, server: number }[], bands?: number[][], addition?: { at: number, target: Target } }} Picture
+ * @typedef {ReturnType<typeof createScene>} Scene
+ */
 
-// How far each dot has flown: one goes first, then a few, then all the rest.
-function flights({ before, order, end }, now) {
-  const flown = before.map(() => 0);
-  order.forEach((dot, turn) => {
-    const [from, to, place] = turn === 0 ? [1, 2, 0] : turn < few ? [2, 3, (turn - 1) / few] : [3, end, ((turn * 37) % order.length) / order.length];
-    flown[dot] = ease(part(now, mix(from, to, 0.6 * place), mix(from, to, 0.6 * place + (turn ? 0.4 : 1))));
-  });
-  return flown;
-}
+const maxLabeledServers = 11;
+const inks = [hue(0), hue(1), hue(2), hue(3), hue(4), hue(6), "#d3a07a", "#7f8cf0", "#b5d97a", "#f4f0e6"];
 
-// The place of each dot in its pile. Those that stay are at the bottom, and those that leave first are on top.
-function piles({ before, after, order, servers }) {
-  const stack = (owners, dots, sizes = servers.map(() => 0)) => new Map(dots.map((dot) => [dot, sizes[owners[dot]]++]));
-  const staying = before.map((_, dot) => dot).filter((dot) => before[dot] === after[dot]);
-  const [old, final] = [stack(before, [...staying, ...order.toReversed()]), stack(after, [...staying, ...order])];
-  const early = stack(after, order.slice(0, few), servers.map((_, server) => before.filter((one) => one === server).length));
-  return { old, final, early, most: Math.max(...old.values(), ...final.values()) + 2 };
-}
+const formatShare = (/** @type {number} */ share) => `${Math.round(100 * share)}%`;
 
-function ring({ picture, flown, tint, isOver, now, small, w, h }) {
-  const { before, after, rules, result } = picture;
-  const radius = small ? Math.min(h * 0.21, 70) : Math.min(h / 2 - 10, w * 0.16);
-  const [cx, cy] = [radius + (small ? 14 : 44), small ? radius + 4 : h / 2];
-  const arc = (dot, inner, outer, stroke) => {
-    const turn = ((dot + 0.5) / before.length - 0.25) * 2 * Math.PI;
-    const at = (share) => [cx + Math.cos(turn) * radius * share, cy + Math.sin(turn) * radius * share];
-    return line(at(inner), at(outer), stroke, (2 * Math.PI * radius * outer) / before.length + 0.3);
+/** @param {Picture} _picture @param {number} width */
+export const getMinHeight = (_picture, width) => (width < 640 ? 260 : 0);
+
+/** @param {Picture} picture @param {number} now @param {import("./shapes.js").View} view */
+function createScene(picture, now, { w, h }) {
+  const { changed, adds, servers } = picture;
+  const isSmall = w < 640;
+  const hasChanged = changed !== undefined && now > 3;
+  const moved = hasChanged ? part(now, 4, 5) : 0;
+  return {
+    ...picture, now, w, h, isSmall, hasChanged, moved,
+    hasMoved: moved > 0.5,
+    size: isSmall ? 12 : 14,
+    radius: isSmall ? 14 : 19,
+    /** The width of the ring or the buckets. */
+    room: Math.max(w * 0.58, Math.min(w - 118, 250)),
+    /** The servers to draw. One that joins is the last. */
+    shown: adds && changed !== undefined && !hasChanged ? servers.slice(0, -1) : servers,
+    getInk: (/** @type {number} */ server) => (adds && server === changed ? color.lit : inks[server % inks.length]),
+    isGone: (/** @type {number} */ server) => hasChanged && !adds && server === changed,
   };
-  const [x, anchor] = small ? [cx + radius + 16, "start"] : [cx, "middle"];
-  const words = isOver ? result : [rules[Number(now > 0.5)], now > 0.5 ? "inside: before, outside: now" : picture.scale];
-  const isWasteful = isOver && before.filter((_, dot) => tint(dot) === color.wrong).length > few;
-  return [cx + radius, cy + radius, saying(words.join(", "),
-    ["g", {}, before.map((server, dot) => arc(dot, 0.75, 0.85, server === picture.changed ? color.lit : hue(server)))],
-    ["g", {}, now > 0.5 && after.map((_, dot) => arc(dot, 0.89, 1, tint(dot, flown[dot] > 0.5)))],
-    isOver && text(x, cy - 32, rules[0] === rules[1] ? rules[0] : rules.join(" → "), { size: 12, anchor, fill: color.soft }),
-    text(x, cy - 10, words[0], { size: small ? 16 : 19, anchor, bold: true, fill: isWasteful ? color.wrong : color.ink }),
-    text(x, cy + 13, words[1], { size: 13, anchor, fill: color.soft }))];
 }
 
-export function draw(picture, now, { w, h, small, isResult, isReadOnly }) {
-  const { before, after, servers, changed, end } = picture;
-  const [flown, isOver] = [flights(picture, now), now >= end];
-  const ink = (server) => (isOver && servers[server].isWrong ? color.wrong : server === changed ? color.lit : hue(server));
-  const tint = (dot, hasMoved = true) => (isOver && before[dot] !== after[dot] && ![before[dot], after[dot]].includes(changed) ? color.wrong : ink((hasMoved ? after : before)[dot]));
-  const [right, bottom, band] = ring({ picture, flown, tint, isOver, now, small, w, h });
-  const { old, final, early, most } = piles(picture);
-  const [left, floor] = [small ? 8 : right + 44, h - (small ? 34 : 44)];
-  const [room, high] = [(w - left - (small ? 8 : 32)) / servers.length, floor - (small ? bottom + 8 : 30)];
-  const [cell, across] = [1, 2, 3, 4, 5, 6, 8, 10, 12].map((count) => [Math.min((room * 0.86) / count, high / Math.ceil(most / count)), count])
-    .reduce((best, one) => (one[0] > best[0] ? one : best));
-  const spot = (server, place) => [left + room * (server + 0.5) + cell * ((place % across) + 0.5 - across / 2), floor - 6 - cell * (Math.floor(place / across) + 0.5)];
-  const dots = before.map((server, dot) => {
-    const target = spot(after[dot], final.get(dot)).map((one, axis) => (early.has(dot) ? mix(spot(after[dot], early.get(dot))[axis], one, part(now, 3, end)) : one));
-    const [cx, cy] = spot(server, old.get(dot)).map((one, axis) => mix(one, target[axis], flown[dot]));
-    return ["circle", {
-      cx, cy: cy - Math.sin(flown[dot] * Math.PI) * (20 + (dot % 7) * 8), r: Math.max(1.2, cell * 0.42), fill: tint(dot, isOver), opacity: isOver && server === after[dot] ? 0.5 : 1,
-    }];
+/** @param {Scene} scene @param {number} server @param {number[]} center @param {number} radius */
+function drawServer({ servers, getInk, isGone }, server, center, radius) {
+  const { name } = servers[server];
+  const look = isGone(server) ? { fill: color.stage, stroke: color.wrong, ...dashed } : { fill: getInk(server) };
+  const fill = isGone(server) ? color.wrong : color.stage;
+  return [
+    disc(center, radius, { stroke: color.stage, ...look }),
+    label(center, name, { size: fitSize(name, 1.75 * radius, 0.8 * radius), fill, bold: true }),
+  ];
+}
+
+/** @param {Scene} scene @param {number[]} center @param {number} radius @returns {{ shapes: unknown, areas: Area[] }} */
+function drawAddition({ addition, now }, center, radius) {
+  if (!addition || now < 3) {
+    return { shapes: [], areas: [] };
+  }
+
+  return {
+    shapes: [disc(center, radius, { fill: color.stage }), label(center, "+", { size: 1.4 * radius, fill: color.lit })],
+    areas: [{ key: `change`, target: addition.target, center, width: 2 * radius - 8, height: 2 * radius - 8 }],
+  };
+}
+
+/** The button that adds a server becomes that server's, and keeps the focus. @param {Scene} scene */
+const getAreaKey = ({ adds, changed }, /** @type {number} */ server) =>
+  (adds && server === changed ? "change" : `server${server}`);
+
+/** Each server's arcs. @param {Scene} scene @param {number[]} center @param {number} radius */
+function drawArcs({ points, bands, changed, adds, now, hasMoved, isSmall, getInk }, center, radius) {
+  const getColor = (/** @type {number} */ server) => (now > 2 ? getInk(server) : color.line);
+  if (bands) {
+    const band = bands[Number(hasMoved)];
+    return [...new Set(band)].map((server) => {
+      const segments = band.map((owner, at) =>
+        (owner === server ? arc(center, radius, at / band.length, (at + 1) / band.length) : ""));
+      const isFaint = hasMoved && adds && server !== changed;
+      return curve(segments.join(""), getColor(server), isSmall ? 11 : 15, { opacity: isFaint ? 0.4 : 1 });
+    });
+  }
+
+  const owners = (points ?? []).filter(({ server }) => server !== changed || hasMoved === adds);
+  return owners.map(({ at, server }, index) => {
+    const path = arc(center, radius, index ? owners[index - 1].at : owners[owners.length - 1].at - 1, at);
+    return [
+      server === changed && adds && curve(path, color.lit, isSmall ? 20 : 26, { opacity: 0.2 }),
+      curve(path, getColor(server), 4, { opacity: 0.8 }),
+    ];
   });
-
-  // With many servers, a dot is too coarse to show the balance, so bars show the exact counts.
-  const hasBars = isOver && servers.length > maxPiles;
-  const total = servers.reduce((sum, server) => sum + server.after, 0);
-  const perKey = hasBars ? (high - 20) / Math.max(...servers.map((server) => server.after)) : (cell * before.length) / across / total;
-  const bars = hasBars && servers.map((server, index) => box(left + room * (index + 0.1), floor - 6 - perKey * server.after, room * 0.8, perKey * server.after, { fill: ink(index) }));
-  const fair = floor - 6 - (perKey * total) / servers.filter((server) => server.after).length;
-  return [band, ["g", {}, servers.map(({ name, ...keys }, server) => {
-    const [x, isNamed] = [left + room * (server + 0.5), room > 40 || server === changed];
-    const count = isOver ? keys.after : keys.before;
-    return ["g", { opacity: keys.before ? 1 : clamp(now) }, line([x - room * 0.43, floor], [x + room * 0.43, floor], ink(server), 4),
-      isNamed && saying(`${name}: ${figure(count)} keys`, text(Math.min(x, w - 20), floor + 14, isOver && !keys.after ? `${name} down` : name, { anchor: "middle", size: small ? 12.5 : 14 }),
-        (isOver || now <= 1) && text(Math.min(x, w - 20), floor + (small ? 27 : 32), figure(count), { anchor: "middle", size: 12, fill: isOver && keys.isWrong ? color.wrong : color.soft }))];
-  })], ["g", {}, bars || dots], now > 0.5 && [line([left, fair], [left + room * servers.length, fair], color.ink, 1.4, dashed),
-    text(left, fair - 10, "a fair share", { size: 12, halo: true })],
-  ["g", {}, isResult && !isReadOnly && [
-    servers.map(({ name, target }, server) => target && tappable(name, target, box(left + room * server, floor - high, room, h - floor + high - 2, { rx: 8, fill: "transparent" }))),
-    text(w - 10, small ? bottom - 6 : 9, servers[0].target ? "Tap a pile to take it down" : "Tap the last old pile to take it down", { size: 12, fill: color.soft, anchor: "end" })]]];
 }
 
-export const seconds = (_, since, until) => (until > 3 ? 3.4 : clamp(1.3 * (until - Math.max(0, since)), 0.6, 3));
+/** A key's way clockwise, and where it ends. @param {Scene} scene @param {number[]} center @param {number} radius */
+function drawLookup({ keys, followed, servers, points, rules, now, hasMoved, isSmall, size }, center, radius) {
+  const { name, at, before, after } = keys[followed];
+  const owner = hasMoved ? after : before;
+  const ends = (points ?? []).filter(({ server }) => server === owner).map((point) => point.at + Number(point.at < at));
+  const reach = mix(at, ends.length ? Math.min(...ends) : at, part(now, 2, 3));
+  const inner = radius - (isSmall ? 22 : 30);
+  const result = `${name} → ${servers[owner].name}`;
+  const why = hasMoved && before !== after ? `moved from ${servers[before].name}` : rules[Number(hasMoved)];
+  const [x, y] = center;
+  return saying(`${result}: ${why}`,
+    reach - at > 0.03 && [
+      curve(arc(center, inner, at, reach - 0.012), color.ink, 2.4),
+      arrowhead(polar(center, inner, reach - 0.02), polar(center, inner, reach), color.ink),
+    ],
+    label([x, y - 0.8 * size], result, { size: fitSize(result, 1.7 * inner, size + 5), bold: true }),
+    label([x, y + 0.9 * size], why, { size: fitSize(why, 1.85 * inner, size), fill: color.soft }));
+}
+
+/** @param {Scene} scene */
+function drawRing(scene) {
+  const { keys, followed, points = [], bands, servers, shown, now, hasMoved, isSmall, room, h, getInk } = scene;
+  const center = [room / 2 + 4, h / 2];
+  const radius = Math.min(room, h) / 2 - (isSmall ? 20 : 27);
+  const serverRadius = points.length > 7 ? 0.72 * scene.radius : scene.radius;
+
+  // Points can be close together, so a server's disc moves inward until it has room.
+  /** @type {{ server: number, spot: number[] }[]} */
+  const discs = [];
+  for (const { at, server } of points.filter((point) => point.server < shown.length)) {
+    const spots = [0, 2, 4].map((shift) => polar(center, radius - shift * serverRadius, at));
+    const free = spots.find((spot) => discs.every((other) => distance(spot, other.spot) > 1.8 * serverRadius));
+    discs.push({ server, spot: free ?? spots[2] });
+  }
+
+  const keySpots = keys.map(({ at }) => polar(center, bands ? radius - (isSmall ? 14 : 19) : radius, at));
+  const addition = drawAddition(scene, polar(center, radius, scene.addition?.at ?? 0), scene.radius);
+  const { name, at } = keys[followed];
+  const [x, y] = polar(center, radius + 30, at);
+  const half = widthOf(name, scene.size - 1) / 2 + 10;
+  return {
+    shapes: [
+      ["g", {}, drawArcs(scene, center, radius)],
+      ["g", {}, keys.map(({ before, after }, index) => now - 1 > index / keys.length && disc(
+        keySpots[index],
+        (isSmall ? 4.2 : 5.5) * (index === followed ? 1.6 : 1),
+        {
+          fill: now > 2 ? getInk(hasMoved ? after : before) : color.ink,
+          stroke: index === followed ? color.ink : color.stage,
+        }))],
+      ["g", {}, now > 2 && drawLookup(scene, center, radius)],
+      ["g", {}, discs.map(({ server, spot }) => drawServer(scene, server, spot, serverRadius)), addition.shapes],
+      ["g", {}, now > 1.2 && !isSmall && badge([clamp(x + Math.sign(x - center[0]) * 14, half, room), clamp(y, 11, h - 11)],
+        name, color.ink, scene.size - 1)],
+    ],
+    areas: [
+      ...keys.map((key, index) => ({
+        key: key.name, target: { label: `Follow ${key.name}`, change: `key=${index}` }, center: keySpots[index],
+        width: 12, height: 12, attributes: { tabindex: -1, "data-instant": "" },
+      })),
+      ...discs.map(({ server, spot }, index) => ({
+        key: getAreaKey(scene, server) + (discs.findIndex((other) => other.server === server) < index ? index + "." : ""),
+        target: servers[server].target, center: spot, width: 2 * serverRadius, height: 2 * serverRadius,
+      })),
+      ...addition.areas,
+    ],
+  };
+}
+
+/** @param {Scene} scene @param {{ before: number, after: number }} key */
+function getKeyInk({ changed, moved, getInk }, { before, after }) {
+  if (moved === 0) {
+    return getInk(before);
+  }
+
+  if (before === after) {
+    return color.line;
+  }
+
+  return before === changed || after === changed ? color.lit : color.wrong;
+}
+
+/** @param {Scene} scene */
+function drawBuckets(scene) {
+  const { keys, servers, shown, rules, now, moved, hasChanged, isSmall, size, room, h, getInk } = scene;
+  const columns = servers.length + Number(Boolean(scene.addition));
+  const pitch = Math.min(88, (room - 12) / columns);
+  const radius = Math.min(scene.radius, pitch / 2 - 1);
+  const isLabeled = servers.length <= maxLabeledServers;
+  const [top, floor] = [isSmall ? 50 : 62, h - 2 * radius - 16];
+  const getX = (/** @type {number} */ column) => room / 2 + 4 + pitch * (column + 0.5 - columns / 2);
+  const getFoot = (/** @type {number} */ column) => [getX(column), h - radius - 8];
+
+  const sides = [keys.map(({ before }) => before), keys.map(({ after }) => after)];
+  const getRank = (/** @type {number[]} */ owners, /** @type {number} */ key) =>
+    owners.slice(0, key).filter((owner) => owner === owners[key]).length;
+  const across = pitch > 44 ? 2 : 1;
+  const rows = Math.ceil((1 + Math.max(...sides.flatMap((owners) => keys.map((_, key) => getRank(owners, key))))) / across);
+  const cell = Math.min(36, (pitch - Math.min(6, pitch / 4)) / across, (floor - top - 8) / rows);
+  const [from, to] = sides.map((owners) => keys.map((_, key) => {
+    const rank = getRank(owners, key);
+    return [getX(owners[key]) + cell * (rank % across + 0.5 - across / 2), floor - 4 - cell * (Math.floor(rank / across) + 0.5)];
+  }));
+
+  const rule = hasChanged && rules[0] !== rules[1] ? rules.join(" → ") : rules[0];
+  const namesOrigins = moved > 0 && cell > 19;
+  const note = namesOrigins ? "Each key shows where it came from." : "Each dot is a key.";
+  const addition = drawAddition(scene, getFoot(servers.length), Math.max(12, radius));
+  return {
+    shapes: [
+      saying(rule, label([room / 2 + 4, isSmall ? 16 : 22], rule, { size: fitSize(rule, room - 12, size + 4), bold: true })),
+      label([room / 2 + 4, top - 14], note, { size: fitSize(note, room - 8, size - 0.5), fill: color.soft }),
+      ["g", {}, shown.map((_, server) => [
+        tile([getX(server), (top + floor) / 2], 0.94 * pitch, floor - top,
+          { fill: tint(getInk(server), 0.1), stroke: isLabeled ? tint(getInk(server), 0.5) : "none" }),
+        isLabeled && drawServer(scene, server, getFoot(server), radius),
+      ]), addition.shapes],
+      ["g", {}, now > 1 && keys.map((key, index) => {
+        const center = between(from[index], to[index], moved);
+        const origin = servers[key.before].name;
+        return [
+          disc(center, Math.max(1.5, cell / 2 - 1), { fill: getKeyInk(scene, key) }),
+          namesOrigins && label(center, origin, { size: fitSize(origin, cell - 5, 13), fill: color.stage, bold: true }),
+        ];
+      })],
+    ],
+    areas: [
+      ...servers.map(({ target }, server) =>
+        ({ key: getAreaKey(scene, server), target, center: getFoot(server), width: 2 * radius, height: 2 * radius })),
+      ...addition.areas,
+    ],
+  };
+}
+
+/** A bar for each server: what it keeps, what has to move to it, and what moves needlessly. @param {Scene} scene */
+function drawShares({ servers, shown, shareTitle, moved, hasMoved, isSmall, size, room, w, h, getInk }) {
+  const isLabeled = servers.length <= maxLabeledServers;
+  const left = room + (isSmall ? 14 : 30);
+  const start = left + (isLabeled ? (isSmall ? 58 : 76) : 0);
+  const pitch = Math.min(isSmall ? 32 : 44, (h - 84) / servers.length);
+  const top = (h - pitch * servers.length) / 2 + 4;
+  const bottom = top + pitch * servers.length;
+  const fair = 1 / servers.filter(({ before, after }) => (hasMoved ? after : before) > 0).length;
+  const scale = (w - start - (isSmall ? 8 : 24)) / Math.max(1.5 * fair, ...servers.flatMap((one) => [one.before, one.after]));
+  const style = { size: Math.min(size, 0.85 * pitch), bold: true };
+  const rows = shown.map(({ name, before, after, kept, needless, isOverloaded }, server) => {
+    const y = top + pitch * (server + 0.5);
+    const height = Math.min(24, 0.8 * pitch);
+    const share = mix(before, after, moved);
+    const ends = [mix(before, kept, moved), share - needless * moved, share];
+    const fills = [needless > 0 && moved > 0 ? color.line : getInk(server), color.lit, color.wrong];
+    const isRed = moved === 1 && isOverloaded;
+    return saying(isLabeled ? `${name}: ${formatShare(hasMoved ? after : before)}` : "",
+      isLabeled && before > share && box(start, y - height / 2, before * scale, height, { rx: 3, fill: "none", stroke: color.line }),
+      [2, 1, 0].map((layer) => box(start, y - height / 2, ends[layer] * scale, height, { rx: 3, fill: fills[layer] })),
+      isLabeled && label([left, y], name, { ...style, anchor: "start", fill: getInk(server) }),
+      isLabeled && label([start - 5, y], formatShare(share), { ...style, anchor: "end", fill: isRed ? color.wrong : color.ink }));
+  });
+  const x = start + fair * scale;
+  const keySize = isSmall ? 11 : 12.5;
+  const needlessKey = isSmall ? [left, bottom + 28] : [left + 116, bottom + 16];
+  return [
+    label([left, top - 32], findFitting([shareTitle, "Share"], w - left, size), { size, anchor: "start", bold: true }),
+    ["g", {}, rows],
+    segment([x, top - 3], [x, bottom + 3], color.ink, 1.2, { "stroke-dasharray": "2 4" }),
+    label([x, top - 12], "fair", { size: size - 1, fill: color.soft }),
+    moved > 0 && legendKey([left, bottom + (isSmall ? 14 : 16)], color.lit, "had to move", keySize),
+    moved > 0 && servers.some(({ needless }) => needless > 0) && legendKey(needlessKey, color.wrong, "needless", keySize),
+  ];
+}
+
+/** @param {Picture} picture @param {number} now @param {import("./shapes.js").View} view */
+export function draw(picture, now, view) {
+  const scene = createScene(picture, now, view);
+  const { shapes, areas } = picture.points || picture.bands ? drawRing(scene) : drawBuckets(scene);
+  return [["g", {}, shapes], ["g", {}, now > 2 && drawShares(scene)], tapAreas(view, areas)];
+}
+
+export const seconds = () => 1.4;

@@ -11,16 +11,16 @@ class ScenarioStage extends HTMLElement {
   overlay;
 
   #id = `stage${stages++}`;
-  #scene; #picture; #size; #guess;
+  #scene; #picture; #size;
   #at = -1; // counts moments: 1.5 is halfway to moment 2
   #to = 0; // the moment that is told
-  #card = "moment"; // or the "guess", or the "last" card
+  #card = "moment"; // or the "last" card
   #frame = 0; #timer = 0;
-  #isPlaying = false; #hasAsked = false; #isUsed = false;
+  #isPlaying = false;
 
   constructor() {
     super();
-    this.addEventListener("click", (event) => this.#press(event.target.closest(".controls button, .guess button")));
+    this.addEventListener("click", (event) => this.#press(event.target.closest(".controls button")));
     this.addEventListener("input", ({ target }) => target.matches(".track input") && this.#drag(Number(target.value)));
     this.addEventListener("change", ({ target }) => target.matches(".track input") && this.show(Math.ceil(target.value - 0.1)));
     this.addEventListener("keydown", (event) => event.target.matches(".track input") && this.#slide(event));
@@ -65,7 +65,7 @@ class ScenarioStage extends HTMLElement {
       return;
     }
 
-    [this.#picture, this.#guess, this.#hasAsked] = [picture, undefined, !scene.answer];
+    this.#picture = picture;
     this.querySelectorAll(".floor svg").forEach((svg) => svg.replaceChildren());
     this.querySelector(".controls").hidden = false;
     this.querySelector(".track input").max = this.#stops;
@@ -95,13 +95,7 @@ class ScenarioStage extends HTMLElement {
       return;
     }
 
-    this.#isUsed = true;
-    if (button.closest(".guess")) {
-      this.#guess = button.textContent.trim();
-      this.focus({ preventScroll: true });
-      this.go(this.#scene.asks);
-      if (!prefersReducedMotion()) this.play();
-    } else if (button.matches(".play")) {
+    if (button.matches(".play")) {
       this.#isPlaying ? this.pause() : this.#resume();
     } else {
       this.#move(Number(button.dataset.move));
@@ -122,12 +116,8 @@ class ScenarioStage extends HTMLElement {
     by > 0 ? this.#advance() : this.show(this.#card === "moment" ? this.#to - 1 : this.#to);
   }
 
-  // On the way, there's the question.
   #advance() {
-    if (this.#card === "moment" && this.#to + 1 === this.#scene.asks && !this.#hasAsked) {
-      this.#hasAsked = true;
-      this.show(this.#to, "guess");
-    } else if (this.#to === this.#last) {
+    if (this.#to === this.#last) {
       this.show(this.#stops);
     } else {
       this.go(this.#to + 1);
@@ -141,7 +131,7 @@ class ScenarioStage extends HTMLElement {
     this.play();
   }
 
-  // A moment stays as long as its sentences take to read. A question waits for its answer.
+  // A moment stays as long as its sentences take to read.
   play() {
     clearTimeout(this.#timer);
     this.#playing(this.#card === "moment" && this.#to < this.#stops);
@@ -173,7 +163,6 @@ class ScenarioStage extends HTMLElement {
     this.#at = this.#to = clamp(to, 0, this.#last);
     this.#tell();
     this.draw();
-    this.#markDone();
   }
 
   // A moment is seen to happen. Its sentence comes first.
@@ -198,7 +187,6 @@ class ScenarioStage extends HTMLElement {
   #drag(at) {
     this.pause();
     cancelAnimationFrame(this.#frame);
-    this.#isUsed = true;
     this.#card = at > this.#last + 0.4 ? "last" : "moment";
     [this.#at, this.#to] = [Math.min(at, this.#last), clamp(Math.ceil(at - 0.1), 0, this.#last)];
     this.#tell();
@@ -219,7 +207,6 @@ class ScenarioStage extends HTMLElement {
     const isDecided = this.#decision >= 0 && this.#at >= this.#decision;
     const isKept = isDecided ? this.#scene.moments[this.#decision].isKept : undefined;
     const step = `Step ${this.#to} of ${this.#last}`;
-    this.#hasAsked ||= isDecided;
     this.toggleAttribute("data-decided", isDecided || this.hasAttribute("data-decided"));
     Object.assign(this.dataset, { card: this.#card, promise: isDecided ? (isKept ? "kept" : "broken") : "open" });
     write(this.querySelector(".promise b"),
@@ -227,24 +214,8 @@ class ScenarioStage extends HTMLElement {
     write(this.querySelector(".promise small"), step);
     write(this.querySelector(".moment h2"), happens);
     write(this.querySelector(".moment .why"), why);
-    write(this.querySelector(".called"), isDecided ? this.#called() : "");
-    this.querySelectorAll(".guess button").forEach((choice) => { choice.disabled = this.#card !== "guess"; });
     this.querySelector(".track input").setAttribute("aria-valuetext", `${step}: ${happens}`);
     this.dispatchEvent(new CustomEvent("step", { bubbles: true, detail: { step: this.#to, event, isDecided } }));
-  }
-
-  #called() {
-    const { question, answer } = this.#scene;
-    if (!this.#guess) {
-      return "";
-    }
-
-    if (this.#guess === answer) {
-      return "✓ Correct.";
-    }
-
-    // The question has left the screen. Without it, "Yes" would seem to answer the page's title.
-    return `✕ Missed. ${question} ${answer}.`;
   }
 
   draw(slider = this.#card === "last" ? this.#stops : this.#at) {
@@ -271,22 +242,6 @@ class ScenarioStage extends HTMLElement {
       tick.classList.toggle("now", index === Math.max(0, Math.ceil(slider)));
       tick.toggleAttribute("data-breaks", index <= this.#at && this.#scene.moments[index]?.isKept === false);
     });
-  }
-
-  // A run that someone has played to its end is done, as if they had pressed the button that says so. One that played by
-  // itself is not: nothing is kept of who only looks at a page.
-  async #markDone() {
-    const button = document.querySelector("[id^=keep-scenario-] [name=read][value=on]");
-    if (!button || !this.#isUsed || this.#to < this.#last || this.#decision < 0) {
-      return;
-    }
-
-    const sent = { method: "POST", body: new FormData(button.form, button), redirect: "manual", keepalive: true };
-    const answer = await fetch(button.form.action, sent).catch(() => null);
-    if (answer?.type === "opaqueredirect") {
-      button.setAttribute("aria-pressed", "true");
-      button.value = "off";
-    }
   }
 }
 

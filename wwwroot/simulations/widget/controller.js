@@ -2,21 +2,18 @@
 // Shows the frame for a widget's controls. It prefetches every frame that's one change away (a sweep), which
 // colors the tracks and means that dragging doesn't wait for the network.
 import { applyChange, FrameStore } from "./frames.js";
-import { assignChanged, Control, find, findAll, showChallenges, showResult, showSavedChallenges } from "./view.js";
+import { WidgetPicture } from "./picture.js";
+import { Control, find, findAll, showChallenges, showMainControls, showResult, showSavedChallenges } from "./view.js";
 
 /** @typedef {import("./frames.js").Frame} Frame */
 
 const clearView = "&selected=&seed=";
-const minPictureWidth = 100;
-let widgetCount = 0;
 
 export class WidgetController {
-  #id = `widget${widgetCount++}`;
   #root;
   #signal;
   #store;
   #controls;
-  #svg;
   /** @type {Frame} */
   #frame;
   /** The controls' values. They're ahead of the frame while it loads. */
@@ -31,11 +28,7 @@ export class WidgetController {
   #lastShown = 0;
   #isSweeping = false;
   #needsSweep = false;
-  /** @type {{ paint: Function, measure: Function, draw: Function, attach?: Function, getMinHeight?: Function }=} */
-  #painter;
-  #painterState = {};
-  /** @type {DOMRect | undefined} The picture's size, until it's resized. Measuring it forces a layout. */
-  #size;
+  #picture;
   /** @type {import("./race.js").RaceBoard | undefined} Takes the painter's place in a race. */
   #race;
 
@@ -49,7 +42,11 @@ export class WidgetController {
     this.#frame = JSON.parse(root.dataset.frame ?? "");
     this.#query = this.#frame.query;
     this.#store = new FrameStore(root.dataset.url ?? "", this.#frame, root.dataset.body);
-    this.#svg = find(root, ".widget-picture svg");
+    this.#picture = new WidgetPicture(root, signal, {
+      getFrame: () => this.#frame,
+      change: (change) => this.#change(change),
+      prefetch: (changes) => this.#store.prefetch(this.#query, changes),
+    });
     const legend = Object.fromEntries(
       findAll(root, ".widget-legend i").map((key) => [key.dataset.outcome, key.parentElement?.textContent]));
     this.#controls = findAll(root, ".widget-control[data-name]").map((element) => new Control(element, legend));
@@ -79,58 +76,38 @@ export class WidgetController {
     }
 
     this.#root.addEventListener("click", (event) => this.#handleClick(event), options);
-    this.#svg?.addEventListener("keydown", (event) => {
+    this.#picture.svg?.addEventListener("keydown", (event) => {
       if (event.key === "Enter" || event.key === " ") {
         this.#handleClick(event);
       }
     }, options);
     addEventListener("scroll", () => this.#loadPainter(), { ...options, once: true });
 
-    const size = new ResizeObserver(() => {
-      this.#size = undefined;
-      this.#draw();
-    });
     const visibility = new IntersectionObserver((entries) => {
       if (entries.at(-1)?.isIntersecting) {
         this.#loadPainter();
         this.#sweep();
       }
     });
-    size.observe(find(this.#root, ".widget-picture, .race"));
     visibility.observe(this.#root);
-    this.#signal.addEventListener("abort", () => [size, visibility].forEach((observer) => observer.disconnect()));
+    this.#signal.addEventListener("abort", () => visibility.disconnect());
   }
 
-  async #loadPainter() {
-    const imports = Promise.all([import("../stage/paint.js"), import(this.#root.dataset.painterSrc ?? "")]);
-    const modules = await imports.catch(() => this.#setStatus("The picture didn't load. Try reloading the page."));
-    if (!modules || this.#painter || this.#race || this.#signal.aborted) {
+  #loadPainter() {
+    const loading = this.#frame.race ? this.#loadRace() : this.#picture.load();
+    loading.catch(() => this.#setStatus("The picture didn't load. Try reloading the page."));
+  }
+
+  async #loadRace() {
+    const { RaceBoard } = await import("./race.js");
+    if (this.#race || this.#signal.aborted) {
       return;
     }
 
-    if (this.#frame.race) {
-      this.#race = new modules[1].RaceBoard(this.#root, this.#change.bind(this), this.#signal);
-      if (this.#lastShown > 0) {
-        this.#race?.show(this.#frame.race); // A control changed while the module was loading.
-      }
-
-      return;
+    this.#race = new RaceBoard(this.#root, this.#change.bind(this), this.#signal);
+    if (this.#lastShown > 0) {
+      this.#race.show(this.#frame.race ?? {}); // A control changed while the module was loading.
     }
-
-    const { paint, measure, listSayings } = modules[0];
-    this.#painter = { paint, measure, listSayings, ...modules[1] };
-    this.#painter?.attach?.({
-      svg: this.#svg,
-      tools: find(this.#root, ".widget-tools"),
-      state: this.#painterState,
-      signal: this.#signal,
-      getFrame: () => this.#frame,
-      change: (/** @type {string} */ change) => this.#change(change),
-      prefetch: (/** @type {string[]} */ changes) => this.#store.prefetch(this.#query, changes),
-      redraw: () => this.#draw(),
-      setHint: (/** @type {string} */ text) => assignChanged(find(this.#root, ".widget-hint"), { textContent: text }),
-    });
-    this.#draw();
   }
 
   /** @param {Event} event */
@@ -174,7 +151,9 @@ export class WidgetController {
         find(this.#root, ".widget-controls").focus({ preventScroll: true }); // "Set it up" is about to disappear.
       }
 
-      this.#change(target.dataset.change ?? target.dataset.preset + clearView);
+      const isTap = this.#picture.svg?.contains(target) && !("instant" in target.dataset);
+      this.#change(target.dataset.change ?? target.dataset.preset + clearView)
+        .then(() => isTap && this.#picture.replay());
     }
   }
 
@@ -256,10 +235,20 @@ export class WidgetController {
       find(this.#root, "[data-suffix], [data-focus=next]").focus();
     }
 
+    if (String(frame.mainControls) !== String(this.#frame.mainControls)) {
+      showMainControls(this.#root, frame.mainControls);
+    }
+
+    const isOtherKind = frame.picture.kind !== this.#frame.picture.kind;
     this.#frame = frame;
+    if (isOtherKind) {
+      this.#picture.clear(); // Some settings have another kind of picture.
+      this.#loadPainter();
+    }
+
     showResult(this.#root, frame);
     this.#race?.show(frame.race ?? {});
-    this.#draw();
+    this.#picture.draw();
     this.#isPageStale = this.#isHeld && !playback;
     if (!this.#isPageStale) {
       this.#updatePage((page) => page.update(this.#root, frame.query, !!playback, this.#signal));
@@ -328,39 +317,6 @@ export class WidgetController {
       key.hidden = !this.#root.querySelector(
         `.widget-control${shown}:not([data-no-effect]) i[data-outcome=${outcome}]`);
     }
-  }
-
-  #draw() {
-    if (!this.#painter) {
-      return;
-    }
-
-    if (!this.#size || this.#painter.getMinHeight) {
-      this.#size = this.#measure();
-    }
-
-    const { width: w, height: h } = this.#size;
-    if (w < minPictureWidth) {
-      return;
-    }
-
-    const { picture, time } = this.#frame;
-    const view = { w, h, small: w < 640, since: time, id: this.#id, isResult: true, state: this.#painterState };
-    this.#painter.paint(this.#svg, this.#painter.draw(picture, time, view));
-    this.#svg.setAttribute("aria-label", ["Picture of the result", ...this.#painter.listSayings(this.#svg)].join(". "));
-    this.#svg.setAttribute("role", this.#svg.querySelector("[tabindex]") ? "group" : "img");
-  }
-
-  /** @returns {DOMRect} */
-  #measure() {
-    this.#svg.style.removeProperty("--measured-height");
-    const size = this.#painter?.measure(this.#svg, this.#painter, this.#frame.picture);
-    if (size.width >= minPictureWidth) {
-      this.#svg.style.setProperty("--measured-height", `${size.height}px`);
-      this.#svg.setAttribute("viewBox", `0 0 ${size.width} ${size.height}`);
-    }
-
-    return size;
   }
 
   /** @param {string} text */

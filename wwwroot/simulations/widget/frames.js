@@ -15,6 +15,11 @@
  * @property {Record<string, string>} [race]
  * @property {number} time
  * @property {string[]} taps
+ * @property {number} [replayFrom]
+ * @property {string} [suggestedSetting]
+ * @property {string[]} [mainControls]
+ * @property {boolean} hasAdvice
+ * @property {string[]} steps
  * @property {(string | null)[]} challengeHints
  */
 

@@ -82,10 +82,4 @@ async function save(challenges, settings) {
     challenge.toggleAttribute("data-saved", isSaved);
     challenge.removeAttribute("data-saving");
   }
-
-  const doneButton = document.querySelector("[id^=keep-scenario-] [name=read]");
-  if (isSaved && doneButton) {
-    doneButton.setAttribute("aria-pressed", "true");
-    doneButton.setAttribute("value", "off");
-  }
 }

@@ -94,6 +94,16 @@ export function showResult(root, frame) {
   showSpans(find(root, ".widget-sentence"), frame.sentence);
   showSpans(find(root, ".widget-formula"), frame.formula);
   assignChanged(find(root, ".widget-hint"), { textContent: frame.hint });
+  find(root, ".widget-hint").toggleAttribute("data-advice", frame.hasAdvice);
+  for (const control of findAll(root, ".widget-control[data-name]")) {
+    control.toggleAttribute("data-suggested", control.dataset.name === frame.suggestedSetting);
+  }
+
+  const steps = root.querySelector(".widget-steps");
+  if (steps) {
+    updateChildren(steps, frame.steps.map(createStepLink));
+  }
+
   const figures = root.querySelector(".widget-figures");
   if (figures) {
     updateChildren(
@@ -107,6 +117,27 @@ export function showResult(root, frame) {
 
   for (const preset of findAll(root, "[data-preset]")) {
     preset.ariaCurrent = `${frame.query}&`.startsWith(`${preset.dataset.preset}&`) ? "true" : null;
+  }
+}
+
+/**
+ * @param {string} name
+ * @param {number} index
+ */
+function createStepLink(name, index) {
+  const link = Object.assign(create("a", ...(name ? [name] : [])), { tabIndex: -1, rel: "nofollow" });
+  link.dataset.suffix = `&run=yes&step=${index}`;
+  return link;
+}
+
+/**
+ * @param {HTMLElement} root
+ * @param {string[] | undefined} names The main controls. By default, they're those that have a color.
+ */
+export function showMainControls(root, names) {
+  for (const control of findAll(root, ".widget-control[data-name]")) {
+    const isMain = names?.includes(control.dataset.name ?? "") ?? "hue" in control.dataset;
+    control.toggleAttribute("data-secondary", !isMain);
   }
 }
 

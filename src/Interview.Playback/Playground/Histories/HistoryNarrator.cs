@@ -64,7 +64,7 @@ internal sealed class HistoryNarrator
         var steps =
             _steps.Select(step => step.IsReturn ? NarrateResponse(step.Operation) : NarrateCall(step.Operation));
         var situation = new Situation("Your history", "", [], [opening, .. steps, NarrateVerdict()]);
-        return new StagedRun("The history is linearizable", situation, Guess: null) { Picture = Draw() };
+        return new StagedRun("The history is linearizable", situation) { Picture = Draw() };
     }
 
     private LanesScene Draw()

@@ -37,7 +37,7 @@ internal static class LogNarrator
             "",
             [],
             [opening, .. events.Select((traceEvent, index) => NarrateEvent(trace, traceEvent, index)), closing]);
-        return new StagedRun("The clocks are consistent", situation, Guess: null) { Picture = Draw(trace, part) };
+        return new StagedRun("The clocks are consistent", situation) { Picture = Draw(trace, part) };
     }
 
     private static Moment NarrateEvent(Trace trace, TraceEvent traceEvent, int index)

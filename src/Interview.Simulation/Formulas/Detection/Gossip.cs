@@ -47,6 +47,11 @@ public sealed record Gossip
     /// <summary>Whether uninformed nodes also query their peers (push-pull).</summary>
     public bool Pulls { get; }
 
+    /// <summary>The nodes that have crashed, which the others still pick. Node 0 isn't one of them.</summary>
+    internal Sequence<int> Down { get; init; }
+
+    internal int LiveNodes => Nodes - Down.Count;
+
     /// <summary>The exact distribution of the number of rounds needed to inform every node.</summary>
     public GossipRounds Rounds => new(this);
 
@@ -55,41 +60,52 @@ public sealed record Gossip
     /// <returns>
     /// For each round, the newly informed nodes and their sources, in order. Node 0 starts the rumor.
     /// </returns>
-    public ImmutableArray<ImmutableArray<Learning>> Spread(Xoshiro256 random, int mostRounds)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(mostRounds, 1);
-        var knows = new bool[Nodes];
-        knows[0] = true;
-        var known = 1;
-        var rounds = ImmutableArray.CreateBuilder<ImmutableArray<Learning>>();
-        while (known < Nodes && rounds.Count < mostRounds)
-        {
-            var transfers = Round(knows, random);
-            known += transfers.Length;
-            rounds.Add(transfers);
-        }
-
-        return rounds.ToImmutable();
-    }
+    public ImmutableArray<ImmutableArray<Learning>> Spread(Xoshiro256 random, int mostRounds) =>
+        [.. Simulate(random, mostRounds, listsWasted: false).Select(round => round.Learned)];
 
     /// <summary>Simulates one spread and returns whether it reaches every node within the given rounds.</summary>
     /// <param name="rounds">The rounds allowed; at least 1.</param>
     public bool SpreadsWithin(int rounds, Xoshiro256 random) =>
-        1 + Spread(random, rounds).Sum(round => round.Length) == Nodes;
+        1 + Spread(random, rounds).Sum(round => round.Length) == LiveNodes;
 
     /// <summary>Estimates by simulation the mean number of rounds needed to inform every node.</summary>
     /// <param name="trials">The number of trials; at least 2.</param>
     public MeanEstimate SampleRounds(int trials, Xoshiro256 random) =>
         MeanEstimate.Of(trials, () => Spread(random, int.MaxValue).Length);
 
-    private ImmutableArray<Learning> Round(bool[] knows, Xoshiro256 random)
+    /// <summary>Like <see cref="Spread"/>, with the same random draws, but can list the other contacts, too.</summary>
+    internal ImmutableArray<GossipRound> Simulate(Xoshiro256 random, int mostRounds, bool listsWasted)
     {
+        ArgumentOutOfRangeException.ThrowIfLessThan(mostRounds, 1);
+        var knows = new bool[Nodes];
+        knows[0] = true;
+        var isDown = new bool[Nodes];
+        foreach (var node in Down)
+        {
+            isDown[node] = true;
+        }
+
+        var known = 1;
+        var rounds = ImmutableArray.CreateBuilder<GossipRound>();
+        while (known < LiveNodes && rounds.Count < mostRounds)
+        {
+            var round = Round(knows, isDown, random, listsWasted);
+            known += round.Learned.Length;
+            rounds.Add(round);
+        }
+
+        return rounds.ToImmutable();
+    }
+
+    private GossipRound Round(bool[] knows, bool[] isDown, Xoshiro256 random, bool listsWasted)
+    {
+        var wasted = ImmutableArray.CreateBuilder<(int Caller, int Peer)>(initialCapacity: 0);
         var knewAtStart = (bool[])knows.Clone();
         var order = Enumerable.Range(0, Nodes).ToArray();
         var transfers = ImmutableArray.CreateBuilder<Learning>();
         for (var node = 0; node < Nodes; node++)
         {
-            if (!knewAtStart[node] && !Pulls)
+            if (isDown[node] || (!knewAtStart[node] && !Pulls))
             {
                 continue;
             }
@@ -103,17 +119,24 @@ public sealed record Gossip
                 (order[i], order[drawn]) = (order[drawn], order[i]);
                 var (from, to) = knewAtStart[node] ? (node, order[i]) : (order[i], node);
                 var isLost = random.Happens(Loss);
-                if (!isLost && knewAtStart[from] && !knows[to])
+                if (!isLost && knewAtStart[from] && !knows[to] && !isDown[to])
                 {
                     knows[to] = true;
                     transfers.Add(new Learning(from, to, IsPull: to == node));
                 }
+                else if (listsWasted)
+                {
+                    wasted.Add((node, order[i]));
+                }
             }
         }
 
-        return transfers.ToImmutable();
+        return new(transfers.ToImmutable(), wasted.ToImmutable());
     }
 }
+
+/// <summary>The contacts of one round: those that informed a node, and those that brought no news.</summary>
+internal sealed record GossipRound(ImmutableArray<Learning> Learned, ImmutableArray<(int Caller, int Peer)> Wasted);
 
 /// <summary>A transfer of the rumor to a previously uninformed node.</summary>
 /// <param name="From">The zero-based index of the source node.</param>

@@ -22,8 +22,8 @@ public sealed class GossipRounds
     {
         get
         {
-            var mean = new double[_group.Nodes + 1];
-            for (var informed = _group.Nodes - 1; informed >= 1; informed--)
+            var mean = new double[_group.LiveNodes + 1];
+            for (var informed = _group.LiveNodes - 1; informed >= 1; informed--)
             {
                 var row = _rows[informed];
                 var meanRoundsAfter = 0.0;
@@ -41,7 +41,9 @@ public sealed class GossipRounds
                     "One round takes i informed nodes to i + j with probability P(i, j). E counts the remaining "
                     + "rounds.",
                     "E(i) = (1 + sum over j > 0 of P(i, j) E(i + j)) / (1 - P(i, 0)), E(n) = 0"),
-                new("At the start, one node is informed.", $"E(1) = {Figure.Format(mean[1])} with n = {_group.Nodes}"),
+                new(
+                    "At the start, one node is informed.",
+                    $"E(1) = {Figure.Format(mean[1])} with n = {_group.LiveNodes}"),
             ]);
         }
     }
@@ -103,7 +105,7 @@ public sealed class GossipRounds
 
     private double[] Start()
     {
-        var chances = new double[_group.Nodes + 1];
+        var chances = new double[_group.LiveNodes + 1];
         chances[1] = 1;
         return chances;
     }
@@ -112,7 +114,7 @@ public sealed class GossipRounds
     {
         var next = new double[chances.Length];
         next[^1] = chances[^1];
-        for (var informed = 1; informed < _group.Nodes; informed++)
+        for (var informed = 1; informed < _group.LiveNodes; informed++)
         {
             var row = _rows[informed];
             for (var newlyInformed = 0; chances[informed] > 0 && newlyInformed < row.Length; newlyInformed++)

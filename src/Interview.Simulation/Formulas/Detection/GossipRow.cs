@@ -3,7 +3,7 @@ namespace Interview.Simulation.Formulas.Detection;
 /// <summary>Computes the transition probabilities for one gossip round, by number of informed nodes.</summary>
 /// <remarks>
 /// A row is built one contact at a time: some of a node's targets are uninformed, and some of those receive the
-/// message. Pulls are independent of each other and of pushes.
+/// message. Pulls are independent of each other and of pushes. A crashed node can be picked, but never learns.
 /// </remarks>
 internal sealed class GossipRow
 {
@@ -13,16 +13,16 @@ internal sealed class GossipRow
     public GossipRow(Gossip group)
     {
         _group = group;
-        _reached = [.. Enumerable.Range(0, group.Nodes).Select(Reached)];
+        _reached = [.. Enumerable.Range(0, group.LiveNodes).Select(Reached)];
     }
 
     /// <summary>Returns one row for each informed count from 0 (an empty row) to n - 1.</summary>
-    public double[][] All() => [[], .. Enumerable.Range(1, _group.Nodes - 1).Select(RowOf)];
+    public double[][] All() => [[], .. Enumerable.Range(1, _group.LiveNodes - 1).Select(RowOf)];
 
     /// <summary>Returns the distribution of newly informed nodes in a round, given the informed count.</summary>
     private double[] RowOf(int informed)
     {
-        var uninformed = _group.Nodes - informed;
+        var uninformed = _group.LiveNodes - informed;
         var row = new double[uninformed + 1];
         row[0] = 1;
         for (var node = 0; node < informed; node++)

@@ -25,9 +25,25 @@ public sealed record BreakerTimeline(
     public static BreakerTimeline Of(Settings settings)
     {
         var model = new CircuitBreakerModel(settings);
-        return new(
-            model.OutageSeconds, model.HasBreaker ? [.. StaysOf(model)] : [], model.InOutage, model.Failed,
-            model.Refused);
+        return new(model.OutageSeconds, ListStays(model), model.InOutage, model.Failed, model.Refused);
+    }
+
+    internal static ImmutableArray<BreakerStay> ListStays(CircuitBreakerModel model)
+    {
+        if (!model.HasBreaker)
+        {
+            return [];
+        }
+
+        return model.Pool is { } pool ? [.. StaysOf(pool)] : [.. StaysOf(model)];
+    }
+
+    private static IEnumerable<BreakerStay> StaysOf(SharedPoolRun pool)
+    {
+        var starts = pool.PhaseChanges.Prepend((At: 0, Phase: BreakerPhase.Closed));
+        var ends = pool.PhaseChanges.Select(change => change.At).Append(pool.End);
+        return starts.Zip(ends, (start, end) =>
+            new BreakerStay(start.Phase, start.At / MicrosecondsPerSecond, end / MicrosecondsPerSecond));
     }
 
     /// <summary>

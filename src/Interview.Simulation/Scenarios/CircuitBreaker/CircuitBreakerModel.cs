@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.CircuitBreaker;
 /// <remarks>
 /// Request i (1-based) arrives at i / rate seconds, in whole microseconds. The dependency responds immediately, and
 /// fails through the end of the outage, inclusive. The run ends with the first success that leaves the breaker, if any,
-/// closed.
+/// closed. With a timeout or a limit on threads, calls take time, and <see cref="SharedPoolRun"/> simulates them.
 /// </remarks>
 internal sealed class CircuitBreakerModel
 {
@@ -31,6 +31,8 @@ internal sealed class CircuitBreakerModel
         OpenSeconds = settings.Whole(CircuitBreakerScenario.Open);
         Threshold = settings.Whole(CircuitBreakerScenario.Threshold);
         Probes = settings.Whole(CircuitBreakerScenario.Probes);
+        TimeoutSeconds = settings.Whole(CircuitBreakerScenario.Timeout);
+        Threads = settings.Whole(CircuitBreakerScenario.Threads);
         IBreakerHealth? health = settings.Text(CircuitBreakerScenario.Breaker) switch
         {
             CircuitBreakerScenario.Consecutive => new ConsecutiveFailures(Threshold),
@@ -40,7 +42,17 @@ internal sealed class CircuitBreakerModel
         };
         OpeningCalls = health is FailureRatio ratio ? ratio.MinimumThroughput : Threshold;
         HasBreaker = health is not null;
-        Run(health is null ? null : new Breaker(health, OpenSeconds * Second, Probes));
+        var breaker = health is null ? null : new Breaker(health, OpenSeconds * Second, Probes);
+        if (TimeoutSeconds == 0 && Threads == 0)
+        {
+            Run(breaker);
+        }
+        else
+        {
+            Pool = new SharedPoolRun(Rate, Threads, OutageSeconds * Second, TimeoutSeconds * Second, breaker);
+            CopyResults(Pool);
+        }
+
         Calls = _calls.ToImmutable();
     }
 
@@ -53,6 +65,14 @@ internal sealed class CircuitBreakerModel
     public int Threshold { get; }
 
     public int Probes { get; }
+
+    public int TimeoutSeconds { get; }
+
+    /// <summary>The size of the caller's pool, or 0 for no limit.</summary>
+    public int Threads { get; }
+
+    /// <summary>The run, if calls take time. Otherwise, it's null, and <see cref="Calls"/> lists them.</summary>
+    public SharedPoolRun? Pool { get; }
 
     /// <summary>The number of initial failures that trips the breaker.</summary>
     public int OpeningCalls { get; }
@@ -78,8 +98,28 @@ internal sealed class CircuitBreakerModel
     /// <summary>The time of the first success after the outage, in microseconds.</summary>
     public long SucceedsAt { get; private set; }
 
-    /// <summary>The most calls that may fail: those that trip the breaker, plus one probe per open period.</summary>
-    public int Bound => OpeningCalls + ((OutageSeconds + OpenSeconds - 1) / OpenSeconds);
+    /// <summary>The most calls that may fail: those that start before it trips, and a probe per open period.</summary>
+    public int Bound => OpeningCalls + MaxHungCalls + ((OutageSeconds + OpenSeconds - 1) / OpenSeconds);
+
+    public long StalledTime => Pool?.StalledTime ?? 0;
+
+    public string StallReason => StalledTime == 0
+        ? "No request has to wait."
+        : $"With {ProseNumber.Count(Threads, "thread")}, requests wait for {Seconds(StalledTime)} s of the run.";
+
+    /// <summary>
+    /// How long the breaker can stay open after a recovery, unless requests wait for threads. At worst, a probe starts
+    /// just before the recovery, and fails one timeout later.
+    /// </summary>
+    public long WorstCloseTime
+    {
+        get
+        {
+            var requestsPerProbe = Math.Max(1, (long)Math.Ceiling((double)CallTime * Rate / Second));
+            var untilLastProbe = (Probes - 1) * requestsPerProbe * Second / Rate;
+            return ((TimeoutSeconds + OpenSeconds) * Second) + untilLastProbe + CallTime;
+        }
+    }
 
     public bool IsBounded => Failed <= Bound;
 
@@ -105,10 +145,15 @@ internal sealed class CircuitBreakerModel
         + $"{Seconds(SucceedsAt)} s.";
 
     /// <summary>
-    /// The deadline for the first success, in microseconds: the outage, one open period, and one request interval. The
-    /// extra microsecond makes up for the interval being rounded down.
+    /// The deadline for the first success, in microseconds: the outage, a timeout, an open period, a request interval,
+    /// and the call itself. The extra microsecond makes up for the interval being rounded down.
     /// </summary>
-    private long LatestNotice => ((OutageSeconds + OpenSeconds) * Second) + (Second / Rate) + 1;
+    private long LatestNotice =>
+        ((OutageSeconds + TimeoutSeconds + OpenSeconds) * Second) + (Second / Rate) + CallTime + 1;
+
+    private long CallTime => Pool is null ? 0 : SharedPoolRun.CallTime;
+
+    private int MaxHungCalls => Math.Min(Rate * TimeoutSeconds, Threads == 0 ? int.MaxValue : Threads);
 
     public static string Seconds(long microseconds) => Figure.Format(microseconds / (double)Second);
 
@@ -123,11 +168,31 @@ internal sealed class CircuitBreakerModel
         AddTimeFact(run, CircuitBreakerScenario.OpensAt, OpensAt, "The failure that trips the breaker.");
         AddTimeFact(run, CircuitBreakerScenario.ClosesAt, ClosesAt, "The last of the probes that must succeed.");
         run.Fact(CircuitBreakerScenario.FailedProbes, Number.ToFactValue(FailedProbes), failed);
-        run.Fact(CircuitBreakerScenario.ProbesSent, new WholeValue(Calls.Count(call => call.IsProbe)));
+        run.Fact(
+            CircuitBreakerScenario.ProbesSent, new WholeValue(Pool?.ProbesSent ?? Calls.Count(call => call.IsProbe)));
         run.Fact(
             CircuitBreakerScenario.RefusedCalls,
             Number.ToFactValue(Refused),
             new FormulaStep("Requests that the breaker rejects, counted one by one.", $"{Refused}"));
+        AddTimeFact(run, CircuitBreakerScenario.Stalled, StalledTime, "The times when the queue isn't empty, added up.");
+        AddTimeFact(
+            run,
+            CircuitBreakerScenario.WorstClose,
+            HasBreaker ? WorstCloseTime : null,
+            "A timeout, an open period, and the probes that must succeed.");
+    }
+
+    private void CopyResults(SharedPoolRun pool)
+    {
+        Failed = pool.Failed;
+        FailedProbes = pool.FailedProbes;
+        Refused = pool.Refused;
+        SucceedsAt = pool.SucceedsAt ?? pool.End;
+        if (pool.PhaseChanges.Count > 0)
+        {
+            OpensAt = pool.PhaseChanges[0].At;
+            ClosesAt = pool.PhaseChanges[^1].At;
+        }
     }
 
     private static void AddTimeFact(RunBuilder run, string name, long? at, string text)

@@ -16,6 +16,8 @@ public sealed class CircuitBreakerScenario : IScenario
     internal const string Probes = "probes";
     internal const string Outage = "outage";
     internal const string Accepts = "accepts";
+    internal const string Timeout = "timeout";
+    internal const string Threads = "threads";
 
     internal const string NoBreaker = "none";
     internal const string Consecutive = "consecutive";
@@ -29,9 +31,12 @@ public sealed class CircuitBreakerScenario : IScenario
     internal const string ProbesSent = "probes-sent";
     internal const string RefusedCalls = "refused-calls";
     internal const string Throttle = "throttle";
+    internal const string Stalled = "stalled";
+    internal const string WorstClose = "worst-close";
 
     internal const string CallsBounded = "calls-bounded";
     internal const string RecoveryNoticed = "recovery-noticed";
+    internal const string ThreadsLast = "threads-last";
 
     private const int Trials = 20_000;
 
@@ -75,7 +80,7 @@ public sealed class CircuitBreakerScenario : IScenario
         new WholeNumber(
             Outage,
             "Outage",
-            "How long the dependency is down, starting with the first request. Calls fail immediately.",
+            "How long the dependency is down, starting with the first request.",
             "seconds", 0, 300, 60),
         new WholeNumber(
             Accepts,
@@ -85,13 +90,28 @@ public sealed class CircuitBreakerScenario : IScenario
             0,
             100,
             40),
+        new WholeNumber(
+            Timeout, "Timeout", "How long a call hangs during the outage before it fails. With 0, it fails at once.",
+            "seconds", 0, 20, 0),
+        new WholeNumber(
+            Threads,
+            "Threads",
+            "The size of the caller's pool, or 0 for no limit. Just as many other requests share it, but never call "
+            + "the dependency. A healthy request takes 200 ms.",
+            "threads",
+            0,
+            200,
+            0),
     ];
 
     /// <inheritdoc/>
     public ImmutableArray<Invariant> Invariants { get; } =
     [
-        new(CallsBounded, "An outage fails at most the calls that trip the breaker, plus one probe per open period."),
-        new(RecoveryNoticed, "After the outage, calls succeed again within one open period plus one request interval."),
+        new(
+            CallsBounded,
+            "An outage fails at most the calls that start before the breaker trips, plus one probe per open period."),
+        new(RecoveryNoticed, "After the outage, calls succeed again within a timeout, an open period, and one request."),
+        new(ThreadsLast, "No request has to wait for a thread."),
     ];
 
     /// <inheritdoc/>
@@ -132,6 +152,12 @@ public sealed class CircuitBreakerScenario : IScenario
             + "last 100 were accepted.",
             string.Empty),
         new(ProbesSent, "Probes sent", "Calls that reach the dependency while the breaker isn't closed.", "probes"),
+        new(Stalled, "Time stalled", "How long requests are waiting for a thread.", "seconds"),
+        new(
+            WorstClose,
+            "Worst time to close",
+            "How long after a recovery the breaker can take to close, while no request waits for a thread.",
+            "seconds"),
     ];
 
     /// <inheritdoc/>
@@ -160,6 +186,8 @@ public sealed class CircuitBreakerScenario : IScenario
                 AdaptiveThrottle.Sample(ThrottleWindow, accepts, ThrottleMultiplier, Trials, new Xoshiro256(seed)))
             .Verdict(CallsBounded, model.IsBounded, model.BoundReason)
             .Verdict(RecoveryNoticed, model.IsNoticed, model.NoticeReason)
+            .Verdict(ThreadsLast, model.StalledTime == 0, model.StallReason)
+            .Result(model)
             .Build(CircuitBreakerTrace.Build(model));
     }
 }

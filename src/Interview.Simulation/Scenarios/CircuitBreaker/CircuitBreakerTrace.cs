@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Interview.Simulation.Formulas;
 using Interview.Simulation.Traces;
 
@@ -12,16 +13,23 @@ internal sealed class CircuitBreakerTrace
     private const int ShownAtEachEnd = 5;
 
     private readonly CircuitBreakerModel _model;
-    private readonly TraceBuilder _trace = new(
-        [new Lane("caller", "client"), new Lane("breaker", "circuit breaker"), new Lane("dependency", "server")]);
+    private readonly TraceBuilder _trace = new(Lanes);
 
     private CircuitBreakerTrace(CircuitBreakerModel model)
     {
         _model = model;
     }
 
+    public static ImmutableArray<Lane> Lanes { get; } =
+        [new Lane("caller", "client"), new Lane("breaker", "circuit breaker"), new Lane("dependency", "server")];
+
     public static Trace Build(CircuitBreakerModel model)
     {
+        if (model.Pool is { } pool)
+        {
+            return SharedPoolTrace.Build(model, pool);
+        }
+
         var run = new CircuitBreakerTrace(model);
         var calls = model.Calls;
         var hidden = calls.Length - (2 * ShownAtEachEnd);

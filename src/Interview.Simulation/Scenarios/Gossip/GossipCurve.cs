@@ -51,18 +51,14 @@ public sealed record GossipCurve(
     public static GossipCurve Of(Settings settings, ulong seed)
     {
         var deadline = settings.Whole(GossipScenario.Deadline);
-        var exact = GossipScenario.CreateRumor(settings).Rounds;
-        var roundsNeeded = exact.RoundsFor(GossipScenario.TargetProbability);
-        var sample = Sample(settings, seed, holds: roundsNeeded <= deadline);
-        return sample with { Expected = exact.MeanKnowing(Math.Max(deadline, roundsNeeded)) };
-    }
-
-    /// <summary>Draws only the sample run. The expected spread takes cubic time.</summary>
-    internal static GossipCurve Sample(Settings settings, ulong seed, bool holds)
-    {
         var rumor = GossipScenario.CreateRumor(settings);
-        var deadline = settings.Whole(GossipScenario.Deadline);
-        var rounds = GossipScenario.Spread(rumor, deadline, holds, GossipScenario.Streams(seed).Run);
-        return new(Expected: [], rounds, rumor.Nodes, deadline);
+        var exact = rumor.Rounds;
+        var roundsNeeded = exact.RoundsFor(GossipScenario.TargetProbability);
+        var rounds = GossipScenario.Spread(rumor, deadline, roundsNeeded <= deadline, GossipScenario.Streams(seed).Run);
+        return new(
+            exact.MeanKnowing(Math.Max(deadline, roundsNeeded)),
+            [.. rounds.Select(round => round.Learned)],
+            rumor.Nodes,
+            deadline);
     }
 }

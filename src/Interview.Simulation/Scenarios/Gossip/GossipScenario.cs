@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel;
+using GossipRound = Interview.Simulation.Formulas.Detection.GossipRound;
 using Rumor = Interview.Simulation.Formulas.Detection.Gossip;
 
 namespace Interview.Simulation.Scenarios.Gossip;
@@ -13,6 +14,7 @@ public sealed class GossipScenario : IScenario
     internal const string Loss = "loss";
     internal const string Exchange = "exchange";
     internal const string Deadline = "deadline";
+    internal const string Down = "down";
 
     internal const string Push = "push";
     internal const string PushPull = "push-pull";
@@ -28,10 +30,12 @@ public sealed class GossipScenario : IScenario
     /// <summary>The probability at which a rumor counts as having reached every node.</summary>
     internal const double TargetProbability = 0.99;
 
+    private const int MaxNodes = 128;
     private const int MinTrials = 50;
     private const int MaxTrials = 1000;
     private const int MaxSampledContacts = 150_000;
     private const int MaxResamples = 200;
+    private const int RunsForMedian = 9;
 
     private static readonly LastValueCache<Rumor, Formulas.Detection.GossipRounds> Distributions = new();
 
@@ -47,7 +51,8 @@ public sealed class GossipScenario : IScenario
     /// <inheritdoc/>
     public ImmutableArray<Parameter> Parameters { get; } =
     [
-        new WholeNumber(Nodes, "Nodes", "How many nodes there are; one of them knows the rumor.", "nodes", 2, 128, 16),
+        new WholeNumber(
+            Nodes, "Nodes", "How many nodes there are; one of them knows the rumor.", "nodes", 2, MaxNodes, 16),
         new WholeNumber(
             Fanout, "Fan-out", "How many peers a node contacts per round, up to the number of other nodes.",
             "nodes", 1, 5, 1),
@@ -56,6 +61,14 @@ public sealed class GossipScenario : IScenario
             Exchange, "Exchange", "Whether only informed nodes push the news, or uninformed nodes also pull it.",
             [Push, PushPull]),
         new WholeNumber(Deadline, "Rounds allowed", "How soon all nodes should know.", "rounds", 1, 60, 8),
+        new OneOf(
+            Down, "Crashed nodes",
+            "The nodes that crash before the first round, such as 4.7. Node 1 has the news, and stays up. The others "
+            + "still pick crashed nodes, and the results count only the live ones.",
+            [CrashedNodes.None, "4.7.10.14"])
+        {
+            IsValidCustomValue = text => CrashedNodes.IsValid(text, MaxNodes),
+        },
     ];
 
     /// <inheritdoc/>
@@ -111,7 +124,10 @@ public sealed class GossipScenario : IScenario
         var rumor = CreateRumor(settings);
         var nodes = rumor.Nodes;
         var contacts = rumor.Targets;
-        var rounds = Distributions.GetOrCreate(rumor, () => rumor.Rounds);
+
+        // The odds depend only on how many nodes are down.
+        var equivalent = rumor with { Down = [.. Enumerable.Range(1, rumor.Down.Count)] };
+        var rounds = Distributions.GetOrCreate(equivalent, () => equivalent.Rounds);
         var mean = rounds.Mean;
         var chance = rounds.ChanceWithin(deadline);
         var roundsNeeded = rounds.RoundsFor(TargetProbability);
@@ -122,7 +138,9 @@ public sealed class GossipScenario : IScenario
             $"P applied {ProseNumber.Count(deadline, "time")}, starting from one informed node.",
             Figure.Format(chance));
         var roundsStep = new FormulaStep("P applied until the chance is 99%.", ProseNumber.Count(roundsNeeded, "time"));
+        var spread = Spread(rumor, deadline, isInTime, runRandom);
         return new RunBuilder(this, settings, seed)
+            .Result(spread)
             .Fact(ExpectedRounds, new DecimalValue(mean.Value, 3), mean.Steps)
             .Fact(
                 ChanceInTime, new DecimalValue(chance, 4), [.. steps, chanceStep],
@@ -140,7 +158,7 @@ public sealed class GossipScenario : IScenario
                 LoadConstant, holds: true,
                 $"Each of the {nodes} nodes contacts at most {contacts} in a round; that number does not grow with the "
                 + "group.")
-            .Build(GossipTrace.Build(rumor, Spread(rumor, deadline, isInTime, runRandom), deadline, isInTime));
+            .Build(GossipTrace.Build(rumor, [.. spread.Select(round => round.Learned)], deadline, isInTime));
     }
 
     /// <summary>Formats a probability as a percentage, never rounding up to 100%.</summary>
@@ -152,7 +170,10 @@ public sealed class GossipScenario : IScenario
         var nodes = settings.Whole(Nodes);
         return new Rumor(
             nodes, Math.Min(settings.Whole(Fanout), nodes - 1), settings.Whole(Loss) / 100.0,
-            settings.Text(Exchange) == PushPull);
+            settings.Text(Exchange) == PushPull)
+        {
+            Down = CrashedNodes.Parse(settings.Text(Down), nodes),
+        };
     }
 
     /// <summary>Creates separate random streams for the estimate and the example run.</summary>
@@ -173,18 +194,26 @@ public sealed class GossipScenario : IScenario
     }
 
     /// <summary>Samples a run, preferring one that misses the deadline if the invariant is violated.</summary>
-    internal static ImmutableArray<ImmutableArray<Formulas.Detection.Learning>> Spread(
-        Rumor rumor, int deadline, bool holds, Xoshiro256 random)
+    /// <remarks>With crashed nodes, it's the median of a few runs, so that bad luck isn't blamed on them.</remarks>
+    internal static ImmutableArray<GossipRound> Spread(Rumor rumor, int deadline, bool holds, Xoshiro256 random)
     {
-        var spread = rumor.Spread(random, deadline);
-        for (var tries = 0; tries < MaxResamples && !holds && IsComplete(rumor, spread); tries++)
+        if (rumor.Down.Count > 0)
         {
-            spread = rumor.Spread(random, deadline);
+            return Enumerable.Range(0, RunsForMedian).Select(_ => DrawRun())
+                .OrderBy(run => run.Length).ThenByDescending(CountInformed).ElementAt(RunsForMedian / 2);
+        }
+
+        var spread = DrawRun();
+        for (var tries = 0; tries < MaxResamples && !holds && CountInformed(spread) == rumor.Nodes; tries++)
+        {
+            spread = DrawRun();
         }
 
         return spread;
+
+        ImmutableArray<GossipRound> DrawRun() => rumor.Simulate(random, deadline, listsWasted: true);
     }
 
-    private static bool IsComplete(Rumor rumor, ImmutableArray<ImmutableArray<Formulas.Detection.Learning>> spread) =>
-        1 + spread.Sum(round => round.Length) == rumor.Nodes;
+    private static int CountInformed(ImmutableArray<GossipRound> spread) =>
+        1 + spread.Sum(round => round.Learned.Length);
 }

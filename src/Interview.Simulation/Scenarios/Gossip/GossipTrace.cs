@@ -30,7 +30,7 @@ internal sealed class GossipTrace
         _rumor = rumor;
         _rounds = rounds;
         int[] informedNodes = [0, .. rounds.SelectMany(round => round).Select(learning => learning.To)];
-        int[] missed = [.. Enumerable.Range(0, rumor.Nodes).Except(informedNodes).Take(1)];
+        int[] missed = [.. Enumerable.Range(0, rumor.Nodes).Except(informedNodes).Except(rumor.Down).Take(1)];
         _missed = missed.Length == 0 ? null : missed[0];
         _nodes = ChooseShownNodes(rumor.Nodes, informedNodes, missed);
         _trace = new TraceBuilder([.. _nodes.Select(node => new Lane($"N{node + 1}", "node"))]);
@@ -78,7 +78,7 @@ internal sealed class GossipTrace
                 AddContact(learning);
             }
 
-            var callers = _rumor.Pulls ? _rumor.Nodes : known;
+            var callers = _rumor.Pulls ? _rumor.LiveNodes : known;
             var contacts = callers * _rumor.Targets;
             known += learnt.Length;
             var isEarly = round < RoundsShown - 1;
@@ -87,8 +87,8 @@ internal sealed class GossipTrace
             {
                 _trace.Add(
                     SourceLane, TraceEventKind.Local,
-                    $"After round {round + 1}, {known} of {_rumor.Nodes} nodes know; {contacts - learnt.Length} of "
-                    + $"{ProseNumber.Count(contacts, "contact")} brought no news.");
+                    $"After round {round + 1}, {known} of {_rumor.LiveNodes} nodes know; "
+                    + $"{contacts - learnt.Length} of {ProseNumber.Count(contacts, "contact")} brought no news.");
             }
         }
     }
@@ -102,8 +102,8 @@ internal sealed class GossipTrace
             var known = 1 + _rounds.Sum(round => round.Length);
             _trace.Add(
                 Array.IndexOf(_nodes, missed), TraceEventKind.Violation,
-                $"Time is up after {ProseNumber.Count(deadline, "round")}: {known} of {_rumor.Nodes} nodes know, and "
-                + $"N{missed + 1} doesn't.");
+                $"Time is up after {ProseNumber.Count(deadline, "round")}: {known} of {_rumor.LiveNodes} nodes know, "
+                + $"and N{missed + 1} doesn't.");
         }
         else
         {

@@ -38,12 +38,22 @@ internal static class RaftElectionFacts
     public static readonly FactDefinition PossibleLeaders = new(
         "possible-leaders", "Possible leaders", "The servers that can get a majority.", string.Empty);
 
+    public static readonly FactDefinition ServersUp = new(
+        "servers-up", "Servers up", "How many of the running cluster's servers are up after its faults.", "servers");
+
+    public static readonly FactDefinition Leader = new(
+        "leader", "Leader", "The server that leads the running cluster after its faults, or none.", string.Empty);
+
     public static readonly ImmutableArray<FactDefinition> Definitions =
-        [Risk, Split, Earliest, Majority, Votes, Voters, CanWin, PossibleLeaders];
+        [Risk, Split, Earliest, Majority, Votes, Voters, CanWin, PossibleLeaders, ServersUp, Leader];
 
     private const int Digits = 6;
     private const int Trials = 20_000;
     private const int Rounds = 4_000;
+
+    public static void AddFacts(RaftCluster cluster, RunBuilder run) => run
+        .Fact(ServersUp.Name, new WholeValue(cluster.ServersUp))
+        .Fact(Leader.Name, new WordValue(cluster.Leader is { } leader ? cluster.Settled.Names[leader.Node] : "none"));
 
     public static void AddFacts(RaftElectionModel model, ulong seed, RunBuilder run)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Kernel.Runs;
+using Interview.Simulation.Sandbox.Runs;
 
 namespace Interview.Simulation.Scenarios.RaftElection;
 
@@ -14,6 +15,16 @@ public sealed class RaftElectionScenario : IPlayableScenario
     internal const string DifferentLogs = "different";
     internal const string LeaderIsUp = "leader-up";
     internal const string Candidate = "candidate";
+
+    internal const string View = "view";
+    internal const string OddsView = "odds";
+    internal const string ClusterView = "cluster";
+    internal const string ClusterServers = "servers";
+    internal const string Rule = "rule";
+    internal const string Acts = "acts";
+    internal const string ClusterSeed = "cluster-seed";
+
+    internal const string ClusterIsSafe = "cluster-safe";
 
     /// <inheritdoc/>
     public string Id => "raft-election";
@@ -49,6 +60,26 @@ public sealed class RaftElectionScenario : IPlayableScenario
             false),
         new WholeNumber(
             Candidate, "Candidate", "The server whose possible votes are counted, S1 to S7.", "", 1, 7, 5, Servers),
+        new OneOf(
+            View,
+            "View",
+            "What the page draws: the odds of a split vote, which the settings above decide, or a running cluster, "
+            + "which those below decide.",
+            [OddsView, ClusterView]),
+        new OneOf(
+            Rule, "Rules", "Whether the cluster follows Raft, or a variant that sounds reasonable but isn't safe.",
+            [.. RaftCluster.System.Rules.Select(rule => rule.Id)]),
+        new WholeNumber(
+            ClusterServers, "Servers in the cluster", "How many servers the running cluster has.", "servers",
+            SandboxPlan.MinServers, SandboxPlan.MaxServers, 5),
+        new OneOf(
+            Acts, "Faults", "The cluster's faults and repairs, as in the sandbox's URL: 4000c0 crashes S1 at 4 s.",
+            [RaftCluster.NoActs, "4000c0"])
+        {
+            IsValidCustomValue = RaftCluster.AreValidActs,
+        },
+        new WholeNumber(
+            ClusterSeed, "Cluster's seed", "Decides the cluster's random timeouts and delays.", "", 0, 100_000, 7),
     ];
 
     /// <inheritdoc/>
@@ -57,6 +88,7 @@ public sealed class RaftElectionScenario : IPlayableScenario
         new("one-leader", "A term has at most one leader."),
         new("leader-complete", "Every possible leader has all committed entries."),
         new("quick-election", "Fewer than 1% of first rounds end without a leader."),
+        new(ClusterIsSafe, "In the running cluster, a term has one leader, saved writes survive, and reads are fresh."),
     ];
 
     /// <inheritdoc/>
@@ -105,7 +137,12 @@ public sealed class RaftElectionScenario : IPlayableScenario
         run.Verdict("one-leader", model.OneLeader, model.WhyOneLeader);
         run.Verdict("leader-complete", model.LeaderComplete, model.WhyComplete);
         run.Verdict("quick-election", model.IsQuick, model.WhyQuick);
-        return run.Build(RaftElectionTrace.Build(model, seed));
+
+        var cluster = RaftCluster.Of(settings);
+        RaftElectionFacts.AddFacts(cluster, run);
+        var violation = cluster.Violation;
+        run.Verdict(ClusterIsSafe, violation is null, violation?.Happens ?? "Nothing broke in this run.");
+        return run.Result(cluster).Build(RaftElectionTrace.Build(model, seed, violation));
     }
 
     /// <inheritdoc/>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Simulation.Sandbox.Runs;
 using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RaftElection;
@@ -27,12 +28,18 @@ internal sealed class RaftElectionTrace
             [.. model.Logs.Select((log, i) => new Lane(RaftElectionModel.Name(i), $"server, log {log}"))]);
     }
 
-    public static Trace Build(RaftElectionModel model, ulong seed)
+    /// <summary>Builds the trace, and notes a violation in the running cluster, whose events it doesn't list.</summary>
+    public static Trace Build(RaftElectionModel model, ulong seed, SandboxViolation? clusterViolation)
     {
         var run = new RaftElectionTrace(model, RaftElectionRound.Find(model, seed));
         run.LoseLeader();
         run.RunElection();
         run.CountVotes();
+        if (clusterViolation is not null)
+        {
+            run._trace.Add(0, TraceEventKind.Violation, $"The running cluster breaks. {clusterViolation.Happens}");
+        }
+
         return run._trace.Build();
     }
 

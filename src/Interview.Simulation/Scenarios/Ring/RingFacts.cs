@@ -94,7 +94,7 @@ internal static class RingFacts
     /// </summary>
     private static Estimate? Sample(RingPlacement placement, ulong seed)
     {
-        if (placement.Scheme != "mod")
+        if (placement.Scheme != "mod" || !placement.Changes)
         {
             return null;
         }
@@ -105,6 +105,7 @@ internal static class RingFacts
 
     private static Explained<Fraction> Expected(RingPlacement placement) => placement.Scheme switch
     {
+        _ when !placement.Changes => new(Fraction.Of(0, 1), [new("No node joins or leaves.", "0")]),
         "mod" => HashingExpectation.MovedByModulo(placement.NodesBefore, placement.NodesAfter),
         "maglev" => MovedByMaglev(placement.NodesBefore, placement.NodesAfter),
         "slots" => MovedBySlots(placement),
@@ -192,7 +193,7 @@ internal static class RingFacts
     {
         var entries = counts.Index().Where(item => item.Item > 0)
             .Select(item => $"{placement.NameOf(item.Index)} {item.Item}").ToArray();
-        var list = string.Join(", ", entries.Take(MaxNodesListed));
+        var list = entries.Length == 0 ? "none" : string.Join(", ", entries.Take(MaxNodesListed));
         if (entries.Length > MaxNodesListed)
         {
             list += $" and {ProseNumber.Count(entries.Length - MaxNodesListed, "more node")}";

@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.Ring;
 /// <summary>The owners of 20,000 sample keys before and after a node is added or removed.</summary>
 /// <param name="Scheme">How keys are placed: <c>mod</c>, <c>ring</c>, <c>slots</c>, and so on.</param>
 /// <param name="NodesBefore">The number of nodes before the change. They're named from n0.</param>
-/// <param name="NodesAfter">The number of nodes after the change: one more or one fewer.</param>
+/// <param name="NodesAfter">The number of nodes after the change: one more, one fewer, or the same.</param>
 /// <param name="Points">The number of ring points (virtual nodes) per node.</param>
 /// <param name="Before">The owner of each key before.</param>
 /// <param name="After">The owner of each key after.</param>
@@ -29,13 +29,18 @@ internal sealed record RingPlacement(
 
     public bool Adds => NodesAfter > NodesBefore;
 
+    public bool Changes => NodesAfter != NodesBefore;
+
     public static RingPlacement Of(Settings settings)
     {
         var scheme = settings.Text(RingScenario.Scheme);
         var nodes = settings.Whole(RingScenario.Nodes);
-        var after = string.Equals(settings.Text(RingScenario.Change), "add", StringComparison.Ordinal)
-            ? nodes + 1
-            : nodes - 1;
+        var after = settings.Text(RingScenario.Change) switch
+        {
+            "add" => nodes + 1,
+            "remove" => nodes - 1,
+            _ => nodes,
+        };
         var points = scheme == "ring" ? settings.Whole(RingScenario.Points) : 1;
 
         // The value 0 selects the last node, which is the only one that jump hashing can remove.
@@ -60,6 +65,12 @@ internal sealed record RingPlacement(
         };
         return new(scheme, nodes, after, points, ownersBefore, ownersAfter) { Numbers = [.. numbers] };
     }
+
+    /// <summary>A sample key's position on the ring.</summary>
+    public static UInt128 GetPosition(int key) => Positions[key];
+
+    /// <summary>The ring with every node that's there before or after the change.</summary>
+    public HashRing CreateRing() => new([.. Numbers.Select(number => $"n{number}")], Points, Md5Position.Of);
 
     public string NameOf(int node) => $"n{Numbers[node]}";
 
@@ -111,7 +122,12 @@ internal sealed record RingPlacement(
     {
         var slots = KeyNames.Select(HashSlot.Of).ToArray();
         var table = SlotTable.Even(HashSlot.Count, before);
-        var changed = after > before ? table.WithNode() : table.WithoutLastNode();
+        var changed = (after - before) switch
+        {
+            > 0 => table.WithNode(),
+            < 0 => table.WithoutLastNode(),
+            _ => table,
+        };
         return ([.. slots.Select(slot => table.Owners[slot])], [.. slots.Select(slot => changed.Owners[slot])]);
     }
 

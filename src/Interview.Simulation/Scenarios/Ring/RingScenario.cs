@@ -12,6 +12,10 @@ public sealed class RingScenario : IScenario
     internal const string Change = "change";
     internal const string Points = "v";
     internal const string Leaving = "leaving";
+    internal const string Key = "key";
+
+    /// <summary>How many of the sample keys a picture shows.</summary>
+    internal const int KeysShown = 24;
 
     /// <inheritdoc/>
     public string Id => "ring";
@@ -32,8 +36,8 @@ public sealed class RingScenario : IScenario
             ["mod", "ring", "slots", "jump", "rendezvous", "maglev"]),
         new WholeNumber(Nodes, "N, nodes before", "How many nodes there are before the change.", "nodes", 3, 100, 4),
         new OneOf(
-            Change, "Change", "Whether one node is added or removed.",
-            ["add", "remove"]),
+            Change, "Change", "Whether one node is added, one is removed, or nothing changes.",
+            ["add", "remove", "none"]),
         new WholeNumber(
             Points, "v, points per node", "How many points each node has on the ring; only the ring uses them.",
             "points", 1, 200, 1),
@@ -41,6 +45,9 @@ public sealed class RingScenario : IScenario
             Leaving, "Node that leaves",
             "Which node is removed, counted from 1. With 0, and always with jump hashing, it's the last.",
             "", 0, 100, 0, Nodes),
+        new WholeNumber(
+            Key, "Key to follow", "The sample key that the picture highlights. It changes no result.",
+            "", 0, KeysShown - 1, 3),
     ];
 
     /// <inheritdoc/>
@@ -105,6 +112,11 @@ public sealed class RingScenario : IScenario
 
     private static string ExplainMovement(KeyMovement movement)
     {
+        if (movement.Moved == 0)
+        {
+            return "No sample key moves.";
+        }
+
         if (movement.Needless == 0)
         {
             return $"All {ProseNumber.Of(movement.Moved)} sample keys that move go to the added node or leave the "

@@ -14,6 +14,11 @@ internal static class RingTrace
 
     public static Trace Build(RingPlacement placement, KeyMovement movement, ulong seed)
     {
+        if (!placement.Changes)
+        {
+            return BuildUnchanged(placement);
+        }
+
         var keys = Choose(placement, movement, new Xoshiro256(seed));
         var involvedNodes = keys
             .SelectMany(key => (int[])[placement.Before[key], placement.After[key]])
@@ -29,6 +34,14 @@ internal static class RingTrace
         }
 
         End(trace, placement, movement);
+        return trace.Build();
+    }
+
+    private static Trace BuildUnchanged(RingPlacement placement)
+    {
+        var trace = new TraceBuilder([new Lane("router", "router")]);
+        trace.Add(Router, TraceEventKind.Local, $"The router spreads the keys over {placement.NodesBefore} nodes.");
+        AddImbalance(trace, placement);
         return trace.Build();
     }
 
@@ -78,6 +91,11 @@ internal static class RingTrace
                 + "after.");
         }
 
+        AddImbalance(trace, placement);
+    }
+
+    private static void AddImbalance(TraceBuilder trace, RingPlacement placement)
+    {
         var (nodeDescription, load) = RingFacts.Fullest(placement);
         if (load > RingFacts.MaxLoad)
         {

@@ -5,7 +5,7 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
-/// <summary>A timed run in which all vote yes, and the coordinator crashes at the chosen point and recovers.</summary>
+/// <summary>A timed run in which the coordinator crashes at the chosen point and recovers.</summary>
 internal sealed class CommitRun
 {
     /// <summary>How long the coordinator is down.</summary>
@@ -27,12 +27,13 @@ internal sealed class CommitRun
         _crashPoint = settings.Text(TwoPhaseCommitScenario.Crash);
         var run = new TimedRun<CommitProcess, CommitMessage>(
             new CommitNode(Options), new TimedOptions(Options.Processes), seed, TimedRecordings.Trace);
-        while (!IsAtPoint((Coordinator)run.States[0]) && run.Step())
+        while (!IsAtPoint(run.States) && run.Step())
         {
         }
 
         _crashedAt = run.Now;
-        Voted = run.States.ToArray().OfType<Participant>()
+        var yesVoters = Options.NoVoter == 0 ? Options.Participants : Options.NoVoter - 1;
+        Voted = run.States.ToArray().OfType<Participant>().Take(yesVoters)
             .Count(participant => participant.IsInDoubt || !participant.HoldsLocks);
         if (HasCrash)
         {
@@ -78,6 +79,7 @@ internal sealed class CommitRun
             Coordinators = settings.IsOn(TwoPhaseCommitScenario.Replicated) ? Replicas : 1,
             PeersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers),
             SaysInDoubt = true,
+            NoVoter = settings.Whole(TwoPhaseCommitScenario.NoVoter),
             StepMicroseconds = StepMicroseconds,
             PatienceMicroseconds = WaitMicroseconds,
             AskMicroseconds = WaitMicroseconds,
@@ -167,15 +169,23 @@ internal sealed class CommitRun
         return (waiting, blocked);
     }
 
-    private bool IsAtPoint(Coordinator coordinator) => _crashPoint switch
+    private bool IsAtPoint(ReadOnlySpan<CommitProcess> states)
     {
-        TwoPhaseCommitScenario.BeforeVotes => true,
-        TwoPhaseCommitScenario.AfterFirstVote => coordinator.Votes == FirstVoteMask,
-        TwoPhaseCommitScenario.AfterLastVote => coordinator.Votes == AllVotesMask,
-        TwoPhaseCommitScenario.AfterLogging => coordinator.Outcome == CommitDecision.Commit,
-        TwoPhaseCommitScenario.AfterTellingOne => coordinator.Told == 1,
-        _ => coordinator.Told == Options.Participants,
-    };
+        var coordinator = (Coordinator)states[0];
+
+        // The coordinator logs its decision as soon as a no arrives, so a crash before that finds the no on its way.
+        var hasNoVote = Options.NoVoter > 0
+            && states[Options.Coordinators + Options.NoVoter - 1] is Participant { Phase: ParticipantPhase.Aborted };
+        return _crashPoint switch
+        {
+            TwoPhaseCommitScenario.BeforeVotes => true,
+            TwoPhaseCommitScenario.AfterFirstVote => hasNoVote || coordinator.Votes == FirstVoteMask,
+            TwoPhaseCommitScenario.AfterLastVote => hasNoVote || coordinator.Votes == AllVotesMask,
+            TwoPhaseCommitScenario.AfterLogging => coordinator.Outcome != CommitDecision.None,
+            TwoPhaseCommitScenario.AfterTellingOne => coordinator.Told == 1,
+            _ => coordinator.Told == Options.Participants,
+        };
+    }
 
     private static ImmutableArray<int> InDoubt(TimedRun<CommitProcess, CommitMessage> run)
     {

@@ -10,13 +10,24 @@ internal sealed partial class CommitSystem
     private IEnumerable<GuardedCommand<CommitState>> Decide(CommitState state)
     {
         const string Name = "C decides to commit and logs it";
-        if (state is { IsDown: false, Decision: CommitPart.Working })
+        if (state is not { IsDown: false, Decision: CommitPart.Working })
         {
-            yield return state.Votes == AllParticipantsMask
-                ? Can(Name, state with { Decision = CommitPart.Committed }, Coordinator, TraceEventKind.Local)
-                : Cannot(Name, state, "Not all votes have arrived.");
+            yield break;
         }
+
+        if (HasNoVote(state))
+        {
+            var aborted = state with { Decision = CommitPart.Aborted };
+            yield return Can("C decides to abort and logs it", aborted, Coordinator, TraceEventKind.Local);
+            yield break;
+        }
+
+        yield return state.Votes == AllParticipantsMask
+            ? Can(Name, state with { Decision = CommitPart.Committed }, Coordinator, TraceEventKind.Local)
+            : Cannot(Name, state, "Not all votes have arrived.");
     }
+
+    private bool HasNoVote(CommitState state) => (state.Votes & _noVoterMask) != 0;
 
     private GuardedCommand<CommitState> Crash(CommitState state)
     {
@@ -55,8 +66,8 @@ internal sealed partial class CommitSystem
         TwoPhaseCommitScenario.AfterFirstVote =>
             state.Mail.Count(mail => mail != CommitMail.None) == 1 && state.Votes != 0,
         TwoPhaseCommitScenario.AfterLastVote =>
-            state.Votes == AllParticipantsMask && state.Decision == CommitPart.Working,
-        TwoPhaseCommitScenario.AfterLogging => state is { Decision: CommitPart.Committed, Told: 0 },
+            (state.Votes == AllParticipantsMask || HasNoVote(state)) && state.Decision == CommitPart.Working,
+        TwoPhaseCommitScenario.AfterLogging => state is { Decision: not CommitPart.Working, Told: 0 },
         TwoPhaseCommitScenario.AfterTellingOne => BitOperations.PopCount((uint)state.Told) == 1,
         TwoPhaseCommitScenario.AfterTellingAll => state.Told == AllParticipantsMask,
         _ => false,
@@ -71,9 +82,12 @@ internal sealed partial class CommitSystem
             .Sum(item => BitOf(item.Index));
         var next = state with { IsDown = false, Decision = decision, Told = notifiedMask };
         var who = _isReplicated ? "another coordinator takes over" : "C starts again";
-        var log = state.Decision == CommitPart.Committed
-            ? "finds the decision to commit"
-            : "finds no decision and aborts";
+        var log = state.Decision switch
+        {
+            CommitPart.Committed => "finds the decision to commit",
+            CommitPart.Aborted => "finds the decision to abort",
+            _ => "finds no decision and aborts",
+        };
         return Can($"{who}, {log}", next, Coordinator, TraceEventKind.Restart);
     }
 

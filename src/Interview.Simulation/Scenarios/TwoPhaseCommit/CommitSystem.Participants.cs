@@ -16,14 +16,7 @@ internal sealed partial class CommitSystem
                     writer.Send(Coordinator, name, $"C asks {name} for its vote."));
                 break;
             case CommitMail.Question:
-                yield return Can(
-                    $"{name} votes yes",
-                    WithMail(state, i, CommitMail.Vote) with { Parts = state.Parts.With(i, CommitPart.InDoubt) },
-                    writer =>
-                    {
-                        writer.Receive(LaneOf(i), name, $"{name} is asked, and keeps its locks.");
-                        writer.Send(LaneOf(i), name, $"{name} votes yes.");
-                    });
+                yield return Vote(state, i);
                 break;
             case CommitMail.Vote:
                 yield return DeliverVote(state, i);
@@ -46,6 +39,22 @@ internal sealed partial class CommitSystem
         {
             yield return SendDecision(state, i);
         }
+    }
+
+    private GuardedCommand<CommitState> Vote(CommitState state, int i)
+    {
+        var name = Name(i);
+        var (vote, part, effect) = BitOf(i) == _noVoterMask
+            ? ("no", CommitPart.Aborted, "aborts")
+            : ("yes", CommitPart.InDoubt, "keeps its locks");
+        return Can(
+            $"{name} votes {vote}",
+            WithMail(state, i, CommitMail.Vote) with { Parts = state.Parts.With(i, part) },
+            writer =>
+            {
+                writer.Receive(LaneOf(i), name, $"{name} is asked, and {effect}.");
+                writer.Send(LaneOf(i), name, $"{name} votes {vote}.");
+            });
     }
 
     private static GuardedCommand<CommitState> DeliverVote(CommitState state, int i)

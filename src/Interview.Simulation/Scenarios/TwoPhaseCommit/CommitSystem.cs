@@ -7,8 +7,8 @@ namespace Interview.Simulation.Scenarios.TwoPhaseCommit;
 
 /// <summary>The <c>two-phase-commit</c> state machine: messages are delivered in any order.</summary>
 /// <remarks>
-/// All participants vote yes. The coordinator may crash once, at the configured point. On recovery, it aborts if its
-/// log has no decision. If it's replicated, another coordinator takes over with the same log.
+/// The coordinator may crash once, at the configured point. On recovery, it aborts if its log has no decision. If it's
+/// replicated, another coordinator takes over with the same log.
 /// </remarks>
 internal sealed partial class CommitSystem : GuardedSystem<CommitState>
 {
@@ -18,6 +18,9 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
     private readonly string _crashPoint;
     private readonly bool _peersTalk;
     private readonly bool _isReplicated;
+
+    /// <summary>The bit of the participant that votes no, or 0 if all vote yes.</summary>
+    private readonly int _noVoterMask;
 
     public CommitSystem(Settings settings)
         : base(
@@ -31,6 +34,8 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
         _crashPoint = settings.Text(TwoPhaseCommitScenario.Crash);
         _peersTalk = settings.IsOn(TwoPhaseCommitScenario.Peers);
         _isReplicated = settings.IsOn(TwoPhaseCommitScenario.Replicated);
+        var noVoter = settings.Whole(TwoPhaseCommitScenario.NoVoter);
+        _noVoterMask = noVoter == 0 ? 0 : BitOf(noVoter - 1);
         Initial = new(
             Sequence.Repeat(_participantCount, CommitPart.Working), Sequence.Repeat(_participantCount, CommitMail.None),
             Votes: 0, Told: 0, Decision: CommitPart.Working, IsDown: false, HasCrashed: false);

@@ -26,9 +26,10 @@ internal static class ThreePhaseOutcome
     {
         var participants = settings.Whole(TwoPhaseCommitScenario.Participants);
         var point = settings.Text(TwoPhaseCommitScenario.Crash);
+        var noVoter = settings.Whole(TwoPhaseCommitScenario.NoVoter);
         var run = new TimedRun<ThreePhaseProcess, ThreePhaseMessage>(
-            new ThreePhaseNode(participants), new TimedOptions(participants + 1), seed: 1);
-        while (!IsAt(point, run.States[Coordinator], participants) && run.Step())
+            new ThreePhaseNode(participants) { NoVoter = noVoter }, new TimedOptions(participants + 1), seed: 1);
+        while (!IsAt(point, run.States, noVoter) && run.Step())
         {
         }
 
@@ -46,14 +47,19 @@ internal static class ThreePhaseOutcome
         return run.States[FirstParticipant].Phase == ThreePhase.Committed ? "commit" : "abort";
     }
 
-    private static bool IsAt(string point, ThreePhaseProcess coordinator, int participants) => point switch
+    private static bool IsAt(string point, ReadOnlySpan<ThreePhaseProcess> states, int noVoter)
     {
-        TwoPhaseCommitScenario.AfterFirstVote => BitOperations.PopCount(coordinator.Answers) == 1,
-        TwoPhaseCommitScenario.AfterLastVote => coordinator.Phase == ThreePhase.PreCommitted,
-        TwoPhaseCommitScenario.AfterLogging => coordinator.Phase == ThreePhase.Committed,
-        TwoPhaseCommitScenario.AfterTellingOne => coordinator is { Phase: ThreePhase.Committed, Sent: 1 },
-        TwoPhaseCommitScenario.AfterTellingAll =>
-            coordinator.Phase == ThreePhase.Committed && coordinator.Sent == participants,
-        _ => true,
-    };
+        var coordinator = states[Coordinator];
+        var hasNoVote = noVoter > 0 && states[noVoter].Phase == ThreePhase.Aborted;
+        var isDecided = coordinator.Phase is ThreePhase.Committed or ThreePhase.Aborted;
+        return point switch
+        {
+            TwoPhaseCommitScenario.AfterFirstVote => hasNoVote || BitOperations.PopCount(coordinator.Answers) == 1,
+            TwoPhaseCommitScenario.AfterLastVote => hasNoVote || coordinator.Phase == ThreePhase.PreCommitted,
+            TwoPhaseCommitScenario.AfterLogging => isDecided,
+            TwoPhaseCommitScenario.AfterTellingOne => isDecided && coordinator.Sent == 1,
+            TwoPhaseCommitScenario.AfterTellingAll => isDecided && coordinator.Sent == states.Length - 1,
+            _ => true,
+        };
+    }
 }

@@ -11,6 +11,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
     internal const string Crash = "crash";
     internal const string Peers = "peers";
     internal const string Replicated = "replicated";
+    internal const string NoVoter = "no";
     internal const string NoCrash = "none";
 
     // The points at which the coordinator can crash.
@@ -34,8 +35,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
     public ImmutableArray<Parameter> Parameters { get; } =
     [
         new WholeNumber(
-            Participants, "Participants", "How many databases participate; all of them vote yes when they are asked.",
-            "participants", 2, 5, 2),
+            Participants, "Participants", "How many databases participate.", "participants", 2, 5, 2),
         new OneOf(
             Crash, "Coordinator crash",
             "It logs its decision after the last vote, and before it tells any participant. It's back 5 s later.",
@@ -45,6 +45,10 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
         new Switch(
             Replicated, "Replicated coordinator",
             "Three coordinators agree on the decision by a majority, and another takes over after a crash.", false),
+        new WholeNumber(
+            NoVoter, "Votes no",
+            "The participant that votes no, counted from 1, or 0 for none. After a no, no one else is asked.",
+            "", 0, 5, 0, Participants),
     ];
 
     /// <inheritdoc/>

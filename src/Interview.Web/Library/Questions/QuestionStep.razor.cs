@@ -2,18 +2,20 @@ using System.Globalization;
 using Interview.Data.Questions;
 using Interview.Questions;
 using Interview.Web.Library.Bookmarks;
+using Interview.Web.Library.Scenarios;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Library.Questions;
 
-/// <summary>Finds a question's place in the list or the day that it was opened from.</summary>
+/// <summary>Finds a question's place in the list, the day, or the scenario that it was opened from.</summary>
 public sealed partial class QuestionStep(QuestionBank bank)
 {
     private QuestionList? _list;
     private List<Question> _later = [];
     private TodayStep? _dayStep;
     private bool _asksConfidence;
+    private ScenarioText? _scenario;
 
     [Parameter, EditorRequired] public required Question Question { get; set; }
 
@@ -32,6 +34,9 @@ public sealed partial class QuestionStep(QuestionBank bank)
     /// <summary>The place in that list. The URL has it, because answers can take earlier questions off it.</summary>
     [SupplyParameterFromQuery] private string? At { get; set; }
 
+    /// <summary>The scenario that the question follows, with its settings.</summary>
+    [SupplyParameterFromQuery] private string? Scenario { get; set; }
+
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
     [Inject] private QuestionListReader Lists { get; set; } = null!;
@@ -42,7 +47,11 @@ public sealed partial class QuestionStep(QuestionBank bank)
 
     private bool IsInList => List is not null;
 
-    private bool IsFramed => IsInList || _dayStep is not null;
+    private bool HasOwnBar => IsInList || _scenario is not null;
+
+    private bool IsFramed => HasOwnBar || _dayStep is not null;
+
+    private string ScenarioUrl => $"/scenarios/{Scenario}";
 
     /// <summary>Whether it looks like a quiz's question, with nothing around it.</summary>
     private bool IsPlain => IsFramed && !KeepsHeader;
@@ -57,6 +66,11 @@ public sealed partial class QuestionStep(QuestionBank bank)
     {
         get
         {
+            if (_scenario is not null)
+            {
+                return $"Check yourself · {ScenarioTitle.Parse(_scenario.Title).Name}";
+            }
+
             var subject = bank.FindTopic(Question.Topic)?.Module.Title ?? "Your questions";
             return _dayStep is null ? subject : $"{_dayStep.Label} · {subject}";
         }
@@ -80,7 +94,9 @@ public sealed partial class QuestionStep(QuestionBank bank)
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
     {
-        _dayStep = IsInList ? null : await Today.FindStep(Path);
+        var slug = IsInList ? null : Scenario?.Split('?')[0];
+        _scenario = bank.Scenarios.FirstOrDefault(scenario => scenario.Slug == slug);
+        _dayStep = HasOwnBar ? null : await Today.FindStep(Path);
         _asksConfidence = _dayStep is not null && await Learner.GetState() is { Settings.AsksCertainty: true };
         var ownList = OwnQuestions.IsOwn(Question.Id) ? "?kept=mine" : QuestionUrls.GetListUrl(Question.Topic);
         _list = await Lists.Load(Lists.Parse(List ?? ownList));

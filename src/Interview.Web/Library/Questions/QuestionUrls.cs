@@ -26,6 +26,11 @@ internal static class QuestionUrls
         return $"{Get(question)}?list={Uri.EscapeDataString(list.GetPageUrl(1))}&at={number}";
     }
 
+    /// <summary>Gets the URL that asks a question after a scenario.</summary>
+    /// <param name="link">The scenario with its settings, such as <c>quorum?w=2</c>.</param>
+    public static string GetAfterScenario(Question question, string link) =>
+        $"{Get(question)}?scenario={Uri.EscapeDataString(link)}";
+
     /// <summary>Gets the URL of a topic's questions, or of a module's topics.</summary>
     public static string GetListUrl(string slug) => $"/questions?topic={slug}";
 }

@@ -9,6 +9,10 @@ internal static class ChallengeProgress
     public static string GetItemId(ScenarioStory story, Challenge challenge) =>
         $"challenge/{story.Slug}/{challenge.Id}";
 
+    /// <summary>A scenario is done once one of its challenges is solved.</summary>
+    public static bool IsDone(ScenarioStory? story, IReadOnlyDictionary<string, SavedItem> savedItems) =>
+        ListSolved(story, savedItems).Any();
+
     public static IEnumerable<Challenge> ListSolved(
         ScenarioStory? story, IReadOnlyDictionary<string, SavedItem> savedItems)
     {

@@ -58,9 +58,16 @@ internal sealed record GalleryQuery
         [
             .. found
                 .Where(entry => Module is null || entry.Topic?.Module.Slug == Module)
-                .Where(entry => BookmarkList.Matches(Kept, savedItems.GetValueOrDefault(GetItemId(entry)))),
+                .Where(entry => MatchesProgress(entry, savedItems)),
         ];
     }
+
+    private bool MatchesProgress(ScenarioEntry entry, IReadOnlyDictionary<string, SavedItem> savedItems) => Kept switch
+    {
+        BookmarkFilter.Done => ChallengeProgress.IsDone(entry.Story, savedItems),
+        BookmarkFilter.Open => !ChallengeProgress.IsDone(entry.Story, savedItems),
+        _ => BookmarkList.Matches(Kept, savedItems.GetValueOrDefault(GetItemId(entry))),
+    };
 
     private static string GetItemId(ScenarioEntry entry) => SearchEntry.ScenarioPrefix + entry.Scenario.Id;
 

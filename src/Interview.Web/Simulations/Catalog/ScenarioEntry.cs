@@ -14,7 +14,7 @@ namespace Interview.Web.Simulations.Catalog;
 public sealed record ScenarioEntry(
     IScenario Scenario, ScenarioStory? Story, ScenarioText? Text, Topic? Topic, ImmutableArray<DrillQuestion> Drills)
 {
-    /// <summary>The title, phrased as an interview question if the scenario has a story.</summary>
+    /// <summary>The idea's name and a question, if the scenario has a story.</summary>
     public string Title => Story?.Title ?? Scenario.Title;
 
     /// <summary>A sentence that gives no result away.</summary>

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
-using Interview.Playback.Sandbox.Runs;
 using Interview.Questions;
 using Interview.Questions.Stories;
+using Interview.Simulation.Sandbox.Runs;
 using Interview.Simulation.Scenarios;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Primitives;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Interview.Playback.Races;
 using Interview.Playback.Runs;
-using Interview.Playback.Sandbox.Runs;
 using Interview.Playback.Stage;
 using Interview.Playback.Widgets;
+using Interview.Simulation.Sandbox.Runs;
 
 namespace Interview.Web.Simulations.Embedding;
 

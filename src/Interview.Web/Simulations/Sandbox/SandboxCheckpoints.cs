@@ -1,4 +1,4 @@
-using Interview.Playback.Sandbox.Runs;
+using Interview.Simulation.Sandbox.Runs;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace Interview.Web.Simulations.Sandbox;

@@ -1,4 +1,4 @@
-using Interview.Playback.Sandbox.Runs;
+using Interview.Simulation.Sandbox.Runs;
 using Interview.Web.Shared.Scheduling;
 using Microsoft.AspNetCore.Http.HttpResults;
 

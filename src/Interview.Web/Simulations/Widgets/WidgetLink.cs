@@ -10,8 +10,4 @@ public sealed record WidgetLink(string Text, string Icon, string Suffix)
     internal static WidgetLink Edit { get; } = new("Edit this program", "arrow", "");
 
     internal static WidgetLink Permalink { get; } = new("Link to this order", "arrow", "#result");
-
-    internal static WidgetLink Play { get; } = new("Play step by step", "play", "&run=yes&at=0");
-
-    internal static WidgetLink TakeControl { get; } = new("Take control", "arrow", "&by-hand=yes");
 }

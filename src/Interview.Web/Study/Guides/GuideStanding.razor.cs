@@ -1,7 +1,8 @@
 using Interview.Playback.Formatting;
 using Interview.Questions;
+using Interview.Simulation.Sandbox.Systems;
 using Interview.Web.Library.Bookmarks;
-using Interview.Web.Library.Search;
+using Interview.Web.Library.Scenarios;
 using Interview.Web.Library.Topics;
 using Interview.Web.Study.Today;
 using Microsoft.AspNetCore.Components;
@@ -15,6 +16,7 @@ public sealed partial class GuideStanding(QuestionBank bank)
     private ScenarioText? _scenario;
     private int _answeredCount;
     private bool _isScenarioDone;
+    private SystemKind? _sandbox;
 
     [Parameter, EditorRequired] public required ChapterSection Section { get; set; }
 
@@ -38,7 +40,8 @@ public sealed partial class GuideStanding(QuestionBank bank)
         _status = (await VisitorDay.Summary).Topics.GetValueOrDefault(topic);
         var skills = await Progress.Skills;
         _answeredCount = Section.Questions.Count(question => skills.ContainsKey(question.Id));
-        var saved = await Progress.SavedItems;
-        _isScenarioDone = saved.GetValueOrDefault(SearchEntry.ScenarioPrefix + _scenario?.Slug) is { IsRead: true };
+        var story = bank.Stories.FirstOrDefault(story => story.Slug == _scenario?.Slug);
+        _isScenarioDone = ChallengeProgress.IsDone(story, await Progress.SavedItems);
+        _sandbox = SystemKind.Find(story?.Sandbox);
     }
 }

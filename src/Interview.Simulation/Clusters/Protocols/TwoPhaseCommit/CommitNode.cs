@@ -39,7 +39,8 @@ public sealed class CommitNode(CommitOptions options)
             (Coordinator node, InputKind.Deliver) =>
                 _coordinator.OnMessage(self, node, input.From, input.Message, effects),
             (Coordinator node, _) => _coordinator.OnTimer(self, node, input.Timer, effects),
-            (Participant node, InputKind.Deliver) => _participant.OnMessage(node, input.From, input.Message, effects),
+            (Participant node, InputKind.Deliver) =>
+                _participant.OnMessage(self, node, input.From, input.Message, effects),
             _ => _participant.OnTimer(self, (Participant)state, input.Timer, effects),
         };
 

@@ -36,6 +36,9 @@ public sealed record CommitOptions(int Participants)
     /// </summary>
     internal bool SaysInDoubt { get; init; }
 
+    /// <summary>The participant that votes no, counted from 1, or 0 if all vote yes.</summary>
+    internal int NoVoter { get; init; }
+
     internal int Majority => (Coordinators / 2) + 1;
 
     internal ulong AllVotes => (1UL << Participants) - 1;

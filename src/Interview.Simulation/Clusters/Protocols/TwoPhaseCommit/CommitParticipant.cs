@@ -21,9 +21,11 @@ internal sealed class CommitParticipant(CommitOptions options)
     }
 
     public Participant OnMessage(
-        Participant state, int from, in CommitMessage message, Effects<CommitMessage> effects) =>
+        int self, Participant state, int from, in CommitMessage message, Effects<CommitMessage> effects) =>
         message.Kind switch
         {
+            CommitMessageKind.Prepare when VotesNo(self) =>
+                Vote(Learn(state, CommitDecision.Abort, effects), from, effects),
             CommitMessageKind.Prepare => Vote(state, from, effects),
             CommitMessageKind.Decide => Learn(state, message.Decision, effects),
             CommitMessageKind.Ask => Answer(state, from, effects),
@@ -49,6 +51,8 @@ internal sealed class CommitParticipant(CommitOptions options)
         SetQueryTimer(effects);
         return state;
     }
+
+    private bool VotesNo(int self) => self - options.Coordinators + 1 == options.NoVoter;
 
     private Participant Vote(Participant state, int from, Effects<CommitMessage> effects)
     {

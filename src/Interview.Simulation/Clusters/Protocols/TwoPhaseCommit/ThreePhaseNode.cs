@@ -22,6 +22,9 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
     private const long TimeoutMicroseconds = 500_000;
     private const long AnswerMicroseconds = 100_000;
 
+    /// <summary>The participant that votes no, counted from 1, or 0 if all vote yes.</summary>
+    internal int NoVoter { get; init; }
+
     /// <summary>Checks that no participant has committed while another has aborted.</summary>
     /// <param name="processes">The states of all processes.</param>
     public static bool AllAgree(ReadOnlySpan<ThreePhaseProcess> processes)
@@ -52,6 +55,8 @@ public sealed class ThreePhaseNode(int participants) : INode<ThreePhaseProcess, 
             (CoordinatorIndex, InputKind.Deliver) => CountReply(state, input.From, input.Message, effects),
             (CoordinatorIndex, _) when input.Timer == StepTimer => SendNext(state, effects),
             (CoordinatorIndex, _) => StopWaiting(state, effects),
+            (_, InputKind.Deliver) when self == NoVoter && input.Message.Kind == ThreePhaseMessageKind.Enter =>
+                OnEnter(state, input.From, ThreePhase.Aborted, effects),
             (_, InputKind.Deliver) => OnMessage(state, input.From, input.Message, effects),
             (_, InputKind.Timer) when input.Timer == TimeoutTimer => Ask(self, state, effects),
             _ => Decide(state),
