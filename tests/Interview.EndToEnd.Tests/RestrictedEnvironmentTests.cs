@@ -49,7 +49,7 @@ public sealed class RestrictedEnvironmentTests(Chromium chromium, RestrictedEnvi
         await frame.GetByRole(AriaRole.Slider, new() { Name = "Write quorum" }).PressAsync("End");
         await Expect(frame.Locator("scenario-widget")).ToHaveAttributeAsync("data-outcome", "holds");
 
-        await frame.GetByRole(AriaRole.Link, new() { Name = "Play step by step" }).ClickAsync();
+        await frame.GetByRole(AriaRole.Link, new() { Name = "Play", Exact = true }).ClickAsync();
         await Expect(frame.Locator(".controls")).ToBeVisibleAsync(); // hidden until the scripts have loaded
 
         await frame.Locator("scenario-stage").PressAsync("ArrowRight");

@@ -13,7 +13,7 @@ public sealed class ClusterResultTests
     [InlineData("counter-merge", "merge=add-states&repeats=2", "Breaks", "13 + 2 × B's 12 = 37")]
     [InlineData("duplicate-delivery", "consumer=mark-then-effect&crash=after-step-2", "Breaks", "never refunded")]
     [InlineData("duplicate-delivery", "crash=after-step-1", "Lucky", "race can cause two")]
-    [InlineData("gossip", "nodes=2&loss=50&deadline=2", "Breaks", "both nodes in 75% of runs")]
+    [InlineData("gossip", "nodes=2&loss=50&deadline=2", "Breaks", "25% of runs need more than 2 rounds")] // 0.5²
     [InlineData("last-item", "", "Breaks", "You sell more tickets than you have")]
     [InlineData("lock-order", "detector=on", "Holds", "aborting T2")]
     [InlineData("lost-update", "clients=3", "Breaks", "ends at 2, not 3")]

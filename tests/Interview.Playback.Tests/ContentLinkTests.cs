@@ -6,7 +6,7 @@ namespace Interview.Playback.Tests;
 
 public sealed class ContentLinkTests
 {
-    /// <summary>A content file takes omitted settings from the library, and a page from its first preset.</summary>
+    /// <summary>A content file takes omitted settings from the library, and a page from its story's defaults.</summary>
     [Fact]
     public void Every_link_in_the_content_opens_the_settings_that_were_checked()
     {
@@ -17,7 +17,7 @@ public sealed class ContentLinkTests
 
         Repository.AssertNone(
             from story in ShippedContent.Bank.Stories
-            from setting in UrlQuery.Parse(story.Situations[0].Settings)
+            from setting in UrlQuery.Parse(story.Defaults)
             from link in Regex.Matches(content, $@"\b{story.Slug}\?\w\S+", RegexOptions.None, TimeSpan.FromMinutes(1))
             where !link.Value.Contains($"{setting.Key}=", StringComparison.Ordinal)
             select $"{link.Value} omits {setting.Key}.");

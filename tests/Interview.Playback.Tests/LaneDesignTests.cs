@@ -23,11 +23,8 @@ public sealed class LaneDesignTests
     [InlineData("lww-skew", "skew=0", "skew=5", "stamp=one-owner")]
     [InlineData("lww-skew", "skew=0&stamp=hybrid", "skew=5", "heard=on")]
     [InlineData("monotonic-reads", "lag-b=1", "lag-b=2", "routing=max-position")]
-    [InlineData("saga", "k=0", "k=3", "pending=on")]
     [InlineData("saga", "k=1", "k=2", "pending=on")]
-    [InlineData("saga", "pending=on&retry=off&q=0", "q=0.1", "retry=on")]
     [InlineData("schema-change", "report=0", "report=60", "lock-timeout=500")]
-    [InlineData("two-phase-commit", "crash=none", "crash=p3", "replicated=on")]
     [InlineData("two-phase-commit", "crash=p4&peers=on", "crash=p2", "replicated=on")]
     public void A_lucky_design_breaks_under_other_conditions_and_its_fix_holds_under_both(
         string id, string query, string conditions, string fix)

@@ -20,12 +20,12 @@ public sealed class LaneResultTests
     [InlineData("monotonic-reads", "routing=sticky-failover&lag-a=9", "Lucky", "less lag: 5 s < 9 s")]
     [InlineData("multi-leader", "rate=2&delay=500", "Breaks", "63.2%")] // 1 - 1/e
     [InlineData("row-lock-readers", "statement=update&isolation=repeatable-read", "Unavailable", "fails")]
-    [InlineData("saga", "k=4&retry=off", "Breaks", "= 12.5% fully undone")] // 0.5³
-    [InlineData("saga", "pending=on", "Holds", "2 compensating transactions")]
+    [InlineData("saga", "k=4&retry=off", "Breaks", "partly booked")]
+    [InlineData("saga", "pending=on", "Holds", "cancels the hotel, then the flight")]
     [InlineData("schema-change", "lock-timeout=2000", "Breaks", "= 200 queued")]
     [InlineData("schema-change", "lock-timeout=500&rate=300", "Unavailable", "connections run out")] // 150 > 100
     [InlineData("two-phase-commit", "n=4&crash=p4", "Breaks", "3 databases are stuck")]
-    [InlineData("two-phase-commit", "crash=p2&replicated=on", "Holds", "aborts")]
+    [InlineData("two-phase-commit", "crash=p2&replicated=on", "Holds", "both abort")]
     public void The_result_has_the_expected_outcome_and_numbers(string id, string query, string outcome, string text)
     {
         var scenario = ScenarioCatalog.Find(id)!;

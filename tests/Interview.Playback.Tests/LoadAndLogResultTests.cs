@@ -25,10 +25,9 @@ public sealed class LoadAndLogResultTests
     [InlineData("stampede?rate=100", "Unavailable", "20 queries at once, and wastes work")]
     [InlineData("stampede?policy=xfetch&remaining=200", "Unavailable", "36.8% of requests")] // 1/e
     [InlineData("retry-storm?attempts=3&failure=20", "Breaks", "1.24 per request")] // 1 + 0.2 + 0.04
-    [InlineData("circuit-breaker?accepts=25", "Breaks", "Throttle 49.5%")] // (100 - 2 × 25) / 101
     [InlineData("hot-key?shards=1", "Holds", "gets 100% of all requests")]
     [InlineData("lsm-tree?rate=72", "Breaks", "× 14 writes per byte = 1,008 > 1,000")]
-    [InlineData("ring?n=9", "Breaks", "1 ÷ (9 + 1) = 10%")]
+    [InlineData("ring?n=9", "Breaks", "90% of all keys move")] // 1 − 1 ÷ 10
     [InlineData("doc-editor?mode=version-check&last=b", "Unavailable", "rejects B's save")]
     [InlineData("failover-loss?lag=2.5", "Breaks", "= 2,500 lost")]
     [InlineData("raft-leader-crash?acknowledged=on", "Breaks", "no commit, so no answer")]

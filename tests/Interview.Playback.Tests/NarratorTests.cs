@@ -3,7 +3,10 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Interview.Architecture.Tests;
 using Interview.Playback.Drawing;
+using Interview.Playback.Narrators.Breakers;
+using Interview.Playback.Narrators.Elections;
 using Interview.Playback.Narrators.Races;
+using Interview.Playback.Narrators.Rings;
 using Interview.Playback.Stage;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios;
@@ -30,13 +33,17 @@ public sealed partial class NarratorTests
             var settings in SingleChanges(scenario, Settings.Read(scenario, story.Situations[0].Settings).Settings))
         {
             var run = scenario.Run(settings, seed: 2); // with another seed than the stories', the narrator tells all
-            var isKept = run.Verdicts.Where(
-                verdict => (story.Invariant ?? verdict.Invariant.Name) == verdict.Invariant.Name)
-                .All(verdict => verdict.Holds);
-
             var staged = StagedRun.Build(scenario, story, settings, run);
 
-            Assert.Empty(Faults(staged, isKept).Select(fault => $"{settings.Query}: {fault}"));
+            var invariant = staged.Picture switch
+            {
+                PoolScene => "threads-last",
+                RaftScene => "cluster-safe",
+                _ => story.Invariant,
+            };
+            var isKept = run.Verdicts.Where(verdict => (invariant ?? verdict.Invariant.Name) == verdict.Invariant.Name)
+                .All(verdict => verdict.Holds);
+            Repository.AssertNone(Faults(staged, isKept).Select(fault => $"{settings.Query}: {fault}"));
             var deciding = staged.Situation.Moments[staged.Situation.Deciding];
             endings.Add((Figures().Replace($"{deciding.Happens} {deciding.Why}", "#"), isKept));
         }
@@ -47,7 +54,7 @@ public sealed partial class NarratorTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public void A_story_moves_forward_in_its_picture_and_asks_before_it_shows_what_is_wrong(string id)
+    public void A_story_moves_forward_in_its_picture(string id)
     {
         foreach (var situation in Story(id).Situations)
         {
@@ -57,9 +64,6 @@ public sealed partial class NarratorTests
 
             Assert.Equal(times.Order(), times);
             Assert.Equal(StageScene.Round(staged.Picture.End), times[^1]);
-            Assert.InRange(staged.Situation.Asking, 1, staged.Situation.Deciding);
-            Assert.DoesNotContain(
-                situation.Moments.Take(situation.Asking).SelectMany(moment => moment.Actions), IsWrong);
         }
     }
 
@@ -90,12 +94,12 @@ public sealed partial class NarratorTests
     }
 
     [Fact]
-    public void Four_of_five_dots_move_when_a_fifth_server_joins_hash_mod_n()
+    public void Four_of_five_keys_move_when_a_fifth_server_joins_hash_mod_n()
     {
         var ring = (RingScene)Staged("ring").Picture;
 
-        Assert.InRange(ring.Order.Count, 157, 163);
-        Assert.All(ring.After.CountBy(server => server), pile => Assert.InRange(pile.Value, 37, 43));
+        Assert.Equal(0.2, ring.Servers.Sum(server => server.Kept), tolerance: 0.01);
+        Assert.All(ring.Servers, server => Assert.Equal(0.2, server.After, tolerance: 0.01));
     }
 
     private static IEnumerable<string> Faults(StagedRun staged, bool isKept)
@@ -107,7 +111,7 @@ public sealed partial class NarratorTests
         {
             ("the verdict is another one", told.IsKept != isKept),
             ("it's not decided once", told.Moments.Count(moment => moment.IsKept is not null) != 1),
-            ("it's decided before the question", told.Deciding == 0),
+            ("it's decided before anything happens", told.Deciding == 0),
             ("a kept promise is drawn as wrong", isKept && DrawnWrong().IsMatch(picture)),
             ("nothing shows what's wrong", !isKept && staged.Picture is StepScene && !actions.Any(IsWrong)),
             ("an action names no node", actions.SelectMany(NodesOf).Except(nodes).Any()),

@@ -57,12 +57,12 @@ public sealed class PlacementDesignTests
 
         Assert.Equal(CountKeys("scheme=ring", "before")[..4], CountKeys(Removal, "before"));
         Assert.Equal(0, CountKeys(Removal, "after")[1]);
-        Assert.Equal(20_000, CountKeys(Removal, "after").Sum());
+        Assert.InRange(CountKeys(Removal, "after").Sum(), 19_996, 20_004); // Each share is rounded.
 
         static int[] CountKeys(string query, string when) =>
         [
             .. CreateFrame(CreateWidget("ring"), query).Picture.GetProperty("servers").EnumerateArray()
-                .Select(server => server.GetProperty(when).GetInt32()),
+                .Select(server => (int)Math.Round(20_000 * server.GetProperty(when).GetDouble())),
         ];
     }
 }

@@ -87,11 +87,16 @@ public sealed class RequestsSceneTests
     {
         var widget = CreateWidget(id);
         var random = new Random(1);
+
+        // A breaker with a pool of threads has another picture.
+        var hasPool = id == "circuit-breaker";
+        var controls = widget.Controls.Where(control => !hasPool || control.Name is not ("timeout" or "threads"));
+        var withoutPool = hasPool ? "timeout=0&threads=0&" : "";
         return Enumerable.Range(0, 200)
-            .Select(_ => string.Join('&', widget.Controls.Select(
+            .Select(_ => string.Join('&', controls.Select(
                 control => $"{control.Name}={control.Values[random.Next(control.Values.Length)]}")))
             .Concat(widget.Presets.Select(preset => preset.Query))
-            .Select(query => new Example(widget, Settings.Read(widget.Scenario, query).Settings));
+            .Select(query => new Example(widget, Settings.Read(widget.Scenario, withoutPool + query).Settings));
     }
 
     private sealed class Example(WidgetDefinition widget, Settings settings)

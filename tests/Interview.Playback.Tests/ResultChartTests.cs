@@ -1,5 +1,6 @@
 using Interview.Playback.Drawing;
 using Interview.Playback.Narrators;
+using Interview.Playback.Narrators.Gossip;
 using Interview.Simulation.Scenarios;
 
 namespace Interview.Playback.Tests;
@@ -20,10 +21,11 @@ public sealed class ResultChartTests
     [Fact]
     public void Between_two_nodes_gossip_takes_one_message()
     {
-        var scene = Draw<LanesScene>("gossip", "nodes=2");
+        var scene = Draw<GossipScene>("gossip", "nodes=2");
 
-        Assert.Single(scene.Arrows);
-        Assert.Equal("2 of 2|2", scene.Bars[^1].Text);
+        var round = Assert.Single(scene.Rounds);
+        Assert.Equal([0, 1], Assert.Single(round.Pushes));
+        Assert.Equal(2, round.Known);
     }
 
     [Theory]

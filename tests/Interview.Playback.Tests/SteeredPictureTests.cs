@@ -21,6 +21,7 @@ public sealed class SteeredPictureTests
     {
         var queries =
             from preset in GetStory(id).Situations
+            where !preset.Settings.Contains("view=cluster", StringComparison.Ordinal) // Its faults are taps.
             from seed in Enumerable.Range(1, Sweep.Count(5))
             select $"?random={seed}&{preset.Settings}";
 
@@ -32,8 +33,10 @@ public sealed class SteeredPictureTests
 
             Assert.NotNull(view.Steered);
 
-            // A link to a race's run falls back to the stage if its steps aren't the widget's cards.
-            Assert.Equal(view is { IsRace: true, IsPlayback: true } ? "cluster" : result.Kind, picture.Kind);
+            // A link to a race's run falls back to the stage if its steps aren't the widget's cards. And only lanes
+            // can show the messages of a commit or a saga in any order.
+            var kind = result.Kind is "commit" or "saga" ? "lanes" : result.Kind;
+            Assert.Equal(view is { IsRace: true, IsPlayback: true } ? "cluster" : kind, picture.Kind);
             Assert.All(view.Staged.Situation.Moments, moment => Assert.DoesNotMatch("^$|->", moment.Happens));
             if (ListNodes(picture) is { } nodes)
             {

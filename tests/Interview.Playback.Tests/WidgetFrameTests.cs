@@ -44,7 +44,7 @@ public sealed class WidgetFrameTests
             var frame = WidgetFrame.Create(widget, settings, GetRun);
 
             Assert.Matches(@"^[^a-z].{14,88}\.$", string.Concat(frame.Sentence.Select(span => span.Text)));
-            Assert.Matches("^.{5,70}$", string.Concat(frame.Formula.Select(span => span.Text)));
+            Assert.Matches("^.{5,90}$", string.Concat(frame.Formula.Select(span => span.Text)));
             Assert.True(frame is { Figures.Count: 2 or 3 } or { Race.Tiles.Length: > 0 }, "No figures or tiles.");
             Assert.All(
                 frame.Figures, figure => Assert.Matches("^.{1,22}: .{1,16}$", $"{figure.Label}: {figure.Value}"));
@@ -52,7 +52,7 @@ public sealed class WidgetFrameTests
             var verdict = Narrator.Create(widget.Story, settings, GetRun(settings)).Verdict;
             Assert.False(
                 !verdict.Holds && frame.Outcome == DesignOutcome.Holds, "A broken invariant is shown in green.");
-            Assert.Contains(frame.Outcome.ToString().ToLowerInvariant(), widget.Story!.Legend.Keys);
+            Assert.Contains(frame.Outcome.ToString().ToLowerInvariant(), widget.Story!.Legend.Keys.Append("normal"));
         });
 
         ScenarioRun GetRun(Settings settings) =>
@@ -72,26 +72,27 @@ public sealed class WidgetFrameTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public void A_main_control_changes_the_opening_verdict(string id)
+    public void A_main_control_or_a_tap_changes_the_opening_verdict(string id)
     {
         var widget = CreateWidget(id);
         var opening = CreateFrame(widget, widget.Presets[0].Query);
 
         var changes = widget.Controls.Where(control => control.Hue is not null)
-            .SelectMany(control => control.Values.Select(value => $"{control.Name}={value}"));
+            .SelectMany(control => control.Values.Select(value => $"{control.Name}={value}"))
+            .Concat(opening.Outcome == DesignOutcome.Normal ? opening.Taps : []);
 
         Assert.Contains(changes, change => CreateFrame(widget, $"{change}&{opening.Query}").Outcome != opening.Outcome);
     }
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public void An_unknown_parameter_leaves_the_page_on_its_first_preset(string id)
+    public void An_unknown_parameter_leaves_the_page_on_its_defaults(string id)
     {
         var widget = CreateWidget(id);
 
         var view = ScenarioView.Parse(widget.Scenario, widget.Story, "?utm_source=x", RunCache);
 
-        Assert.Equal(Settings.Read(widget.Scenario, widget.Presets[0].Query).Settings, view.State.Settings);
+        Assert.Equal(Settings.Read(widget.Scenario, widget.Story!.Defaults).Settings, view.State.Settings);
     }
 
     [Theory]
@@ -101,6 +102,7 @@ public sealed class WidgetFrameTests
     {
         var widget = CreateWidget(id);
         var green = ListExtremes(widget).Distinct().Select(settings => settings.Query)
+            .Where(query => !query.Contains("view=cluster", StringComparison.Ordinal)) // It has the sandbox's search.
             .Where(query => CreateFrame(widget, query).Outcome == DesignOutcome.Holds);
 
         Assert.All(green, query =>

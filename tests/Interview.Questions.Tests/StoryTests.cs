@@ -100,7 +100,7 @@ public sealed class StoryTests : IDisposable
         var outline = Assert.IsType<NodesOutlined>(moment.Actions[1]);
         Assert.Equal(("read quorum", "S1 S3"), (outline.Name, string.Join(' ', outline.Members)));
         Assert.Equal(new NodePoints("Reader", "S3", "waits for", IsWrong: false), moment.Actions[2]);
-        Assert.Equal((12.5, true), (moment.At, moment.Asks));
+        Assert.Equal(12.5, moment.At);
     }
 
     [Fact]

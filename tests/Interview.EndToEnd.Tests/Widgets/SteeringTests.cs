@@ -110,6 +110,12 @@ public sealed class SteeringTests(Chromium chromium, AppProcess app) : BrowserTe
     {
         await Page.GotoAsync($"/scenarios/{scenario}");
         await Page.UntilReady();
+        if (await Page.Locator(".scenario-lead [href^='/sandbox']").IsVisibleAsync())
+        {
+            await Page.GetByRole(AriaRole.Link, new() { Name = "Play", Exact = true }).ClickAsync();
+            await Expect(Page.Locator("scenario-stage")).ToBeFocusedAsync();
+        }
+
         await Page.GetByRole(AriaRole.Link, new() { Name = "Take control" }).ClickAsync();
         await Ready(0);
         await Page.UntilReady();

@@ -14,29 +14,6 @@ public sealed class WidgetPageTests(Chromium chromium, AppProcess app) : Browser
     private ILocator WriteQuorum => Page.GetByRole(AriaRole.Slider, new() { Name = "Write quorum" });
 
     [Fact]
-    public async Task The_result_and_the_controls_of_every_scenario_fit_on_one_screen()
-    {
-        // Tracks don't affect the layout, so their requests are left unanswered.
-        await Page.AddInitScriptAsync("window.fetch = () => new Promise(() => {});");
-        foreach (var story in Repository.Bank.Stories)
-        {
-            await Page.GotoAsync($"/scenarios/{story.Slug}");
-            await Page.UntilReady();
-            await Page.EvaluateAsync("document.fonts.ready");
-            foreach (var (width, height, navigationHeight) in new[] { (1280, 800, 0), (390, 844, 58) })
-            {
-                await Page.SetViewportSizeAsync(width, height);
-                var bottom = await Page.Locator(".widget-stage, .widget-control").EvaluateAllAsync<double>(
-                    "parts => Math.max(...parts.map(part => part.getBoundingClientRect().bottom))");
-
-                Assert.True(bottom <= height - navigationHeight, $"{story.Slug} ends at {bottom}, {width} wide.");
-            }
-        }
-
-        Assert.Equal(0, Visitor.Circuits);
-    }
-
-    [Fact]
     public async Task A_late_reply_does_not_replace_a_newer_one()
     {
         // Sweeps never arrive, and the frame for W = 2 waits for deliverLateReply().

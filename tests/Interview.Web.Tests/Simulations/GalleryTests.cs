@@ -21,9 +21,8 @@ public sealed class GalleryTests(App app)
         var page = await _browser.Page("/scenarios");
 
         Assert.Equal(ScenarioCatalog.All.Select(scenario => scenario.Id), Shown(page).Order(StringComparer.Ordinal));
-        Assert.Equal(8, page.QuerySelectorAll(".plate stage-still[src$='/still.json']").Length);
-        var saga = Bank.Stories.Single(story => story.Slug == "saga");
-        Assert.Contains(saga.Summary, PlateOf(page, "saga").TextContent, StringComparison.Ordinal);
+        Assert.Equal(8, page.QuerySelectorAll(".scenario-card > svg:has(text)").Length);
+        Assert.Equal("Sagas What if one booking fails?", page.Read("li:has(> [href='/scenarios/saga']) > *"));
     }
 
     [Fact]
@@ -31,21 +30,20 @@ public sealed class GalleryTests(App app)
     {
         var page = await _browser.Page("/scenarios");
 
-        var shown = page.QuerySelectorAll("main section > h2").Select(heading => heading.TextContent).ToList();
+        var shown = page.QuerySelectorAll("main section > h3").Select(heading => heading.TextContent).ToList();
         var modules = Bank.Topics.Select(topic => topic.Module.Title).Distinct(StringComparer.Ordinal).ToList();
         Assert.Equal(modules.Intersect(shown, StringComparer.Ordinal), shown.Where(modules.Contains));
         Assert.Contains("Replication and quorums", shown);
     }
 
     [Fact]
-    public async Task What_interviews_ask_most_comes_first()
+    public async Task The_core_ideas_come_first()
     {
         var page = await _browser.Page("/scenarios");
 
-        Assert.Equal("Asked most", page.QuerySelector("main section > h2")!.TextContent);
-
-        // In ranking.yaml, their topics have 27, 20, 19, and 15 sources.
-        Assert.Equal(["cache-race", "last-item", "saga", "two-phase-commit"], Shown(page).Take(4));
+        Assert.Equal(
+            ["Quorums", "Vector clocks", "Lock TTLs", "CAP theorem", "Raft"],
+            page.QuerySelectorAll(".scenario-card > a").Take(5).Select(link => link.TextContent));
     }
 
     [Theory]
@@ -85,7 +83,7 @@ public sealed class GalleryTests(App app)
         var page = await _browser.Page("/scenarios?module=replication");
 
         var section = Assert.Single(page.QuerySelectorAll("main section"));
-        Assert.Equal("Replication and quorums", section.QuerySelector("h2")!.TextContent);
+        Assert.Equal("Replication and quorums", section.QuerySelector("h3")!.TextContent);
         Assert.Equal("replication", page.QuerySelector("[name=module] [selected]")!.GetAttribute("value"));
     }
 
@@ -131,8 +129,6 @@ public sealed class GalleryTests(App app)
     }
 
     private static string[] Shown(IHtmlDocument page) =>
-        [.. page.QuerySelectorAll("article h3 a").Select(link => link.GetAttribute("href")!.Split('/')[^1])];
-
-    private static AngleSharp.Dom.IElement PlateOf(IHtmlDocument page, string id) =>
-        page.QuerySelector($".plate:has(a[href='/scenarios/{id}'])")!;
+        [.. page.QuerySelectorAll(".scenario-card > a, .scenario-row > a").Select(
+            link => link.GetAttribute("href")!.Split('/')[^1])];
 }

@@ -14,7 +14,7 @@ public sealed class RunSearchTests(App app)
     [Fact]
     public async Task The_shortest_way_to_break_it_plays_on_the_stage_from_its_start()
     {
-        var page = await _browser.Ask(await TakeControl("lock-order"), Button, "find=shortest");
+        var page = await _browser.Ask(await _browser.TakeControl("lock-order"), Button, "find=shortest");
 
         Assert.Equal("The shortest way to break it takes 2 steps.", page.Words(".moment h2"));
         Assert.Equal(["T1 locks account A.", "T2 locks account B."], page.Steps());
@@ -25,7 +25,7 @@ public sealed class RunSearchTests(App app)
     [Fact]
     public async Task Where_no_run_breaks_it_the_last_card_says_that_this_is_proved()
     {
-        var page = await _browser.Ask(await TakeControl("quorum?w=2&r=2"), Button, "find=shortest");
+        var page = await _browser.Ask(await _browser.TakeControl("quorum?w=2&r=2"), Button, "find=shortest");
 
         Assert.StartsWith(
             "No run breaks it with these settings. The search proved", page.Words(".last p"), StringComparison.Ordinal);
@@ -38,7 +38,7 @@ public sealed class RunSearchTests(App app)
     [InlineData("find-count=yes", "All runs counted.")]
     public async Task A_search_that_stops_early_or_counts_proves_nothing(string query, string said)
     {
-        var page = await _browser.Ask(await TakeControl("lock-order"), Panel, $"find=all-end&{query}");
+        var page = await _browser.Ask(await _browser.TakeControl("lock-order"), Panel, $"find=all-end&{query}");
 
         Assert.StartsWith(said, page.Words(".outcome"), StringComparison.Ordinal);
         Assert.StartsWith(said, page.Words(".last p"), StringComparison.Ordinal);
@@ -54,7 +54,4 @@ public sealed class RunSearchTests(App app)
         Assert.Equal(["T2 locks account B.", "T1 locks account A."], page.Steps());
         Assert.Equal(("1", "Back to your run of 1 step"), (page.Start(), page.Words(".left-runs")));
     }
-
-    private async Task<IHtmlDocument> TakeControl(string link) =>
-        await _browser.Follow(await _browser.Page($"/scenarios/{link}"), "Take control");
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using Interview.Questions;
 using Interview.Simulation.Scenarios;
 using Interview.Web.Shared.Scheduling;
@@ -77,9 +78,34 @@ public sealed class ScenarioPageTests(App app)
 
             var first = page.QuerySelector("[data-preset]")!;
             Assert.Equal("true", first.GetAttribute("aria-current"));
-            Assert.NotEmpty(page.QuerySelectorAll(".events .lane-heads .name, .race-client"));
+
+            // The live cluster has too many events to list.
+            var lanes = page.QuerySelectorAll(".events .lane-heads .name, .race-client");
+            Assert.Equal(scenario.Id != "raft-election", lanes.Length > 0);
             Assert.DoesNotContain("\"type\":\"server\"", page.Source.Text, StringComparison.Ordinal);
         }
+    }
+
+    [Theory]
+    [InlineData("/scenarios/raft-election", "/sandbox?system=raft")]
+    [InlineData("/guides/consensus/raft-election", "/sandbox?system=raft")]
+    [InlineData("/sandbox", "/scenarios/raft-election")]
+    [InlineData("/sandbox", "/guides/consensus/raft-election")]
+    public async Task A_scenario_its_guide_and_the_sandbox_link_to_each_other(string from, string to) =>
+        Assert.NotNull((await _browser.Page(from)).QuerySelector($"main a[href='{to}']"));
+
+    [Theory]
+    [InlineData("/scenarios/ring", "change=none")]
+    [InlineData("/scenarios/ring?n=5", "scheme=mod&n=5&change=add")]
+    [InlineData("/scenarios/raft-election?w=1", "view=odds")]
+    [InlineData("/embed/scenarios/two-phase-commit", "crash=p3")]
+    [InlineData("/embed/scenarios/circuit-breaker", "breaker=consecutive&rate=100")]
+    [InlineData("/embed/scenarios/saga", "n=3&k=3&q=0.5")]
+    public async Task Only_a_pages_bare_url_opens_on_a_new_preset(string url, string settings)
+    {
+        var frame = (await _browser.Page(url)).QuerySelector("scenario-widget")!.GetAttribute("data-frame")!;
+
+        Assert.Contains(settings, (string)JsonNode.Parse(frame)!["query"]!, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -31,6 +31,14 @@ internal static class ScenarioPages
     public static string? Start(this IHtmlDocument page) =>
         page.QuerySelector("scenario-stage")?.GetAttribute("data-start");
 
+    /// <summary>Opens a scenario to steer it. If its page links to the sandbox instead, Play leads there.</summary>
+    public static async Task<IHtmlDocument> TakeControl(this HttpClient browser, string link)
+    {
+        var page = await browser.Page($"/scenarios/{link}");
+        var hasSandbox = page.QuerySelector(".scenario-lead [href^='/sandbox']") is not null;
+        return await browser.Follow(page, hasSandbox ? ["Play", "Take control"] : ["Take control"]);
+    }
+
     /// <summary>Follows a sequence of links, each the first that contains the given text.</summary>
     public static async Task<IHtmlDocument> Follow(this HttpClient browser, IHtmlDocument page, params string[] links)
     {

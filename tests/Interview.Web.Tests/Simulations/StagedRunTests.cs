@@ -21,8 +21,6 @@ public sealed class StagedRunTests(App app)
         var staged = Stage("w=2&r=2", Story("quorum"));
 
         Assert.Equal("Write 2, read 2", staged.Situation.Name);
-        Assert.Null(staged.Guess);
-        Assert.Equivalent(Story("quorum")!.Guess, Stage("w=1&r=1", Story("quorum")).Guess, strict: true);
     }
 
     [Fact]
@@ -37,7 +35,6 @@ public sealed class StagedRunTests(App app)
         var (root, moments) = (scene.RootElement, scene.RootElement.GetProperty("moments"));
         Assert.False(moments[3].GetProperty("isKept").GetBoolean());
         Assert.False(moments[0].TryGetProperty("isKept", out _));
-        Assert.Equal(2, root.GetProperty("asks").GetInt32());
         Assert.Equal("quorum", root.GetProperty("picture").GetProperty("kind").GetString());
     }
 
@@ -87,20 +84,6 @@ public sealed class StagedRunTests(App app)
     [Fact]
     public void The_promise_of_the_ring_names_what_a_single_point_breaks() =>
         Assert.Contains("the load stays even", Story("ring")!.Promise, StringComparison.Ordinal);
-
-    [Fact]
-    public void Always_guessing_the_same_position_is_right_less_than_half_the_time()
-    {
-        var positions =
-            from story in Stories
-            where !story.Situations[0].Moments.IsEmpty
-            let scenario = ScenarioCatalog.Find(story.Slug)!
-            let settings = Settings.Read(scenario, story.Situations[0].Settings).Settings
-            let guess = StagedRun.Build(scenario, story, settings, scenario.Run(settings, 1)).Guess!
-            select guess.Choices.IndexOf(guess.Answer);
-
-        Assert.All(positions.CountBy(position => position), count => Assert.InRange(count.Value, 0, 25));
-    }
 
     private ScenarioStory? Story(string slug) => Stories.Single(story => story.Slug == slug);
 

@@ -140,5 +140,5 @@ public sealed class SteeringTests(App app)
     }
 
     private async Task<IHtmlDocument> Steer(string scenario, params string[] links) =>
-        await _browser.Follow(await _browser.Page($"/scenarios/{scenario}"), ["Take control", .. links]);
+        await _browser.Follow(await _browser.TakeControl(scenario), links);
 }

@@ -20,7 +20,7 @@ public sealed class LinkPreviewTests(App app)
     [InlineData("/", "Interview: practice for distributed systems", "/images/preview.png")]
     [InlineData("/practice", "Practice", "/images/preview.png")]
     [InlineData("/guides/replication", "Replication and quorums", "/images/preview.png")]
-    [InlineData("/scenarios/quorum", "Can a quorum read miss a write?", "/images/scenarios/quorum.png")]
+    [InlineData("/scenarios/quorum", "Quorums: can a read miss a write?", "/images/scenarios/quorum.png")]
     [InlineData("/mock", "Mock interviews", "/images/preview.png")]
     [InlineData("/account/sign-in", "Sign in", "/images/preview.png")]
     [InlineData("/settings", "Settings", "/images/preview.png")]

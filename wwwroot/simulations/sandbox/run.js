@@ -35,7 +35,8 @@ export function getMoment(stretch, now, done) {
     members: stretch.members,
     score: frames.at(-1).score,
     nodes: stretch.names.map((name, id) => ({ id, name, ...frames.findLast((frame) => frame.node === id) })),
-    links: stretch.links.map((ends) => ({ ends, key: ends.join("-"), isCut: isInEffect(done, "x", "h", ends.join("-")) })),
+    links: stretch.links.map((ends) =>
+      ({ ends, key: ends.join("-"), isCut: isInEffect(done, "x", "h", ends.join("-")) })),
     flights: stretch.flights.filter(({ sent, end }) => sent <= at && at < end),
     news: stretch.news.filter((news) => news.at <= at),
   };

@@ -65,8 +65,8 @@ class ScenarioPage extends HTMLElement {
     const desk = this.querySelector(".desk");
     const target = scrolls ? desk : null;
     if (target) {
-      const { top, bottom } = target.getBoundingClientRect();
-      if (top < 0 || bottom > innerHeight - 64) target.scrollIntoView({ block: "start" });
+      const { top, bottom } = target.querySelector(".widget-body").getBoundingClientRect();
+      if (top < 0 || bottom > innerHeight) target.scrollIntoView({ block: "start" });
       (target.querySelector(".choice-list") ?? stage).focus({ preventScroll: true });
     } else if (focuses && !this.querySelector(".choice-list:focus-within")) {
       this.querySelector(focuses)?.focus({ preventScroll: true });

@@ -49,7 +49,8 @@ function createLayout({ databases, end }, w, h) {
   const getDatabase = (/** @type {number} */ lane) =>
     (lane === 0 ? first + thickness / 2 : last - thickness / 2 - (others - lane) * (thickness + 3));
   const middle = (getDatabase(0) + getDatabase(1)) / 2;
-  const start = isVertical ? (isCrowded ? 84 : 48) : nameWidth + 24;
+  const nameHeight = isCrowded ? 84 : 48;
+  const start = isVertical ? nameHeight : nameWidth + 24;
   const along = (/** @type {number} */ time) => mix(start, isVertical ? h - 4 : w - 10, time / end);
   const across = (/** @type {number} */ lane) => (lane === coordinator ? middle : getDatabase(lane));
 
@@ -85,7 +86,8 @@ function drawSpan({ lane, from, to, look, labels }, name, now, layout) {
   const { isVertical, isCrowded, size, along, across, orient } = layout;
   const { fill, stroke, ink } = spanStyles[look];
   const length = along(Math.min(to, now)) - along(from);
-  const thickness = lane === coordinator ? (isVertical ? 60 : 36) : layout.thickness;
+  const outageThickness = isVertical ? 60 : 36;
+  const thickness = lane === coordinator ? outageThickness : layout.thickness;
   const center = orient(along(from) + length / 2, across(lane));
   const [width, height] = orient(length, thickness);
   const style = { size: Math.min(size, thickness - 4), fill: ink, bold: true };
@@ -99,15 +101,16 @@ function drawSpan({ lane, from, to, look, labels }, name, now, layout) {
 /** @param {Message} message @param {(lane: number) => string} getName @param {number} now @param {Layout} layout */
 function drawMessage({ from, to, leaves, arrives, look, text }, getName, now, layout) {
   const { isVertical, size, thickness, along, across, orient } = layout;
-  const getEnd = (/** @type {number} */ lane, /** @type {number} */ time) => orient(
-    along(time), across(lane) + (lane === coordinator ? 0 : (lane === 0 ? 1 : -1) * (thickness / 2 + 1)));
+  const getEnd = (/** @type {number} */ lane, /** @type {number} */ time) =>
+    orient(along(time), across(lane) + Math.sign(across(coordinator) - across(lane)) * (thickness / 2 + 1));
   const [tail, head] = [getEnd(from, leaves), getEnd(to, arrives)];
   const share = part(now, leaves, arrives);
 
   // A label stays near its sender, clear of the reply's label and of the coordinator's lane.
   const isBetweenPeers = from !== coordinator && to !== coordinator;
   const isDecision = look === "commit" || look === "abort";
-  const place = isBetweenPeers ? 0.19 : (isVertical || isDecision ? 0.52 : 0.3);
+  const usualPlace = isVertical || isDecision ? 0.52 : 0.3;
+  const place = isBetweenPeers ? 0.19 : usualPlace;
   return sayingAt(leaves, `${getName(from)} to ${getName(to)}: ${text}`,
     arrow(tail, head, messageInks[look], share),
     share >= place && badge(between(tail, head, place), text, messageInks[look], Math.min(size, 13) - 0.5));
@@ -186,7 +189,8 @@ export function draw(picture, now, view) {
     ["g", {}, drawCoordinator(picture, now, layout)],
     ["g", {}, crashPoints.map(({ center }) => disc(center, 5, { fill: color.stage, stroke: color.lit }))],
     tapAreas(view, [
-      ...parties.map(({ target }, index) => ({ key: `party${index}`, target, ...placeName(picture, index - 1, layout) })),
+      ...parties.map(({ target }, index) =>
+        ({ key: `party${index}`, target, ...placeName(picture, index - 1, layout) })),
       ...crashPoints,
     ]),
   ];

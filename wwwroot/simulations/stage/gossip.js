@@ -106,7 +106,8 @@ function drawRounds({ learnedIn, down, rounds }, now, { w, h, isSmall, isCircle,
       drawBar(live, color.plate),
       drawBar(mix(before, known, grown), color.lit),
       drawBar(before, hue(0)),
-      isLabeled && label([start - 5, y], isSmall ? index + 1 : `Round ${index + 1}`, { size, anchor: "end", fill: color.soft }),
+      isLabeled &&
+        label([start - 5, y], isSmall ? index + 1 : `Round ${index + 1}`, { size, anchor: "end", fill: color.soft }),
       isLabeled && label([right, y], grown < 1 ? before : known,
         { size, anchor: "end", bold: true, fill: isShort ? color.wrong : color.ink }));
   });

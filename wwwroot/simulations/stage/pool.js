@@ -99,16 +99,18 @@ function drawThreads({ threads, samples, service, hung, working, waiting, isSmal
   const columns = Math.ceil(Math.sqrt(1.6 * count));
   const rows = Math.ceil(count / columns);
   const cell = Math.min(34, gridWidth / columns, gridHeight / rows);
-  const getFill = (/** @type {number} */ index) =>
-    (index < hung ? color.wrong : (index < hung + working ? hue(2 * (index % 2)) : color.plate));
+  const fills = [...Array(hung).fill(color.wrong), ...Array(working).fill(hue(0))];
   const capacity = threads ? `${threads} thread${threads === 1 ? "" : "s"}` : "no thread limit";
-  const use = hung ? [`${hung} stuck on ${service}`, `${hung} stuck`] : [threads ? `${threads - working} free` : `${working} busy`];
+  const healthyUse = threads ? `${threads - working} free` : `${working} busy`;
+  const use = hung ? [`${hung} stuck on ${service}`, `${hung} stuck`] : [healthyUse];
   return saying(`Your app has ${capacity}: ${use[0]}`,
     box(appLeft, 4, width, height - 6, { rx: 12, fill: "#ffffff08", stroke: waiting ? color.wrong : color.line }),
-    label([x, isSmall ? 18 : 23], findFitting([`Your app: ${capacity}`, capacity], width - 6, size), { size, bold: true }),
+    label([x, isSmall ? 18 : 23], findFitting([`Your app: ${capacity}`, capacity], width - 6, size),
+      { size, bold: true }),
     Array.from({ length: count }, (_, index) => tile(
-      [x + cell * (index % columns + 0.5 - columns / 2), height / 2 + 1 + cell * (Math.floor(index / columns) + 0.5 - rows / 2)],
-      0.86 * cell, 0.86 * cell, { rx: cell / 5, fill: getFill(index) })),
+      [x + cell * (index % columns + 0.5 - columns / 2),
+        height / 2 + 1 + cell * (Math.floor(index / columns) + 0.5 - rows / 2)],
+      0.86 * cell, 0.86 * cell, { rx: cell / 5, fill: fills[index] ?? color.plate })),
     label([x, height - (isSmall ? 15 : 20)], findFitting(use, width - 6, size - 0.5),
       { size: size - 0.5, fill: hung ? color.wrong : color.soft }));
 }
@@ -178,7 +180,8 @@ function drawStates(scene) {
       const center = [[closed, open, halfOpen][index], y];
       return [
         tile(center, width, height, { rx: height / 2, fill: name === phase ? ink : color.stage, stroke: ink }),
-        label(center, name[0].toUpperCase() + name.slice(1), { size: 12.5, fill: name === phase ? color.stage : ink, bold: true }),
+        label(center, name[0].toUpperCase() + name.slice(1),
+          { size: 12.5, fill: name === phase ? color.stage : ink, bold: true }),
       ];
     }),
   ];
@@ -214,10 +217,12 @@ function drawTimeline({ service, outage, stays, stall, begin, end, now, w, h, is
       const y = top + pitch / 2 - 1.5;
       return [
         label([margin, y], name, { size: fitSize(name, start - margin - 3, size), fill: color.soft, anchor: "start" }),
-        box(start, top, w - margin - start, pitch - 3, { rx: 4, fill: isAbsent ? color.plate : tint(color.right, 0.26) }),
+        box(start, top, w - margin - start, pitch - 3,
+          { rx: 4, fill: isAbsent ? color.plate : tint(color.right, 0.26) }),
         isAbsent && label([start + 5, y], "none", { size, fill: color.soft, anchor: "start" }),
         spans.map(({ from, to, look }) => [
-          box(getX(from), top, Math.max(2, getX(to) - getX(from)), pitch - 3, { rx: 3, fill: phaseInks[look] ?? color.wrong }),
+          box(getX(from), top, Math.max(2, getX(to) - getX(from)), pitch - 3,
+            { rx: 3, fill: phaseInks[look] ?? color.wrong }),
           label([getX(from) + 5, y], findFitting([look], getX(to) - getX(from) - 8, size),
             { size, fill: color.stage, anchor: "start", bold: true }),
         ]),

@@ -86,7 +86,8 @@ async function search({ getFrame, change, setHint, signal }, button) {
     change(`acts=${found.acts || "none"}&cluster-seed=${found.seed}`);
   } else {
     const runs = found.tried.toLocaleString("en-US");
-    setHint(`Every invariant held in ${runs} random runs. That's evidence, not proof. Try breaking a rule.`);
+    const advice = picture.plan.rule === "right" ? "Try breaking a rule." : "Try fewer servers.";
+    setHint(`Every invariant held in ${runs} random runs. That's evidence, not proof. ${advice}`);
   }
 }
 

@@ -56,7 +56,9 @@ function drawServer({ servers, getInk, isGone }, server, center, radius) {
   ];
 }
 
-/** @param {Scene} scene @param {number[]} center @param {number} radius @returns {{ shapes: unknown, areas: Area[] }} */
+/**
+ * @param {Scene} scene @param {number[]} center @param {number} radius @returns {{ shapes: unknown, areas: Area[] }}
+ */
 function drawAddition({ addition, now }, center, radius) {
   if (!addition || now < 3) {
     return { shapes: [], areas: [] };
@@ -64,7 +66,7 @@ function drawAddition({ addition, now }, center, radius) {
 
   return {
     shapes: [disc(center, radius, { fill: color.stage }), label(center, "+", { size: 1.4 * radius, fill: color.lit })],
-    areas: [{ key: `change`, target: addition.target, center, width: 2 * radius - 8, height: 2 * radius - 8 }],
+    areas: [{ key: "change", target: addition.target, center, width: 2 * radius - 8, height: 2 * radius - 8 }],
   };
 }
 
@@ -147,7 +149,8 @@ function drawRing(scene) {
         }))],
       ["g", {}, now > 2 && drawLookup(scene, center, radius)],
       ["g", {}, discs.map(({ server, spot }) => drawServer(scene, server, spot, serverRadius)), addition.shapes],
-      ["g", {}, now > 1.2 && !isSmall && badge([clamp(x + Math.sign(x - center[0]) * 14, half, room), clamp(y, 11, h - 11)],
+      ["g", {}, now > 1.2 && !isSmall &&
+        badge([clamp(x + Math.sign(x - center[0]) * 14, half, room), clamp(y, 11, h - 11)],
         name, color.ink, scene.size - 1)],
     ],
     areas: [
@@ -156,7 +159,7 @@ function drawRing(scene) {
         width: 12, height: 12, attributes: { tabindex: -1, "data-instant": "" },
       })),
       ...discs.map(({ server, spot }, index) => ({
-        key: getAreaKey(scene, server) + (discs.findIndex((other) => other.server === server) < index ? index + "." : ""),
+        key: discs.findIndex((other) => other.server === server) < index ? `point${index}` : getAreaKey(scene, server),
         target: servers[server].target, center: spot, width: 2 * serverRadius, height: 2 * serverRadius,
       })),
       ...addition.areas,
@@ -192,11 +195,13 @@ function drawBuckets(scene) {
   const getRank = (/** @type {number[]} */ owners, /** @type {number} */ key) =>
     owners.slice(0, key).filter((owner) => owner === owners[key]).length;
   const across = pitch > 44 ? 2 : 1;
-  const rows = Math.ceil((1 + Math.max(...sides.flatMap((owners) => keys.map((_, key) => getRank(owners, key))))) / across);
+  const rows =
+    Math.ceil((1 + Math.max(...sides.flatMap((owners) => keys.map((_, key) => getRank(owners, key))))) / across);
   const cell = Math.min(36, (pitch - Math.min(6, pitch / 4)) / across, (floor - top - 8) / rows);
   const [from, to] = sides.map((owners) => keys.map((_, key) => {
     const rank = getRank(owners, key);
-    return [getX(owners[key]) + cell * (rank % across + 0.5 - across / 2), floor - 4 - cell * (Math.floor(rank / across) + 0.5)];
+    return [getX(owners[key]) + cell * (rank % across + 0.5 - across / 2),
+      floor - 4 - cell * (Math.floor(rank / across) + 0.5)];
   }));
 
   const rule = hasChanged && rules[0] !== rules[1] ? rules.join(" → ") : rules[0];
@@ -205,7 +210,8 @@ function drawBuckets(scene) {
   const addition = drawAddition(scene, getFoot(servers.length), Math.max(12, radius));
   return {
     shapes: [
-      saying(rule, label([room / 2 + 4, isSmall ? 16 : 22], rule, { size: fitSize(rule, room - 12, size + 4), bold: true })),
+      saying(rule,
+        label([room / 2 + 4, isSmall ? 16 : 22], rule, { size: fitSize(rule, room - 12, size + 4), bold: true })),
       label([room / 2 + 4, top - 14], note, { size: fitSize(note, room - 8, size - 0.5), fill: color.soft }),
       ["g", {}, shown.map((_, server) => [
         tile([getX(server), (top + floor) / 2], 0.94 * pitch, floor - top,
@@ -238,7 +244,8 @@ function drawShares({ servers, shown, shareTitle, moved, hasMoved, isSmall, size
   const top = (h - pitch * servers.length) / 2 + 4;
   const bottom = top + pitch * servers.length;
   const fair = 1 / servers.filter(({ before, after }) => (hasMoved ? after : before) > 0).length;
-  const scale = (w - start - (isSmall ? 8 : 24)) / Math.max(1.5 * fair, ...servers.flatMap((one) => [one.before, one.after]));
+  const scale =
+    (w - start - (isSmall ? 8 : 24)) / Math.max(1.5 * fair, ...servers.flatMap((one) => [one.before, one.after]));
   const style = { size: Math.min(size, 0.85 * pitch), bold: true };
   const rows = shown.map(({ name, before, after, kept, needless, isOverloaded }, server) => {
     const y = top + pitch * (server + 0.5);
@@ -248,10 +255,12 @@ function drawShares({ servers, shown, shareTitle, moved, hasMoved, isSmall, size
     const fills = [needless > 0 && moved > 0 ? color.line : getInk(server), color.lit, color.wrong];
     const isRed = moved === 1 && isOverloaded;
     return saying(isLabeled ? `${name}: ${formatShare(hasMoved ? after : before)}` : "",
-      isLabeled && before > share && box(start, y - height / 2, before * scale, height, { rx: 3, fill: "none", stroke: color.line }),
+      isLabeled && before > share &&
+        box(start, y - height / 2, before * scale, height, { rx: 3, fill: "none", stroke: color.line }),
       [2, 1, 0].map((layer) => box(start, y - height / 2, ends[layer] * scale, height, { rx: 3, fill: fills[layer] })),
       isLabeled && label([left, y], name, { ...style, anchor: "start", fill: getInk(server) }),
-      isLabeled && label([start - 5, y], formatShare(share), { ...style, anchor: "end", fill: isRed ? color.wrong : color.ink }));
+      isLabeled &&
+        label([start - 5, y], formatShare(share), { ...style, anchor: "end", fill: isRed ? color.wrong : color.ink }));
   });
   const x = start + fair * scale;
   const keySize = isSmall ? 11 : 12.5;
@@ -262,7 +271,8 @@ function drawShares({ servers, shown, shareTitle, moved, hasMoved, isSmall, size
     segment([x, top - 3], [x, bottom + 3], color.ink, 1.2, { "stroke-dasharray": "2 4" }),
     label([x, top - 12], "fair", { size: size - 1, fill: color.soft }),
     moved > 0 && legendKey([left, bottom + (isSmall ? 14 : 16)], color.lit, "had to move", keySize),
-    moved > 0 && servers.some(({ needless }) => needless > 0) && legendKey(needlessKey, color.wrong, "needless", keySize),
+    moved > 0 && servers.some(({ needless }) => needless > 0) &&
+      legendKey(needlessKey, color.wrong, "needless", keySize),
   ];
 }
 

@@ -13,7 +13,7 @@ import { arrow, arrowhead, curve, disc, findFitting, fitSize, label, segment, ta
  * @typedef {ReturnType<typeof createLayout>} Layout
  */
 
-const minPitch = 84;
+const minPitch = 72;
 const idleInk = "#8793bd";
 const outline = { "stroke-dasharray": "4 4" };
 
@@ -48,7 +48,7 @@ function createLayout(picture, w, h) {
   const pitch = (to - from - 2 * endLength - 16) / count;
   const [width, height] = isColumn
     ? [Math.min(170, w / 2 - 34), Math.min(52, pitch - 16)]
-    : [Math.min(160, pitch - 24), Math.min(80, 0.24 * h)];
+    : [Math.min(160, 0.8 * pitch), Math.min(80, 0.24 * h)];
   const rows = isColumn ? [0.25 * w, 0.75 * w] : [0.33 * h, 0.73 * h];
 
   /** @param {number} along @param {number} row */
@@ -107,9 +107,11 @@ function drawCard({ titles, states, number, icon }, { center: [x, y], width, hei
       ? { rx: 12, fill: tint(ink), stroke: ink }
       : { rx: 12, fill: color.stage, stroke: color.rule, ...outline }),
     iconPath && curve(iconPath, ink ?? color.line, 1.9, { transform: `translate(${x - width / 2 + 16} ${y - 12})` }),
-    label([textX, note ? y - offset : y], title, { size: fitSize(title, room, size), fill: ink ? color.ink : idleInk, bold: true }),
+    label([textX, note ? y - offset : y], title,
+      { size: fitSize(title, room, size), fill: ink ? color.ink : idleInk, bold: true }),
     label([textX, y + offset], note, { size: fitSize(note, room, size - 1.5), fill: ink ?? idleInk }),
-    ink && [disc(corner, 0.72 * size, { fill: ink }), label(corner, number, { size: size - 2, fill: color.stage, bold: true })]);
+    ink && [disc(corner, 0.72 * size, { fill: ink }),
+      label(corner, number, { size: size - 2, fill: color.stage, bold: true })]);
 }
 
 /** @param {string} words @param {Place} place @param {string | false} fill @param {Layout} layout */
@@ -117,7 +119,8 @@ function drawEnd(words, { center: [x, y], width, height }, fill, { isColumn }) {
   const lines = isColumn ? [words] : [words.split(" ")[0], words.split(" ").slice(1).join(" ")];
   const size = Math.min(...lines.map((one) => fitSize(one, width - 12, isColumn ? 12.5 : 13.5)));
   return saying(fill ? words : "",
-    tile([x, y], width, height, { rx: height / 2, ...(fill ? { fill } : { fill: "none", stroke: color.rule, ...outline }) }),
+    tile([x, y], width, height,
+      { rx: height / 2, ...(fill ? { fill } : { fill: "none", stroke: color.rule, ...outline }) }),
     lines.map((one, index) => label([x, y + 1.2 * size * (index + 0.5 - lines.length / 2)], one,
       { size, fill: fill ? color.stage : idleInk, bold: true })));
 }
@@ -141,7 +144,8 @@ function drawWayBack({ undos, canceled, failing }, now, { place, placeEnd }) {
   const cards = [canceled, ...undos];
   const places = [placeEnd(false, 1), ...undos.map((_, step) => place(step, 1))];
   return [
-    undos.map((_, step) => segment(place(step, 0).center, place(step, 1).center, color.rule, 1.5, { "stroke-dasharray": "2 5" })),
+    undos.map((_, step) =>
+      segment(place(step, 0).center, place(step, 1).center, color.rule, 1.5, { "stroke-dasharray": "2 5" })),
     undos.map((_, index) => drawLink(places[index + 1], places[index], getProgress(cards[index], now), inks.undo)),
     failing !== undefined &&
       drawTurn(place(failing, 0), place(failing, 1).center, places[failing], getProgress(cards[failing], now)),
@@ -166,7 +170,8 @@ export function draw(picture, now, view) {
   };
   return [
     ["g", {}, [...steps, finished].map((card, index) =>
-      drawLink(forward[index], forward[index + 1], getProgress(card, now), card === finished ? color.right : inks.done))],
+      drawLink(forward[index], forward[index + 1], getProgress(card, now),
+        card === finished ? color.right : inks.done))],
     ["g", {}, drawWayBack(picture, now, layout)],
     drawEnd(picture.start, forward[0], color.ink, layout),
     ["g", {}, cards.map((item) => drawCard(item.card, item, now, layout))],

@@ -146,7 +146,10 @@ export class WidgetPicture {
     return size;
   }
 
-  /** The arrow keys reach every button of a picture, even if there are too many for Tab. @param {KeyboardEvent} event */
+  /**
+   * The arrow keys reach every button of a picture, even if there are too many for Tab.
+   * @param {KeyboardEvent} event
+   */
   #moveFocus(event) {
     const buttons = /** @type {SVGElement[]} */ ([...this.#root.querySelectorAll(".tap-area")]);
     const index = buttons.indexOf(/** @type {SVGElement} */ (event.target));

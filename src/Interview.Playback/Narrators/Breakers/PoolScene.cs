@@ -2,7 +2,9 @@ using Interview.Playback.Drawing;
 
 namespace Interview.Playback.Narrators.Breakers;
 
-/// <summary>Two kinds of request that share a pool of threads, above the whole outage. Its clock is in seconds.</summary>
+/// <summary>
+/// Two kinds of request that share a pool of threads, above the whole outage. Its clock is in seconds.
+/// </summary>
 /// <param name="Service">The name of the service that hangs.</param>
 /// <param name="Threads">The size of the pool, or 0 for no limit.</param>
 /// <param name="Outage">How long the service hangs, from time 0.</param>

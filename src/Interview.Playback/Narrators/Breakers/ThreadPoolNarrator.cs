@@ -76,12 +76,13 @@ internal sealed class ThreadPoolNarrator : Narrator<CircuitBreakerModel>
         var opening = HasSetting("breaker", CircuitBreakerScenario.Ratio)
             ? "half fail"
             : Prose.FormatCount(Result.Threshold, "failure");
-        return new PoolScene(
-            Service.Label, Result.Threads, Outage, [.. samples], every * ToSeconds(SharedPoolRun.SampleInterval), Target)
+        var interval = every * ToSeconds(SharedPoolRun.SampleInterval);
+        return new PoolScene(Service.Label, Result.Threads, Outage, [.. samples], interval, Target)
         {
             Begin = ToSeconds(SharedPoolRun.FirstSampleAt),
             End = End,
-            Stays = [.. Stays.Select(stay => new PoolScene.Stay(GetName(stay.Phase), stay.FromSeconds, stay.ToSeconds))],
+            Stays =
+                [.. Stays.Select(stay => new PoolScene.Stay(GetName(stay.Phase), stay.FromSeconds, stay.ToSeconds))],
             Transitions = [opening, $"after {Result.OpenSeconds} s"],
             Demands = [FormatDemand(CallSeconds), FormatDemand(Timeout)],
             Stall = InvariantHolds ? [] : [StallsAt, ToSeconds(Pool.LastStallEnd)],
@@ -154,7 +155,8 @@ internal sealed class ThreadPoolNarrator : Narrator<CircuitBreakerModel>
             return (
                 DesignOutcome.Breaks,
                 "Hanging calls use up every thread, so Checkout stalls, too.",
-                $"All are taken after {FormatSeconds(StallsAt)}. Checkout never calls {Service}, but it needs a thread.");
+                $"All are taken after {FormatSeconds(StallsAt)}. "
+                    + $"Checkout never calls {Service}, but it needs a thread.");
         }
 
         var calls = Prose.FormatCount(Result.Failed, "call fails", "calls fail");

@@ -89,7 +89,9 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
     {
         if (Timeline.Crash is not null)
         {
-            return InvariantHolds ? "Tap a dot to move the crash." : "Turn on Replicate, or tap a dot to move the crash.";
+            return InvariantHolds
+                ? "Tap a dot to move the crash."
+                : "Turn on Replicate, or tap a dot to move the crash.";
         }
 
         return GetInt("no") == 0

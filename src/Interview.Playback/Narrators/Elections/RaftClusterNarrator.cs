@@ -12,7 +12,9 @@ internal sealed class RaftClusterNarrator : Narrator<RaftCluster>
 
     protected override string Invariant => RaftElectionScenario.ClusterIsSafe;
 
-    /// <summary>The cluster that Play shows. Without any fault, its leader crashes, so that there's an election.</summary>
+    /// <summary>
+    /// The cluster that Play shows. Without any fault, its leader crashes, so that there's an election.
+    /// </summary>
     private RaftCluster Played => field ??= Result is { Plan.Acts.IsEmpty: true, Leader: { } leader }
         ? RaftCluster.Of(Settings.With(RaftElectionScenario.Acts, ToggleCrash(leader)).Settings)
         : Result;
@@ -109,7 +111,8 @@ internal sealed class RaftClusterNarrator : Narrator<RaftCluster>
             return (
                 outcome,
                 $"{DescribeLastAct(cluster)}, and {name} wins the election for {term}.",
-                $"Its timer ran out, and it got {cluster.Majority} of {servers} votes. Each server votes once per term.");
+                $"Its timer ran out, and it got {cluster.Majority} of {servers} votes. "
+                    + "Each server votes once per term.");
         }
 
         return (

@@ -41,7 +41,8 @@ internal sealed class RaftClusterStory
         var firstFault = _cluster.Plan.Acts.FirstOrDefault()?.AtMs ?? _segment.Until;
         var answer = _segment.Flights.FirstOrDefault(flight => flight.Badge is { Name: "answer", Text: "✓" });
         var copy = _segment.Flights.FirstOrDefault(flight => flight.Badge is { Name: "log entry", Text: "1" });
-        var request = _segment.Flights.LastOrDefault(flight => flight.Badge.Name == "write" && flight.End <= copy?.Sent);
+        var request = _segment.Flights.LastOrDefault(
+            flight => flight.Badge.Name == "write" && flight.End <= copy?.Sent);
         if (answer is null || copy is null || request is null || answer.End > firstFault)
         {
             return [];

@@ -54,8 +54,8 @@ internal sealed class GossipNarrator : Narrator<ImmutableArray<GossipRound>>
         {
             var (learned, wasted) = Result[round - 1];
             var contacts = Prose.FormatCount(learned.Length + wasted.Length, "contact");
-            yield return NarrateRound(
-                round, wasted.IsEmpty ? "Every contact brought news." : $"{wasted.Length} of {contacts} brought no news.");
+            var waste = $"{wasted.Length} of {contacts} brought no news.";
+            yield return NarrateRound(round, wasted.IsEmpty ? "Every contact brought news." : waste);
         }
 
         yield return NarrateRound(Result.Length, RemoveColors(ExplainOdds()));

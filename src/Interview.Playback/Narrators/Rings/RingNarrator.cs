@@ -76,8 +76,8 @@ internal sealed class RingNarrator : Narrator
         yield return NarrateAt(
             2,
             IsRing ? "Hash each key onto the same ring." : "Hash each key to a number.",
-            $"A key's hash never changes. {RingScenario.KeysShown} of the {Prose.FormatNumber(RingPlacement.Keys)} keys "
-                + "are drawn.")
+            $"A key's hash never changes. {RingScenario.KeysShown} of the "
+                + $"{Prose.FormatNumber(RingPlacement.Keys)} keys are drawn.")
         with
         { Name = "Keys" };
         var (sentence, reason) = DescribeResult();
@@ -90,7 +90,8 @@ internal sealed class RingNarrator : Narrator
 
         yield return rule;
         var ideal = Placement.Adds ? "Ideally, only the keys that it takes over move." : "Ideally, only its keys move.";
-        yield return NarrateAt(RingScene.ChangedAt, $"{Change}.", ideal) with { Name = Placement.Adds ? "Join" : "Leave" };
+        var name = Placement.Adds ? "Join" : "Leave";
+        yield return NarrateAt(RingScene.ChangedAt, $"{Change}.", ideal) with { Name = name };
         yield return NarrateAt(RingScene.MovedAt, sentence, RemoveColors(reason)) with { Name = "Keys move" };
     }
 
@@ -115,7 +116,8 @@ internal sealed class RingNarrator : Narrator
     {
         if (!Placement.Changes)
         {
-            var layout = $"{Node.PluralLabel} and {Item.Plural} are hashed onto the same ring. The dots are {Item.Plural}.";
+            var layout =
+                $"{Node.PluralLabel} and {Item.Plural} are hashed onto the same ring. The dots are {Item.Plural}.";
             return (Rule, IsRing ? layout : DescribeBalance());
         }
 
@@ -136,7 +138,9 @@ internal sealed class RingNarrator : Narrator
     /// <summary>Names the servers that the changed one exchanges keys with, unless others do, too.</summary>
     private string DescribePartners()
     {
-        var partners = Scene.Servers.Where(server => server.Name != ChangedServer && server.After != server.Before).ToList();
+        var partners = Scene.Servers
+            .Where(server => server.Name != ChangedServer && server.After != server.Before)
+            .ToList();
         if (Needless > 0 || partners.Count == 0)
         {
             return "";

@@ -31,7 +31,9 @@ internal sealed record RingScene(
     /// <summary>Each server's points in clockwise order, if the scheme is a ring with few enough.</summary>
     public IReadOnlyList<Point>? Points { get; init; }
 
-    /// <summary>For a ring with more points, the owners of evenly spaced positions before and after the change.</summary>
+    /// <summary>
+    /// For a ring with more points, the owners of evenly spaced positions before and after the change.
+    /// </summary>
     public IReadOnlyList<IReadOnlyList<int>>? Bands { get; init; }
 
     /// <summary>The button that adds a server, if there's no change yet.</summary>

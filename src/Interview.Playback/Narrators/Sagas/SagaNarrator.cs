@@ -27,7 +27,8 @@ internal sealed class SagaNarrator : Narrator
     private bool IsMisled => !Holds("no-dirty-read");
 
     /// <summary>Whether the saga would end cleanly, whichever step failed.</summary>
-    private bool IsSafe => (HasSetting("retry") || GetDouble("q") == 0) && (HasSetting("pending") || !HasSetting("reader"));
+    private bool IsSafe =>
+        (HasSetting("retry") || GetDouble("q") == 0) && (HasSetting("pending") || !HasSetting("reader"));
 
     public override ScenarioResult Summarize()
     {

@@ -56,7 +56,10 @@ internal sealed class SagaSceneBuilder(IReadOnlyList<SagaEvent> events, Settings
     {
         var target = UndoCanFail
             ? new TapTarget("Let the cancellation work", "q=0")
-            : new TapTarget("Make the cancellation fail", "q=0.5") { IsSuggested = !settings.IsOn(SagaScenario.Reader) };
+            : new TapTarget("Make the cancellation fail", "q=0.5")
+            {
+                IsSuggested = !settings.IsOn(SagaScenario.Reader),
+            };
         var card = new Card(words.IsTrip ? [$"Cancel {words.GetName(step)}", "Cancel"] : ["Undo"])
         {
             Target = step == FailingStep - 2 ? target : null,

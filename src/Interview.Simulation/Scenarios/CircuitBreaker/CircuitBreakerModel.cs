@@ -174,7 +174,8 @@ internal sealed class CircuitBreakerModel
             CircuitBreakerScenario.RefusedCalls,
             Number.ToFactValue(Refused),
             new FormulaStep("Requests that the breaker rejects, counted one by one.", $"{Refused}"));
-        AddTimeFact(run, CircuitBreakerScenario.Stalled, StalledTime, "The times when the queue isn't empty, added up.");
+        AddTimeFact(
+            run, CircuitBreakerScenario.Stalled, StalledTime, "The times when the queue isn't empty, added up.");
         AddTimeFact(
             run,
             CircuitBreakerScenario.WorstClose,

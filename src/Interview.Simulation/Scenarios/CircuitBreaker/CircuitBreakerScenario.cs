@@ -110,7 +110,8 @@ public sealed class CircuitBreakerScenario : IScenario
         new(
             CallsBounded,
             "An outage fails at most the calls that start before the breaker trips, plus one probe per open period."),
-        new(RecoveryNoticed, "After the outage, calls succeed again within a timeout, an open period, and one request."),
+        new(RecoveryNoticed,
+            "After the outage, calls succeed again within a timeout, an open period, and one request."),
         new(ThreadsLast, "No request has to wait for a thread."),
     ];
 

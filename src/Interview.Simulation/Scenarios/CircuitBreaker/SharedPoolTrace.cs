@@ -4,7 +4,9 @@ using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.CircuitBreaker;
 
-/// <summary>Builds the trace of a run with a pool of threads: the outage, the stall, and the breaker's phases.</summary>
+/// <summary>
+/// Builds the trace of a run with a pool of threads: the outage, the stall, and the breaker's phases.
+/// </summary>
 internal static class SharedPoolTrace
 {
     private const int Caller = 0;

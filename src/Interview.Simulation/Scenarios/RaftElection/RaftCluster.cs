@@ -53,7 +53,9 @@ internal sealed class RaftCluster
 
     public int Majority => (Plan.Servers / 2) + 1;
 
-    /// <summary>The leader of the latest term among the servers that are up, or null. A server's hue is its term.</summary>
+    /// <summary>
+    /// The leader of the latest term among the servers that are up, or null. A server's hue is its term.
+    /// </summary>
     public NodeSnapshot? Leader =>
         Servers.Where(server => server is { Up: true, Look.Leads: true }).MaxBy(server => server.Look.Hue);
 
@@ -68,7 +70,8 @@ internal sealed class RaftCluster
         return Clusters.GetOrCreate((servers, rule, seed, text), () =>
         {
             // A smaller cluster lacks some of the servers that the faults name.
-            var acts = (ParseActs(text) ?? []).Where(act => act.IsOnMessage || Math.Max(act.Target, act.Other) < servers);
+            var acts = (ParseActs(text) ?? []).Where(
+                act => act.IsOnMessage || Math.Max(act.Target, act.Other) < servers);
             return new RaftCluster(new SandboxPlan(System, servers, rule, seed, [.. acts]));
         });
     }

@@ -13,7 +13,8 @@ internal static class CheckQuestions
     /// Picks the story's own question, and after that the easiest new one of its topics, first topic first. With none
     /// left, it picks the one that was answered longest ago.
     /// </summary>
-    public static Question? Pick(QuestionBank bank, ScenarioEntry entry, IReadOnlyDictionary<string, SkillRecord> skills)
+    public static Question? Pick(
+        QuestionBank bank, ScenarioEntry entry, IReadOnlyDictionary<string, SkillRecord> skills)
     {
         var candidates = List(bank, entry).ToList();
         return candidates.Find(question => !skills.ContainsKey(question.Id))

@@ -145,6 +145,7 @@ public sealed class RaftElectionScenarioTests
                 "A leader needs 3 of 5 votes, and two of them in one term would need 6.",
                 "2 entries can be committed, and every possible leader has them: S2 S3 S4 S5.",
                 "With d = 10 ms and w = 150 ms, 2.4% of the first rounds have no winner, not under 1%.",
+                "Nothing broke in this run.",
             ],
             Run("").Verdicts.Select(verdict => verdict.Reason));
 

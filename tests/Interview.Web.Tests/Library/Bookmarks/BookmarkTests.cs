@@ -144,23 +144,15 @@ public sealed class BookmarkTests(App app)
         Assert.Empty(await Kept("/bookmarks"));
     }
 
-    [Fact]
-    public async Task The_gallery_shows_which_scenarios_are_done()
-    {
-        using var done = await _browser.Submit("/scenarios/quorum", Keep, ("read", "on"));
-
-        var card = (await _browser.Page("/scenarios")).QuerySelector("[data-scenario=quorum]")!;
-        Assert.Equal("Done", card.QuerySelector(".kept")!.TextContent);
-    }
-
     [Theory]
     [InlineData("guide", "read", "#keep-guide-replication-quorum", "a[data-item='guide/replication/quorum']")]
-    [InlineData("scenario", "done", "#keep-scenario-quorum", "[data-scenario=quorum]")]
+    [InlineData("scenario", "done", "#challenge-progress", "a[href='/scenarios/quorum']")]
     public async Task Guides_and_scenarios_are_narrowed_down_to_what_is_done_left_or_bookmarked(
         string noun, string verb, string form, string item)
     {
-        var from = noun == "guide" ? GuidePage : "/scenarios/quorum";
-        using var done = await _browser.Submit(from, form, ("read", "on"));
+        using var done = noun == "guide"
+            ? await _browser.Submit(GuidePage, form, ("read", "on"))
+            : await _browser.Submit("/scenarios/quorum", form, ("settings", "w=2&r=2&down=1"));
 
         var shown = await _browser.Page($"/{noun}s?kept=done");
         Assert.Equal($"1 {noun} you've {verb}", shown.QuerySelector(".count")!.TextContent);
