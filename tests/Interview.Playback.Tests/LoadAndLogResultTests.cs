@@ -24,7 +24,6 @@ public sealed class LoadAndLogResultTests
     [InlineData("stampede?rate=251", "Breaks", "rounds up to 51 queries")]
     [InlineData("stampede?rate=100", "Unavailable", "20 queries at once, and wastes work")]
     [InlineData("stampede?policy=xfetch&remaining=200", "Unavailable", "36.8% of requests")] // 1/e
-    [InlineData("retry-storm?attempts=3&failure=20", "Breaks", "1.24 per request")] // 1 + 0.2 + 0.04
     [InlineData("hot-key?shards=1", "Holds", "gets 100% of all requests")]
     [InlineData("lsm-tree?rate=72", "Breaks", "× 14 writes per byte = 1,008 > 1,000")]
     [InlineData("ring?n=9", "Breaks", "90% of all keys move")] // 1 − 1 ÷ 10

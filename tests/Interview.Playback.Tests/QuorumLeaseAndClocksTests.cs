@@ -15,7 +15,8 @@ public sealed class QuorumLeaseAndClocksTests
         "quorum?n=5&w=2&r=2", "Breaks", "2 + 2 = 4, not greater than N = 5", "Tolerates 3 down; 1 lost disk; 30%")]
     [InlineData("quorum?n=5&w=4&r=3", "Holds", "4 + 3 = 7, greater than N = 5", "Tolerates 1 down; 3 lost disks; 0%")]
     [InlineData("quorum?w=3&down=1", "Unavailable", "2 up, fewer than W = 3", "Tolerates 0 down; 2 lost disks; n/a")]
-    [InlineData("quorum?r=3&down=1", "Unavailable", "2 up, fewer than R = 3", "Tolerates 0 down; 0 lost disks; n/a")]
+    [InlineData(
+        "quorum?r=3&down=1", "Unavailable", "2 up, fewer than R = 3", "Tolerates 0 down; Can lose a write; n/a")]
     [InlineData(
         "quorum?w=2&r=2&down=2&sloppy=on", "Breaks", "2 − 1 + 2 = 3 ≤ N = 3", "Tolerates 1 down; 1 lost disk; 33%")]
     [InlineData("lease-and-fence?ttl=18", "Lucky", "17 s, before expiry at 18 s", "1 s; 16 s or more; Up to 18 s")]

@@ -38,9 +38,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         var gap = isBFurtherBehind ? $"{lagB} − {lagA}" : $"{lagA} − {lagB}";
         return new(
             JudgeDesign(isSafe: model.Routing == "max-position"),
-            InvariantHolds
-                ? SuccessReason
-                : $"The {Item} {Verb.ThirdPerson} in {model.Drops} of your {Reads.Length} reads.",
+            InvariantHolds ? SuccessReason : DescribeFailure(),
             model.Routing switch
             {
                 "sticky" => $"[routing|One {Node}] only moves forward",
@@ -49,7 +47,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
                 "sticky-failover" when !isBFurtherBehind => $"You fail over to less lag: {lagB} < {lagA}",
                 _ => $"Lag {gap} {(model.CanPairDrop ? ">" : "≤")} [every|{model.IntervalSeconds} s between reads]",
             },
-            new KeyFigure("Drops in this run", $"{model.Drops}"),
+            new KeyFigure("Reads that go back", $"{Reads.Count(IsDrop)}"),
             new KeyFigure("Difference in lag", Prose.FormatTime(model.LagDifference)),
             CreateFigure("Forwarded", "passed-on"));
     }
@@ -108,6 +106,13 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
                 ? $"Of your {Reads.Length} reads, {Reads.Count(IsDrop)} went backward."
                 : $"The count never drops in your {Reads.Length} reads.",
             InvariantHolds ? SuccessReason : "A read should never show less than an earlier one.");
+    }
+
+    private string DescribeFailure()
+    {
+        var count = Reads.Count(IsDrop);
+        return $"The {Item} {Verb.ThirdPerson}: {count} of your {Reads.Length} reads {(count == 1 ? "is" : "are")} "
+            + "older than one you've already seen.";
     }
 
     private string SuccessReason => Settings.Text("routing") switch

@@ -44,15 +44,12 @@ internal sealed class BacklogNarrator : Narrator
         var wait = GetFact("oldest-age");
         var keepsRefusing = Queue.Fluid is { GrowsForEver: true, Bound: not null };
         var refuses = keepsRefusing || GetFact("refused") > 0;
-        var isUnderCapacity = wait == 0 && GetInt("rate") < GetInt("capacity");
         return new(
             GetOutcome(refuses),
             DescribeResult(wait, refuses),
             FormatWait(wait),
             new("Peak backlog", double.IsNaN(wait) ? "Keeps growing" : Unit.FormatCount(GetFact("peak"))),
-            isUnderCapacity
-                ? new("Mean latency (M/M/1)", $"{Prose.FormatNumber(GetFact("time-in-system"))} ms")
-                : CreateFigure("Time to drain", "drain"),
+            CreateFigure("Time to drain", "drain"),
             new("Turned away", keepsRefusing ? "Keeps growing" : Unit.FormatCount(GetFact("refused"))))
         {
             Time = Queue.Fluid.GrowsForEver || GetInt("burst") == 0 ? null : GetInt("burst") - Epsilon,

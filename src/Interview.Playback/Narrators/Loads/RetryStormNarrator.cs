@@ -41,9 +41,7 @@ internal sealed class RetryStormNarrator : RequestsNarrator
             FormatFormula(hasFailures),
             new("Succeeding at end", $"{Storm.Steps[^1].Goodput} of {Storm.Load}"),
             new("Total failed", Prose.FormatCount(failed, "request")),
-            HasSetting("budget", "none") && GetInt("layers") == 1 // The mean ignores budgets and layers.
-                ? new($"Tries if {GetInt("failure")}% fail", $"{GetFact("mean-attempts"):0.##} per request")
-                : new("Peak calls per second", Prose.FormatNumber((double)Storm.Steps.Max(step => step.Offered))));
+            new("Peak calls per second", Prose.FormatNumber((double)Storm.Steps.Max(step => step.Offered))));
     }
 
     protected override RequestsScene CreateScene() =>

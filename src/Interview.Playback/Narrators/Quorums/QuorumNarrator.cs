@@ -215,7 +215,9 @@ internal sealed class QuorumNarrator : Narrator<QuorumResult>
     private KeyFigure[] ListFigures() =>
     [
         new(IsSloppy ? "For reads" : "For reads and writes", $"Tolerates {Result.ToleratedCrashes} down"),
-        new("A saved write survives", Prose.FormatCount(W - 1, "lost disk")),
+        W == 1
+            ? new("One disk failure", "Can lose a write")
+            : new("A saved write survives", Prose.FormatCount(W - 1, "lost disk")),
         CreateStaleFigure(),
     ];
 
