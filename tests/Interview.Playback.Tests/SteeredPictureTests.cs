@@ -58,6 +58,16 @@ public sealed class SteeredPictureTests
         Assert.Equal("The invariant held in this run.", last.Why);
     }
 
+    [Theory, InlineData("", "AB"), InlineData("&a=1&b=2", "ABC")]
+    public void Steering_a_partition_keeps_the_names_of_the_clients_and_the_key(string settings, string clients)
+    {
+        var scenes = string.Concat(
+            Enumerable.Range(1, 5).Select(seed => CreateView("partition", $"?random={seed}{settings}").Staged.Scene));
+
+        Assert.DoesNotMatch(@"[Cc]lient \d|\bk1\b|key 1", scenes);
+        Assert.All(clients, client => Assert.Contains($"Client {client} writes x", scenes, StringComparison.Ordinal));
+    }
+
     private static IEnumerable<string>? ListNodes(StageScene picture) => picture switch
     {
         LanesScene lanes => lanes.Lanes,

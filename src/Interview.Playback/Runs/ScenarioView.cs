@@ -101,8 +101,11 @@ public sealed class ScenarioView
 
     internal Narrator Narrator => field ??= Narrator.Create(Story, State.Settings, Run, State.Selection);
 
-    private ScenarioStory? SteeredStory =>
-        Story is null ? null : Story with { Names = Story.Names.SetItems(Narrator.SteeredNames) };
+    private ScenarioStory? SteeredStory => Story is null ? null : Story with
+    {
+        Names = Story.Names.SetItems(Narrator.SteeredNames),
+        Terms = Story.Terms.SetItems(Narrator.SteeredTerms),
+    };
 
     private int? Step => ScenarioPageUrl.ParseNumber(Query[ScenarioPageUrl.StepKey].FirstOrDefault());
 

@@ -104,8 +104,8 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
         { Variable: "votes" or "likes" or "emails" or "refunds" } => $"{change.Value} {change.Variable}",
         { Variable: "read", Value: "new" or "old" } => $"sees {change.Value}",
 
-        // A name that ends in a digit or a capital letter would run into its value.
-        { Variable: [.., <= '9' or (>= 'A' and <= 'Z')] } => $"{change.Variable} = {change.Value}",
+        // A name that's one letter, or ends in a digit or a capital letter, would run into its value.
+        { Variable: [_] or [.., <= '9' or (>= 'A' and <= 'Z')] } => $"{change.Variable} = {change.Value}",
         _ => $"{change.Variable} {change.Value}",
     };
 

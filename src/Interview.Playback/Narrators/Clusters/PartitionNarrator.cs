@@ -9,6 +9,20 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
 {
     public override IReadOnlyList<Slot> Slots => [Item, Key, .. Clients];
 
+    public override IEnumerable<KeyValuePair<string, string>> SteeredTerms
+    {
+        get
+        {
+            foreach (var (side, client) in Model.Representatives.Index())
+            {
+                var key = $"k{Model.KeyOf(client) + 1}";
+                yield return new($"Client {client + 1}", GetClient(side));
+                yield return new(key, GetKeyName(key));
+                yield return new($"reads {key}", $"reads {GetKeyName(key)}");
+            }
+        }
+    }
+
     protected override string[] Hues => ["1", "2", "3", "4", "5", "6", "7"];
 
     protected override string FailureText => "error";
@@ -73,7 +87,7 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
             var end =
                 Events.First(runEvent => runEvent.Number > write.Number && runEvent.Kind == TraceEventKind.Return);
             var side = Array.FindIndex(Sides, item => item.Contains(write.Lane, StringComparer.Ordinal));
-            var key = GetInt("keys") == 1 ? Key.Text : write.Text.Split(' ')[3];
+            var key = GetKeyName(write.Text.Split(' ')[3]);
             var value = Prose.FormatNumber(write.Numbers[^1]);
             if (end.Mentions("acknowledges"))
             {
@@ -168,6 +182,8 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
     }
 
     private string GetClient(int side) => Clients[side].Label;
+
+    private string GetKeyName(string key) => GetInt("keys") == 1 ? Key.Text : key;
 
     /// <summary>There are at most three sides, so a third cut replaces the one that's closest to it.</summary>
     private TapTarget ToggleLink(int nodesBefore)
