@@ -21,6 +21,9 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
     /// </summary>
     public bool? IsSorted { get; set; }
 
+    /// <summary>The lane that has extra room below it, for arrows that cross there.</summary>
+    public int? RoomBelow { get; set; }
+
     /// <summary>The labels below the lanes.</summary>
     public List<Tick> Ticks { get; } = [];
 
@@ -43,6 +46,12 @@ internal sealed record LanesScene(params IReadOnlyList<string> Lanes) : StageSce
     {
         /// <summary>The time when the whole arrow appears. By default, it's animated from sender to receiver.</summary>
         public double? Known { get; init; }
+
+        /// <summary>The color of an arrow that stands out from the others.</summary>
+        public int? Hue { get; init; }
+
+        /// <summary>The label's place on the way, from 0 to 1. By default, it's just past the sender's lane.</summary>
+        public double? LabelAt { get; init; }
     }
 
     /// <summary>An event: a dot or a name, with a text below it.</summary>

@@ -3,15 +3,17 @@ import { box, clamp, color, cross, dashed, hue, line, mix, part, pill, sayingAt,
 
 const soon = 1e-6;
 
-function arrange({ lanes, begin, end, ticks }, now, { w, h, small, since, id }) {
+function arrange({ lanes, begin, end, ticks, roomBelow }, now, { w, h, small, since, id }) {
   const size = small ? 12 : 14.5;
   const isStacked = small && lanes.length < 5; // whether each name has room above its lane
   const left = isStacked ? 12 : (small ? 14 : 40) + Math.min(150, Math.max(...lanes.map((name) => widthOf(name, size))));
   const [right, bottom] = [w - (small ? 14 : 48), h - (ticks.length ? 24 : 4)];
-  const high = Math.min((bottom - 6) / lanes.length, 130);
+  const rowOf = (lane) => (lane > roomBelow ? lane + 0.8 : lane);
+  const rows = rowOf(lanes.length);
+  const high = Math.min((bottom - 6) / rows, 130);
   const thick = clamp(high * (isStacked ? 0.36 : 0.48), Math.min(high - 2, 15), small ? 24 : 36);
-  const top = (bottom - high * lanes.length) / 2;
-  const middle = (lane) => top + high * (lane + 0.5) + (isStacked ? Math.min(6, high / 6) : 0);
+  const top = (bottom - high * rows) / 2;
+  const middle = (lane) => top + high * (rowOf(lane) + 0.5) + (isStacked ? Math.min(6, high / 6) : 0);
   const isNew = (when) => when > since + soon && when <= now + soon;
 
   // Of two labels that would cover each other, the one that asks first is drawn.
@@ -53,8 +55,10 @@ function bar(scene, { lane, from, to, text: words, hue: owner, look, until, lost
     label ? text(left + (wide - widthOf(label, size) > 18 ? 10 : 5), y, label, looks) : beside && text(left + wide + 6, y, beside, looks)];
 }
 
-function arrow(scene, { from, to, leaves, arrives, text: words, look, known }, { bars, marks, lanes }) {
+function arrow(scene, message, { bars, marks, lanes }) {
+  const { from, to, leaves, arrives, text: wordings, look, known, hue: owner, labelAt } = message;
   const { x, now, thick, size } = scene;
+  const words = wordings.split("|").at(scene.small ? -1 : 0);
   const [down, gone] = [Math.sign(to - from), known === undefined ? part(now + soon, leaves, arrives) : 1];
   const clearance = (lane, when) => {
     if (bars.some((other) => other.lane === lane && other.from <= when + soon && when <= other.to + soon)) return thick / 2;
@@ -64,12 +68,15 @@ function arrow(scene, { from, to, leaves, arrives, text: words, look, known }, {
   const end = [x(arrives), scene.middle(to) - down * clearance(to, arrives)];
   const at = (share) => start.map((one, axis) => mix(one, end[axis], share));
   const isNow = gone < 1 || scene.isNew(known ?? arrives);
-  const ink = gone === 1 && look === "wrong" ? color.wrong : isNow ? color.lit : color.line;
+  const restingInk = owner === undefined ? color.line : hue(owner);
+  const ink = gone === 1 && look === "wrong" ? color.wrong : isNow ? color.lit : restingInk;
   const reached = Math.min(gone, look === "lost" ? 0.6 : 1);
   const half = widthOf(words, size) / 2 + 8;
-  const [tx, ty] = at(Math.min(look === "lost" ? 0.2 : reached, clamp((scene.high / 2 - clearance(from, leaves)) / (Math.abs(end[1] - start[1]) || 1), 0.1, 0.5)));
+  const pastLane = clamp((scene.high / 2 - clearance(from, leaves)) / (Math.abs(end[1] - start[1]) || 1), 0.1, 0.5);
+  const [tx, ty] = at(Math.min(look === "lost" ? 0.2 : reached, labelAt ?? pastLane));
+  const said = `${lanes[from]} to ${lanes[to]}: ${wordings.split("|")[0]}`;
   return [
-    sayingAt(leaves, words && `${lanes[from]} to ${lanes[to]}: ${words}${gone >= 0.6 && look === "lost" ? ", lost" : ""}`,
+    sayingAt(leaves, words && `${said}${gone >= 0.6 && look === "lost" ? ", lost" : ""}`,
       line(start, at(reached), ink, ink === color.line ? 1.5 : 2.4), gone >= 0.6 && look === "lost" ? cross(at(reached)) : tip(start, at(Math.max(reached, 0.01)), ink)),
     words && scene.isFree(tx, ty, half) && (ink === color.line
       ? text(tx, ty, words, { size: size - 1, fill: color.ink, anchor: "middle", halo: true })
@@ -118,7 +125,7 @@ function axis({ x, bottom, size, w }, ticks) {
 
 export function draw(picture, now, view) {
   const scene = arrange(picture, now, view);
-  const { left, right, middle, thick, size, small, top, high } = scene;
+  const { left, right, middle, thick, size, small, top, bottom } = scene;
   const { lanes } = picture;
   const hasBegun = (when) => when <= now + soon;
   const bars = picture.bars.filter((one) => hasBegun(one.from)).map((one) => bar(scene, one, lanes));
@@ -129,7 +136,8 @@ export function draw(picture, now, view) {
   return [
     ["defs", {}, ["pattern", { id: scene.hatch, width: 8, height: 8, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" }, line([0, 0], [0, 8], color.line, 6)]],
     ["g", {}, lanes.map((_, lane) => line([left, middle(lane)], [right, middle(lane)], color.rule, 1.2))],
-    !picture.isSorted && now > picture.begin && now < picture.end && line([scene.x(now), top], [scene.x(now), top + high * lanes.length], color.lit, 1.2, { opacity: 0.5 }),
+    !picture.isSorted && now > picture.begin && now < picture.end
+      && line([scene.x(now), top], [scene.x(now), bottom - top], color.lit, 1.2, { opacity: 0.5 }),
     ["g", {}, zones.map(([area]) => area)], ["g", {}, bars.map(([shape]) => shape)], ["g", {}, arrows.map(([shaft]) => shaft)],
     ["g", {}, picture.arrows.filter((one) => one.look === "none" && now >= picture.end - soon).map((one) => gap(scene, one))],
     ["g", {}, lanes.map((name, lane) => ["g", { "data-node": name }, scene.isStacked

@@ -12,6 +12,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
     private const int ReaderLane = 0;
     private const int CacheLane = 1;
     private const int DatabaseLane = 2;
+    private const string DeleteLabel = "delete";
 
     // The trace always has these prices, whatever the picture calls them.
     private const string OldPrice = "$40";
@@ -66,17 +67,15 @@ internal sealed class CacheRaceNarrator : LanesNarrator
 
     protected override double GetWidth(RunEvent runEvent)
     {
-        var isDrawn = GetLabel(runEvent) is not null || runEvent.Kind == TraceEventKind.Timer;
-        var isStoreRequest = runEvent.Kind == TraceEventKind.Send && runEvent.Mentions("stores");
-        return isDrawn || isStoreRequest ? 1 : 0.08;
+        var isDrawn = IsStep(runEvent) || runEvent.Kind == TraceEventKind.Timer;
+        var followsPause = runEvent == StoreByReader.Cause || runEvent == Invalidation.Cause;
+        return isDrawn || followsPause ? 1 : 0.08;
     }
 
     protected override void Fill(LanesScene picture)
     {
         var change = ListValues("database", "price").Last().From;
-        picture.Arrows.AddRange(
-            Events.Where(runEvent => GetLabel(runEvent) is not null)
-                .Select(runEvent => CreateArrow(runEvent, GetLabel(runEvent)!)));
+        picture.Arrows.AddRange(Events.Where(IsStep).Select((arrival, index) => CreateStepArrow(arrival, index + 1)));
         var stallLabel = $"stalls, holding {OldValue}|stalls";
         picture.Bars.Add(
             new Bar(DatabaseLane, Begin, GetX(change), OldValue.Text, GetHue(OldPrice), SceneStyle.Filled));
@@ -193,9 +192,30 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         _ => "There's nothing to delete yet.",
     };
 
-    /// <summary>The label of a message that's drawn.</summary>
-    private string? GetLabel(RunEvent runEvent) =>
-        runEvent.Kind == TraceEventKind.Receive ? FindLabel(runEvent.Cause!) : null;
+    /// <summary>Whether a message arrives that reads or changes a value. Those are drawn, and numbered.</summary>
+    private bool IsStep(RunEvent runEvent) =>
+        runEvent is { Kind: TraceEventKind.Receive, Cause.Lane: not "cache" } && FindLabel(runEvent.Cause) is not null;
+
+    private Arrow CreateStepArrow(RunEvent arrival, int number)
+    {
+        var value = FindLabel(arrival.Cause!);
+        if (value == DeleteLabel)
+        {
+            return CreateArrow(arrival, $"{number}. {DeleteLabel}") with { Hue = 3 };
+        }
+
+        // The reader's labels stay clear of the database's name and of the stale value's warning.
+        (string Verb, double? LabelAt) step = (arrival.Cause!.Lane, arrival.Lane) switch
+        {
+            (_, "reader") => ("read", 0.5),
+            (_, "database") => ("write", null),
+            ("reader", _) => ("store", 0.25),
+            _ => ("store", null),
+        };
+        var name = $"{number}. {step.Verb}";
+        var hue = GetHue(arrival.Cause.Lane == "writer" ? NewPrice : OldPrice);
+        return CreateArrow(arrival, $"{name} {value}|{name}") with { Hue = hue, LabelAt = step.LabelAt };
+    }
 
     private string? FindLabel(RunEvent sent)
     {
@@ -211,7 +231,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
 
         if (sent.Mentions("deletes") || sent.Mentions("the delete "))
         {
-            return "delete";
+            return DeleteLabel;
         }
 
         if (sent.Mentions("a miss") || sent.Mentions("no price"))

@@ -11,7 +11,6 @@ namespace Interview.Playback.Narrators.Lanes;
 /// </summary>
 internal abstract class LanesNarrator : Narrator
 {
-    private const double Margin = 0.04;
     private const double EndOfStartBars = 0.75;
 
     /// <summary>The lanes of the run from top to bottom, each with its name on the stage.</summary>
@@ -26,7 +25,10 @@ internal abstract class LanesNarrator : Narrator
     /// <summary>The last event that only sets the scene, or null if there's no such part.</summary>
     protected virtual RunEvent? LastEventOfStart => null;
 
-    protected static double Begin => -Margin;
+    /// <summary>The room before the first event, as a fraction of the axis.</summary>
+    protected virtual double Lead => 0.04;
+
+    protected double Begin => -Lead;
 
     /// <summary>The room after the last event, as a fraction of the axis.</summary>
     protected virtual double Tail => 0.16;
@@ -58,7 +60,7 @@ internal abstract class LanesNarrator : Narrator
         // All bars end together, so their lengths tell nothing about what follows.
         var whole = (LanesScene)Draw(Narrate(""));
         var until = GetX(last);
-        var start = new LanesScene(whole.Lanes) { Begin = Begin, End = End };
+        var start = new LanesScene(whole.Lanes) { Begin = Begin, End = End, RoomBelow = whole.RoomBelow };
         start.Bars.AddRange(
             whole.Bars.Where(bar => bar.From <= until).Select(bar => bar with { To = EndOfStartBars, Lost = null }));
         start.Arrows.AddRange(whole.Arrows.Where(arrow => arrow.Arrives <= until));

@@ -13,6 +13,9 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
 
     protected override double TimeShare => 0.55;
 
+    /// <summary>On a phone, the lanes' names are where the first write would be.</summary>
+    protected override double Lead => 0.2;
+
     /// <summary>The last event starts a bar, whose label is the outcome.</summary>
     protected override double Tail => 0.3;
 
@@ -33,17 +36,19 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
         var lost = Prose.FormatPercent(GetFact("lost-share"));
         var conflicts = Prose.FormatPercent(GetFact("conflict-share"));
         var delay = $"[delay|{GetInt("delay")} ms]";
-        var exponent = $"[rate|{Settings.Text("rate")}/s] × {delay}";
+        var load = $"At [rate|{Settings.Text("rate")}/s] and {delay}";
         var wait = HasSetting("policy", "home-region") ? $"{2 * GetInt("delay")} ms" : "None";
         var (sentence, formula) = Settings.Text("policy") switch
         {
-            "lww" => ($"{lost} of acknowledged writes are silently lost.", $"1 − e^(−{exponent}) ≈ {lost}"),
+            "lww" => (
+                $"Both regions said \"saved\", and \"{ValueA}\" is lost.",
+                $"The later write wins. {load}, {lost} are lost"),
             "last-arrival" => (
                 "The writes cross and overwrite each other, so the regions disagree.",
                 $"Each arrives after {delay}, and is applied without a comparison"),
             "merge" => (
-                $"No write is lost, but {conflicts} conflict and need a merge.",
-                $"1 − e^(−2 × {exponent}) ≈ {conflicts}"),
+                $"Both regions keep \"{ValueA}\" and \"{ValueB}\", and you have to merge them.",
+                $"No write is lost. {load}, {conflicts} conflict"),
             _ => ($"No writes conflict, but those from {RegionB} wait {wait}.", $"Round trip: 2 × {delay} = {wait}"),
         };
         return new(
@@ -66,6 +71,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
 
     protected override void Fill(LanesScene picture)
     {
+        picture.RoomBelow = GetLane("west");
         foreach (var (value, from, to) in ListValues("west", "value").Concat(ListValues("east", "value")))
         {
             picture.Bars.Add(new Bar(
@@ -83,10 +89,15 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
         foreach (var runEvent in GetEvents(TraceEventKind.Receive))
         {
             var isCopy = !IsAtClient(runEvent) && !IsAtClient(runEvent.Cause!);
-            picture.Arrows.Add(CreateArrow(runEvent, isCopy ? GetCopyLabel(runEvent.Cause!) : ""));
+            picture.Arrows.Add(isCopy ? CreateCopyArrow(runEvent) : CreateArrow(runEvent));
             if (IsAtClient(runEvent))
             {
                 picture.Marks.Add(new Mark(GetLane(runEvent), GetX(runEvent), "saved"));
+            }
+            else if (runEvent.Mentions("discards"))
+            {
+                picture.Marks.Add(
+                    new Mark(GetLane(runEvent), GetX(runEvent), "", "older, so dropped", SceneStyle.Wrong));
             }
         }
     }
@@ -123,6 +134,11 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
                 $"There's no conflict, but every write from the east waits {2 * GetInt("delay")} ms."),
         };
     }
+
+    private Arrow CreateCopyArrow(RunEvent arrival) => CreateArrow(arrival, GetCopyLabel(arrival.Cause!)) with
+    {
+        Hue = GetHue(arrival.Cause!.Mentions("milk") ? "milk" : "eggs"),
+    };
 
     private string GetValueLabel(string value) => value switch
     {
