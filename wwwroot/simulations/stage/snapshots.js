@@ -6,12 +6,14 @@ import { describe, stateAt } from "./steps.js";
 /** @typedef {{ text: string }} Entry */
 /** @typedef {{ name: string, role: string, isUp: boolean, text: string, isWrong: boolean, age?: number }} Status */
 /** @typedef {Status & { entries: Entry[] }} NodeState */
-/** @typedef {{ rows: { nodes: { name: string }[] }[], steps: unknown[], captions: string[] }} Picture */
+/** @typedef {{ rows: { nodes: { name: string }[] }[], steps: unknown[], captions: string[] }} Steps */
+/** @typedef {Steps & { focus?: number }} Picture */
 /** @typedef {{ w: number, h: number, small: boolean }} View */
 /** @typedef {(size: { wide: number, tall: number, size: number }, entry: Entry, at: number[]) => unknown} DrawEntry */
 
 const minFontSize = 11;
 const minGap = 10;
+const dimmedOpacity = 0.4;
 
 // On a narrow stage, the columns wrap into bands, and the picture grows taller.
 const minColumnWidth = 115;
@@ -52,14 +54,16 @@ export function getMinHeight(picture, w) {
     return 0;
   }
 
-  const { bands, headingHeight, names, width } = createLayout(picture, { w, h: 0, small: w < 640 });
+  const { bands, headingHeight, names, width, nameWidth, size } = createLayout(picture, { w, h: 0, small: w < 640 });
   const room = { width: width * 0.9, height: Infinity, size: minFontSize };
   const contentHeights = [...picture.captions.keys()]
     .filter((step) => picture.captions[step])
     .flatMap((step) => [...stateAt(picture, step).nodes.values()])
     .filter((node) => node.age !== undefined)
-    .map((node) => (fitContent(node.entries, node.text, room).bottom + 2) / 0.9);
-  return bands * (headingHeight + bandGap + names.length * Math.max(minRowHeight, ...contentHeights));
+    .map((node) => (fitContent(node.entries, node.text, room).bottom + 5) / 0.9);
+  const nameHeights = names.map((name) => wrap(name, nameWidth + size * 1.2, size).length * size * 1.15 + 5);
+  const rowHeight = Math.max(minRowHeight, ...contentHeights, ...nameHeights);
+  return bands * (headingHeight + bandGap + names.length * rowHeight);
 }
 
 /**
@@ -90,7 +94,7 @@ function fitContent(entries, note, { width, height, size }) {
     x += part.wide + size * 0.35;
   }
 
-  const overflows = bottom > height || parts.some((part) => part.wide > width + 2);
+  const overflows = bottom > height - 2 || parts.some((part) => part.wide > width + 2);
   if (overflows && size > minFontSize) {
     return fitContent(entries, note, { width, height, size: size - 0.5 });
   }
@@ -159,9 +163,15 @@ export function drawSnapshots(picture, now, view, drawEntry) {
     const transform = `translate(0 ${Math.floor(index / count) * bandHeight})`;
     const { nodes, messages } = stateAt(picture, Math.min(step, now));
     const left = layout.left + gap + column * (width + gap);
+    const isFocus = step === picture.focus;
+    const opacity = isFocus || picture.focus === undefined ? 1 : dimmedOpacity;
+    const ink = opacity === 1 ? color.ink : color.soft;
     return ["g", { transform }, column === 0 && names, saying(picture.captions[step],
-      drawLines(layout.headings[step], left, top - size * 0.3, color.ink),
-      [...nodes.values()].map((node) => drawNode(layout, node, left, drawEntry)),
-      messages.map((message) => drawMessage(layout, message, left)))];
+      drawLines(layout.headings[step], left, top - size * 0.3, isFocus ? color.lit : ink),
+      [...nodes.values()].map((node) => {
+        const showsFault = node.isWrong && node.age !== undefined;
+        return ["g", { opacity: showsFault ? 1 : opacity }, drawNode(layout, node, left, drawEntry)];
+      }),
+      ["g", { opacity }, messages.map((message) => drawMessage(layout, message, left))])];
   });
 }

@@ -53,8 +53,10 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
             .ToArray();
         foreach (var phase in phases)
         {
+            // No single step decides a duel.
+            var isFocus = phase == phases[0] && !HasSetting("duel");
             yield return phase.Key.IsPromise
-                ? NarratePromises(phase.Key.Round, [.. phase])
+                ? NarratePromises(phase.Key.Round, [.. phase]) with { IsFocus = isFocus }
                 : NarrateAccepts(phase.Key.Round, [.. phase], isWrong: !InvariantHolds && phase == phases[^1]);
         }
     }
@@ -100,11 +102,12 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
             .Where(report => report.Proposal != "nothing")
             .OrderBy(report => report.Proposal[^1])
             .ToArray();
-        var reaction = FormatReaction(replies.Length, reports.Select(report => report.Proposal).LastOrDefault());
+        var (caption, reaction) =
+            DescribeReaction(replies.Length, reports.Select(report => report.Proposal).LastOrDefault());
         var senders = replies.Select(reply => reply.Lane).ToArray();
         return CreateSnapshot(
             replies[^1],
-            $"Round {round}: {proposer} prepares",
+            $"Round {round}: {proposer} {caption}",
             $"{proposer} starts round {round}. {Prose.FormatList(senders, "promises", "promise")} to reject old ones.",
             "A promise reports the last accepted value, and Paxos requires the proposer to adopt it.",
             [
@@ -115,19 +118,22 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
             ]);
     }
 
-    private string FormatReaction(int promiseCount, string? latestProposal)
+    private (string Caption, string Action) DescribeReaction(int promiseCount, string? latestProposal)
     {
         if (promiseCount < Model.Majority)
         {
-            return $"[{NoValue}] too few";
+            return ("gets too few promises", $"[{NoValue}] too few");
         }
 
         if (latestProposal is null)
         {
-            return $"[{NoValue}] free to pick";
+            return ("hears of no value", $"[{NoValue}] free to pick");
         }
 
-        return Model.Adopts ? $"[{latestProposal[0]}] adopted" : $"[_{latestProposal[0]}!] ignored";
+        var value = latestProposal[0];
+        return Model.Adopts
+            ? ($"hears of {value}, and adopts it", $"[{value}] adopted")
+            : ($"hears of {value}, but ignores it", $"[_{value}!] ignored");
     }
 
     private Snapshot NarrateAccepts(string round, RunEvent[] replies, bool isWrong)
