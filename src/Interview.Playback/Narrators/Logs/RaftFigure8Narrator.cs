@@ -27,7 +27,9 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
         return new(
             JudgeDesign(!CountsAnyTerm),
             InvariantHolds ? sentenceIfHolds : "With Raft's commit rule off, S5 overwrites a committed entry.",
-            wins ? "S5's last term 3 > the old entry's term 2" : "S5's last term 3 < [reach|term 4] on a majority",
+            wins
+                ? "Voters compare terms, not copies: S5's term 3 beats term 2"
+                : "S5's last term 3 < [reach|term 4] on a majority",
             new("Old entry's copies", $"{GetFact("copies")} of 5"),
             CreateFigure("S1 committed it", "old-committed"),
             new("Votes for S5", $"{GetFact("votes")} of 5"))

@@ -18,6 +18,7 @@ internal static class SearchableTools
         Create("Find a partner", "/partners", "Rehearse with another person."),
         Create("Coding exercises", "/code", "Write concurrent Python for the judge.", "find the bug"),
         Create("Sandbox", "/sandbox", "Crash servers, cut links, and drop messages.", "simulator"),
+        Create("Raft sandbox", "/sandbox?system=raft", "Watch a leader copy its log, and crash it.", "log replication"),
         Create("Code judge", "/try/code", "Check your own Python.", "try your own code"),
         Create("Linearizability checker", "/try/history", "Check your own history."),
         Create("Change a race", "/try/programs", "Write threads, and see which orders fail.", "interleaving explorer"),
