@@ -21,16 +21,21 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
 
     private Slot Service => GetSlot("service", "login service");
 
+    private bool BacksOffInStep => HasSetting("reconnect", "backoff") && !Storm.KeepsUp;
+
     protected override ScenarioResult CreateResult()
     {
         var phones = Settings.Highlight("clients", $" {Client.Plural}");
         var firstRound = Storm.FirstMinute[0];
         var duration = Storm.IsSpread ? Settings.Highlight("wait", " s") : $"{firstRound.Seconds} s";
+        var capacity = Settings.Highlight("capacity", $" {Request.Plural}/s");
         return new(
             GetOutcome(),
             DescribeResult(),
-            $"{phones} ÷ {duration} {Equation.FormatComparison(GetAttemptRate(firstRound), Storm.Capacity)} "
-                + Settings.Highlight("capacity", $" {Request.Plural}/s"),
+            BacksOffInStep
+                ? $"[reconnect|Equal waits]: {phones} at once > {capacity}"
+                : $"{phones} ÷ {duration} {Equation.FormatComparison(GetAttemptRate(firstRound), Storm.Capacity)} "
+                    + capacity,
             new("Tries in 60 s", Prose.FormatNumber(Storm.Attempts)),
             new("Offline after 60 s", Prose.FormatNumber(Storm.IsDrained ? 0 : CountRemaining(Minute))),
             new("Restart delayed by", Prose.FormatTime(Storm.DelaySeconds)));
@@ -66,12 +71,20 @@ internal sealed class ReconnectStormNarrator : RequestsNarrator
     {
         if (Storm.OfflineSeconds is not { } seconds)
         {
-            return $"The {Client.Plural} keep crowding each other out, and the storm never ends.";
+            return BacksOffInStep
+                ? $"The {Client.Plural} back off, but still come back together, so the storm never ends."
+                : $"The {Client.Plural} keep crowding each other out, and the storm never ends.";
         }
 
         if (Storm.IsDrained)
         {
             return $"The {Client.Plural} move before the restart, and each is back in a second.";
+        }
+
+        if (BacksOffInStep)
+        {
+            return $"The {Client.Plural} back off, but still come back together. "
+                + $"The last is in after {Prose.FormatTime(seconds)}.";
         }
 
         var recovery = $"The last {Client} is back after {Prose.FormatTime(seconds)}";
