@@ -1,7 +1,17 @@
 namespace Interview.Playback.Drawing;
 
-/// <summary>A small chart below a cluster that compares the current setting with others.</summary>
+/// <summary>A chart that compares the current setting with others. By default, it's small, below a cluster.</summary>
 internal sealed record ColumnChart(string Caption, IReadOnlyList<ColumnChart.Column> Columns)
 {
-    internal sealed record Column(string Label, double Value, string ValueText, bool IsCurrent);
+    /// <summary>Whether the result shows the chart instead of the cluster.</summary>
+    public bool? FillsStage { get; init; }
+
+    /// <summary>What the columns' labels mean.</summary>
+    public string? AxisLabel { get; init; }
+
+    internal sealed record Column(string Label, double Value, string ValueText, bool IsCurrent)
+    {
+        /// <summary>Makes the column green or red, in a chart that has a target.</summary>
+        public bool? MeetsTarget { get; init; }
+    }
 }

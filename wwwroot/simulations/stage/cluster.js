@@ -1,5 +1,6 @@
 // Servers and clients. A cut network moves apart, a quorum is an outline, and votes fill a ring.
 import { box, clamp, color, cross, dashed, ease, hue, line, mix, part, pill, saying, tappable, text, tip, widthOf, wrap } from "./paint.js";
+import { drawColumnChart } from "./columns.js";
 import { describe, stateAt } from "./steps.js";
 
 export { seconds } from "./steps.js";
@@ -302,25 +303,6 @@ function tally({ picture, step, share, w, h, small, size, isResult }) {
     }]));
 }
 
-function drawColumnChart({ w, h, size, chartTop }, { caption, columns }) {
-  const width = Math.min(70, (w - 8) / columns.length);
-  const baseline = h - size - 3;
-  const maxHeight = baseline - chartTop - 2 * size - 8;
-  const maxValue = Math.max(...columns.map(({ value }) => value)) || 1;
-  return saying(
-    `${caption}. ${columns.map(({ label, valueText }) => `${label}: ${valueText}`).join(", ")}`,
-    text(w / 2, chartTop + 10, caption, { size: size - 1, anchor: "middle" }),
-    columns.map(({ label, value, valueText, isCurrent }, index) => {
-      const x = w / 2 + (index - (columns.length - 1) / 2) * width;
-      const height = Math.max(1, (maxHeight * value) / maxValue);
-      const style = { size: size - 2, fill: isCurrent ? color.ink : color.soft, anchor: "middle", bold: isCurrent };
-      return [
-        box(x - width * 0.4, baseline - height, width * 0.8, height, { fill: isCurrent ? hue(0) : color.rule }),
-        text(x, baseline - height - size / 2, valueText, style),
-        text(x, baseline + size * 0.65, label, style)];
-    }));
-}
-
 function drawIntervalChart({ w, h, size, chartTop }, { end, markerTime, markerLabel, intervals }) {
   const margin = w * 0.04;
   const left = margin + Math.max(...intervals.map(({ label }) => widthOf(label, size - 1))) + 8;
@@ -362,6 +344,10 @@ function drawTarget(scene, target) {
 
 export function draw(picture, now, view) {
   const scene = arrange(picture, now, view);
+  if (view.isResult && picture.columnChart?.fillsStage) {
+    return [drawColumnChart({ ...scene, chartTop: 4 }, picture.columnChart)];
+  }
+
   const sent = view.isResult ? lastMessages(scene) : messages(scene);
   return [
     ["g", {}, islands(scene)], ["g", {}, wires(scene)], ["g", {}, outlines(scene)], ["g", {}, sent.map(([trail]) => trail)],

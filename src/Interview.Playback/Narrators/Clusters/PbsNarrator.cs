@@ -19,6 +19,8 @@ internal sealed class PbsNarrator : ReplicasNarrator
 
     private bool NeedsInstantCopies => Model is { CanMiss: false, System.Overlap.Value: <= 0 };
 
+    private bool IsUpperBound => Model is { Versions: > 1, Spreading: not null, CanMiss: true };
+
     public override ScenarioResult Summarize() => new(
         JudgeDesign(isSafe: !NeedsInstantCopies),
         DescribeResult(),
@@ -33,9 +35,9 @@ internal sealed class PbsNarrator : ReplicasNarrator
         new KeyFigure("Target", Prose.FormatPercent(Model.Target)),
         new KeyFigure("Average copy delay", HasSetting("spreads") ? $"{GetInt("delay")} ms" : "No copies"))
     {
-        Hint = Model is { Versions: > 1, Spreading: not null, CanMiss: true }
-            ? "These odds are a lower bound: older versions have spread further."
-            : "One example read. The chart shows the odds for all reads.",
+        Hint = IsUpperBound
+            ? "These odds are an upper bound: older versions have spread further."
+            : "Press Play to follow one read.",
     };
 
     protected override StepScene DrawSteps(Situation situation)
@@ -43,7 +45,11 @@ internal sealed class PbsNarrator : ReplicasNarrator
         var step = Math.Max(1, GetInt("delay"));
         var delays = Enumerable.Range(0, ChartColumns).Select(index => index * step).Prepend(Model.ReadMs);
         var columns = delays.Distinct().Take(ChartColumns).Order().Select(CreateColumn);
-        return CreateScene(situation) with { ColumnChart = new("Stale reads, by read delay in ms", [.. columns]) };
+        var caption = $"Stale reads (target: at most {Prose.FormatPercent(1 - Model.Target)})";
+        return CreateScene(situation) with
+        {
+            ColumnChart = new(caption, [.. columns]) { FillsStage = true, AxisLabel = "Read delay, in ms" },
+        };
     }
 
     protected override IEnumerable<Moment> BuildMoments()
@@ -82,8 +88,14 @@ internal sealed class PbsNarrator : ReplicasNarrator
     {
         if (Model.CanMiss)
         {
-            var comparison = InvariantHolds ? "meeting" : "short of";
-            return $"{FreshPercent} of reads get {FreshText}, {comparison} the target.";
+            var chance = Prose.FormatChance(1 - GetFact("within-k"));
+            var stale = IsUpperBound && char.IsAsciiDigit(chance[0]) ? $"Up to {chance}" : Prose.Capitalize(chance);
+            var cause = GetInt("k") == 1
+                ? "they only ask replicas that the write hasn't reached"
+                : $"their replicas have none of the last {GetInt("k")} writes";
+            return InvariantHolds
+                ? $"{stale} of reads are stale, which meets the target."
+                : $"{stale} of reads are stale: {cause}.";
         }
 
         return NeedsInstantCopies
@@ -120,9 +132,14 @@ internal sealed class PbsNarrator : ReplicasNarrator
 
     private ColumnChart.Column CreateColumn(int delayMs)
     {
-        var percent = Model.CanMiss ? 100 * (1 - Model.ChanceAt(delayMs, Model.Versions)) : 0;
+        var fresh = Model.CanMiss ? Model.ChanceAt(delayMs, Model.Versions) : 1;
+        var percent = 100 * (1 - fresh);
+        var isCurrent = delayMs == Model.ReadMs;
         var decimals = percent < 1 ? 2 : 1;
         var text = Model.CanMiss && percent < 0.1 ? "<0.1" : Prose.FormatNumber(Math.Round(percent, decimals));
-        return new(Prose.FormatNumber(delayMs), percent, $"{text}%", delayMs == Model.ReadMs);
+        return new(Prose.FormatNumber(delayMs), percent, $"{text}%", isCurrent)
+        {
+            MeetsTarget = isCurrent ? InvariantHolds : fresh >= Model.Target,
+        };
     }
 }
