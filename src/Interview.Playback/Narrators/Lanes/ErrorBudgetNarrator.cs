@@ -1,13 +1,12 @@
 using Interview.Playback.Drawing;
 using Interview.Questions.Stories;
-using static Interview.Playback.Drawing.LanesScene;
 
 namespace Interview.Playback.Narrators.Lanes;
 
-/// <summary>Lays each cause of downtime end to end, below the budget. Its clock counts minutes of budget.</summary>
+/// <summary>Draws the budget as one bar that downtime fills. Its clock counts minutes of budget.</summary>
 internal sealed class ErrorBudgetNarrator : Narrator
 {
-    private const int MaxDependencyLanes = 5;
+    private const int MaxDependencyParts = 5;
     private const double NegligibleMinutes = 0.0001;
 
     private bool HasIncident => GetInt("incident") > 0;
@@ -23,35 +22,13 @@ internal sealed class ErrorBudgetNarrator : Narrator
 
     public override StageScene Draw(Situation situation)
     {
-        var causes = ListCauses().ToList();
-        var scene = new LanesScene(["Error budget", .. causes.Select(cause => cause.Name)])
+        var allowed = $"{Prose.FormatPercent(1 - (GetDouble("objective") / 100))} of {GetInt("window")} days";
+        var balance = $"{FormatMinutes(Math.Abs(GetFact("left")))} {(InvariantHolds ? "left" : "over")}";
+        return new MeterScene(
+            Budget, $"Error budget: {FormatMinutes(Budget)} ({allowed})", balance, !InvariantHolds, [.. ListCauses()])
         {
             End = Math.Max(Budget, Used),
         };
-        var allowed = $"{Prose.FormatPercent(1 - (GetDouble("objective") / 100))} of {GetInt("window")} days";
-        scene.Bars.Add(new Bar(0, 0, Budget, $"the SLO lets {allowed} fail|{allowed}") { Until = Budget });
-        var from = 0.0;
-        foreach (var (index, cause) in causes.Index())
-        {
-            var isWide = cause.Minutes > 0.7 * scene.End;
-            scene.Bars.Add(new Bar(index + 1, from, from + cause.Minutes, isWide ? cause.Text : "", cause.Hue));
-            if (!isWide)
-            {
-                scene.Marks.Add(new Mark(index + 1, from + cause.Minutes, "", cause.Text, Hue: cause.Hue));
-            }
-
-            from += cause.Minutes;
-        }
-
-        if (!InvariantHolds)
-        {
-            scene.Bars.Add(new Bar(
-                0, Budget, Used, $"{FormatMinutes(Used - Budget)} over|overspent|over", Look: SceneStyle.Wrong));
-            scene.Zones.Add(new Zone(0, causes.Count, Budget, Used, ""));
-        }
-
-        scene.Ticks.AddRange(new[] { Budget, Used }.Order().Select(at => new Tick(at, FormatMinutes(at))));
-        return scene;
     }
 
     public override ScenarioResult Summarize() => new(
@@ -128,23 +105,24 @@ internal sealed class ErrorBudgetNarrator : Narrator
             : $"You meet the SLO, with {timeLeft} of error budget left.";
     }
 
-    private IEnumerable<(string Name, double Minutes, string Text, int Hue)> ListCauses()
+    private IEnumerable<MeterScene.Part> ListCauses()
     {
         var count = GetInt("dependencies");
-        string[] names = count > MaxDependencyLanes
+        string[] names = count > MaxDependencyParts
             ? [$"{count} dependencies"]
             : [.. Enumerable.Range(1, count).Select(number => $"Dependency {number}")];
         foreach (var name in names)
         {
             var minutes = UsedByDependencies / names.Length;
             var state = GetInt("copies") > 1 ? "all copies down" : "down";
-            yield return (name, minutes, $"{state}: {FormatMinutes(minutes).ToLowerInvariant()}", Hue: 2);
+            yield return new(minutes, name, $"{name}: {state} for {FormatMinutes(minutes).ToLowerInvariant()}", Hue: 2);
         }
 
         if (HasIncident)
         {
             var text = $"{Prose.FormatNumber(GetDouble("errors"))}% of requests fail for {GetInt("incident")} min";
-            yield return ("Incident", GetFact("used"), text, Hue: 1);
+            var minutes = GetFact("used");
+            yield return new(minutes, $"Incident: {FormatMinutes(minutes)}", $"Incident: {text}", Hue: 1);
         }
     }
 

@@ -1,22 +1,14 @@
 using Interview.Playback.Drawing;
-using Interview.Playback.Narrators.Clusters;
 using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios.FeedFanOut;
 
 namespace Interview.Playback.Narrators.Placements;
 
-/// <summary>Draws smaller and larger accounts above a few of their followers' feeds, and the total load.</summary>
-internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
+/// <summary>Draws one post of the largest account, and the total load. Its clock counts operations a second.</summary>
+internal sealed class FeedFanOutNarrator : Narrator
 {
     private const int CelebrityFollowers = 1_000_000;
-    private const int SmallAccountFeeds = 2;
     private const int EventsPerSize = 2;
-
-    private static readonly string[] Feeds = CreateNames("Feed ", 6);
-
-    protected override string[] Hues => ["inserts", "lookups"];
-
-    protected override string Stage => $"{JoinRow(Groups.Select(GetName))} / {JoinRow(Feeds)} / Feed store";
 
     private FeedFanOutModel Model => field ??= new FeedFanOutModel(Settings);
 
@@ -29,9 +21,23 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
 
     private double CheapestThreshold => GetFact("cheapest-threshold");
 
+    public override double GetTime(int number) =>
+        (double)Model.Sizes.Take((number + 1) / EventsPerSize).Sum(Model.OperationsOf);
+
+    public override StageScene Draw(Situation situation)
+    {
+        var star = Model.Sizes[^1];
+        var followers = FormatCompact(star.Followers);
+        var delivery = star.IsPulled
+            ? $"No copies: {followers} feeds look it up, on every visit"
+            : $"{followers} copies, one in each follower's feed";
+        var load = CreateLoad();
+        return new FeedScene(!star.IsPulled, $"{followers} followers", delivery, load) { End = load.End };
+    }
+
     public override ScenarioResult Summarize() => new(
         GetOutcome(),
-        $"Feeds take {Prose.FormatNumber((double)Model.Operations)} operations a second, "
+        $"{DescribeWork()} takes {Prose.FormatNumber((double)Model.Operations)} operations a second, "
             + $"and the store {(InvariantHolds ? "keeps up" : "falls behind")}.",
         $"[0|{Prose.FormatNumber((double)Model.Inserts)} inserts] + "
             + $"[1|{Prose.FormatNumber((double)Model.Lookups)} lookups] "
@@ -42,25 +48,54 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
 
     protected override IEnumerable<Moment> BuildMoments()
     {
-        yield return CreateStep(
-            null,
+        yield return NarrateAt(
+            0,
             $"The feed store can handle {Prose.FormatNumber(Model.Capacity)} operations a second.",
-            $"A user opens the feed {Prose.FormatCount(GetInt("visits"), "time")} a day.",
-            $"Feed store: handles {FormatCompact(Model.Capacity)}/s");
+            $"A user opens the feed {Prose.FormatCount(GetInt("visits"), "time")} a day.");
         foreach (var group in Groups)
         {
             yield return NarrateGroup(group);
         }
 
-        yield return CreateStep(
-            null,
+        yield return NarrateAt(
+            (double)Model.Operations,
             $"In total, that's {Prose.FormatNumber((double)Model.Operations)} operations a second, "
             + $"and the store {(InvariantHolds ? "keeps up" : "falls behind")}.",
-            DescribeCheapestDelivery(),
-            $"{JoinNames(Feeds)} -> Feed store: load",
-            $"Feed store: gets {FormatCompact((double)Model.Operations)}/s, "
-                + $"handles\u00a0{FormatCompact(Model.Capacity)}/s{MarkWrong(!InvariantHolds)}");
+            DescribeCheapestDelivery());
     }
+
+    private MeterScene CreateLoad()
+    {
+        var operations = (double)Model.Operations;
+        var balance = FormatCompact(Math.Abs(Model.Capacity - operations));
+        return new MeterScene(
+            Model.Capacity,
+            $"All accounts: the store handles {FormatCompact(Model.Capacity)}/s",
+            $"{balance}/s {(InvariantHolds ? "to spare" : "too many")}",
+            !InvariantHolds,
+            [.. Groups.Select(CreatePart)])
+        {
+            End = Math.Max(Model.Capacity, operations),
+        };
+    }
+
+    private MeterScene.Part CreatePart(AccountSize[] group, int index)
+    {
+        var operations = (double)group.Sum(Model.OperationsOf);
+        var rate = $"{FormatCompact(operations)} {(group[0].IsPulled ? "lookups" : "inserts")}/s";
+
+        // Inserts and lookups have the formula's colors. A second part of the same kind gets a neutral one.
+        var hue = group[0].IsPulled ? 1 : 0;
+        var repeatsKind = index > 0 && group[0].IsPulled == Groups[0][0].IsPulled;
+        return new(operations, rate, $"Accounts with {GetName(group)}: {rate}", repeatsKind ? 4 : hue);
+    }
+
+    private string DescribeWork() => Model switch
+    {
+        { Lookups: 0 } => "Copying every post",
+        { Inserts: 0 } => "Looking up every account",
+        _ => "Mixing copies and lookups",
+    };
 
     private string DescribeCheapestDelivery()
     {
@@ -76,26 +111,17 @@ internal sealed class FeedFanOutNarrator : ClusterSceneNarrator
     private Moment NarrateGroup(AccountSize[] group)
     {
         var name = GetName(group);
-        var feeds = JoinNames(group == Groups[^1] ? Feeds : Feeds[..SmallAccountFeeds]);
         var rate = FormatCompact((double)group.Sum(Model.OperationsOf));
         var sizesSoFar = Model.Sizes.IndexOf(group[^1]) + 1;
         var last = Events[(EventsPerSize * sizesSoFar) - 1];
         if (group[0].IsPulled)
         {
-            return CreateStep(
-                last,
-                $"Accounts with {name} are looked up on each visit.",
-                $"That's {rate} lookups a second.",
-                $"{feeds} -> {name}: lookups",
-                $"{name}: read on every visit, {rate}\u00a0lookups/s");
+            return NarrateAt(
+                last, $"Accounts with {name} are looked up on each visit.", $"That's {rate} lookups a second.");
         }
 
-        return CreateStep(
-            last,
-            $"Posts from accounts with {name} are copied into feeds.",
-            $"That's {rate} inserts a second.",
-            $"{name} -> {feeds}: inserts",
-            $"{name}: each post is copied, {rate}\u00a0inserts/s");
+        return NarrateAt(
+            last, $"Posts from accounts with {name} are copied into feeds.", $"That's {rate} inserts a second.");
     }
 
     private static string GetName(AccountSize[] group) => group.Length == 1
