@@ -44,7 +44,7 @@ public sealed class ConsensusAndMergeResultTests
     [InlineData("doc-editor?mode=untransformed", "deletes d at 4")]
     [InlineData("rolling-deploy?pods=5", "number lost")]
     [InlineData("rolling-deploy?plan=rename", "sign-up fails")]
-    [InlineData("rolling-deploy?plan=two-deploys", "some pods can")]
+    [InlineData("rolling-deploy?plan=two-deploys", "some pods read this")]
     [InlineData("event-time?", "150 plays from 12:00")]
     public void The_picture_shows_the_cause(string link, string text) =>
         Assert.Contains(text, CreateFrame(link).Picture.GetRawText(), StringComparison.Ordinal);

@@ -3,12 +3,12 @@ using Interview.Simulation.Scenarios.RollingDeploy;
 
 namespace Interview.Playback.Narrators.Logs;
 
-/// <summary>Narrates each step of a migration, with the rows of three customers.</summary>
+/// <summary>Narrates each step of a migration, with the row of one customer.</summary>
 internal sealed class RollingDeployNarrator : SnapshotsNarrator
 {
-    protected override string[] Hues => ["phone", "mobile"];
+    protected override string[] Hues => ["555"];
 
-    protected override string Stage => "Pods / Ana / Ben / Cho";
+    protected override string Stage => $"Pods / {SampleRow.PhoneColumn} / {SampleRow.MobileColumn}";
 
     public override ScenarioResult Summarize()
     {
@@ -30,7 +30,7 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
             CreateFigure("Hidden from some pods", "unseen"),
             new("Deploys", $"{GetFact("deploys")}"))
         {
-            Hint = "Three rows of the table. A dashed column is empty.",
+            Hint = "One customer's row, after each step.",
         };
     }
 
@@ -38,20 +38,39 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
     {
         var previous = new FinishedStep("", DeployVersion.Old, GetInt("customers"), 0, 0);
         var steps = Events.Where(runEvent => runEvent.Data is FinishedStep).ToList();
-        var rows = new SampleRows([.. steps.Select(last => (FinishedStep)last.Data!)], GetFact("lost") > 0);
+        var rows = FollowCustomer([.. steps.Select(last => (FinishedStep)last.Data!)]);
         yield return CreateSnapshot(
             null,
             "",
             $"The phone column has {Prose.FormatCount(previous.Stored, "number")}.",
             $"You want to rename it to mobile, while {GetInt("pods")} pods keep taking sign-ups.",
-            "Pods: write phone", "Ana: [phone]");
-        foreach (var last in steps)
+            "Pods: write phone");
+        foreach (var (last, row) in steps.Zip(rows))
         {
             var step = (FinishedStep)last.Data!;
-            yield return NarrateStep(last, step, previous, rows.Apply(step, previous.Version));
+            yield return NarrateStep(last, step, previous, row);
             previous = step;
         }
     }
+
+    /// <summary>The stage actions of each step, for a customer who has the plan's problem, if there is one.</summary>
+    /// <remarks>Each problem hits a sign-up at an old pod in the first deploy, or at a new one in the last.</remarks>
+    private List<string>[] FollowCustomer(List<FinishedStep> steps)
+    {
+        var deploys = steps.FindAll(step => DeployVersion.Of(step.Name) is not null);
+        var versionsBefore = steps.Select(step => step.Version).Prepend(DeployVersion.Old).ToArray();
+        var early = Follow(new SampleRow(deploys[0], isAtOldPod: true, GetFact("lost") > 0));
+        if (InvariantHolds || early.Any(ShowsProblem))
+        {
+            return early;
+        }
+
+        return Follow(new SampleRow(deploys[^1], isAtOldPod: false, GetFact("lost") > 0));
+
+        List<string>[] Follow(SampleRow row) => [.. steps.Zip(versionsBefore, row.Apply)];
+    }
+
+    private static bool ShowsProblem(List<string> actions) => actions.Exists(action => action.EndsWith('!'));
 
     private string DescribeResult(double lost, double failed)
     {
@@ -74,7 +93,7 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
         return "The column is renamed, and no customer notices.";
     }
 
-    private Snapshot NarrateStep(RunEvent last, FinishedStep step, FinishedStep previous, List<string> rows)
+    private Snapshot NarrateStep(RunEvent last, FinishedStep step, FinishedStep previous, List<string> row)
     {
         var (caption, happens) = step.Name switch
         {
@@ -86,7 +105,7 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
             "switched" => ("Deploy: read mobile", "You deploy a version that reads mobile, and still writes both."),
             _ => ("Deploy: use only mobile", "You deploy the version that only uses mobile."),
         };
-        var hasSymptom = step.Name == "drop" || rows.Exists(row => row.EndsWith('!'));
+        var hasSymptom = step.Name == "drop" || ShowsProblem(row);
         return CreateSnapshot(
             last,
             caption,
@@ -94,7 +113,7 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
             hasSymptom
                 ? Summarize().Sentence
                 : "Meanwhile, customers keep signing up, and each pod writes to the columns its version knows.",
-            [$"Pods: {DescribePods(step.Version, previous.Version)}", .. rows]);
+            [$"Pods: {DescribePods(step.Version, previous.Version)}", .. row]);
     }
 
     private static string DescribePods(DeployVersion version, DeployVersion previous)

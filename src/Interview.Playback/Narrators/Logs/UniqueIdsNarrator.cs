@@ -1,16 +1,23 @@
 using Interview.Playback.Drawing;
+using Interview.Questions.Stories;
 using Interview.Simulation.Scenarios.UniqueIds;
 using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Logs;
 
-internal sealed class UniqueIdsNarrator : SnapshotsNarrator
+/// <summary>Draws sample IDs below each other, with a cell for each part, so that equal ones line up.</summary>
+internal sealed class UniqueIdsNarrator : LogsNarrator
 {
     private const int MaxServers = 3;
 
-    protected override string[] Hues => ["-", "ID"];
+    protected override string[] Hues => [" ms", "server", "counter", "ID", "bits"];
 
-    protected override string Stage => $"{JoinRow(Servers)} / Database";
+    protected override string Stage => Settings.Text("scheme") switch
+    {
+        "clock" or "clock-checked" => "Order A / Clock / Order B / Database",
+        "random" => "Each ID / All IDs / Database",
+        _ => $"{JoinRow(Servers)} / Database",
+    };
 
     private string[] Servers =>
         [.. Run.Trace.Lanes.Select(lane => Prose.Capitalize(lane.Id)).Skip(1).Take(MaxServers)];
@@ -30,22 +37,22 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
             {
                 "random" => "Any pair of IDs can collide: the birthday problem.",
                 "blocks" or "region-counter" => "Sample IDs, in the order they were created.",
-                _ => "Sample IDs, as millisecond-server-counter.",
+                _ => "An ID has three parts: the time, the server's number, and a counter.",
             },
         };
     }
 
-    protected override IEnumerable<Snapshot> BuildSnapshots()
+    protected override IEnumerable<Moment> BuildMoments()
     {
-        var opening = CreateSnapshot(
-            null, "", "Every order needs a unique ID.", "The servers create them.", "Database: no orders");
-        var snapshots = Settings.Text("scheme") switch
+        var opening = CreateStep(
+            null, "Every order needs a unique ID.", "The servers create them.", "Database: no orders");
+        var moments = Settings.Text("scheme") switch
         {
             "clock" or "clock-checked" => NarrateClock(),
             "random" => NarrateRandom(),
             _ => NarrateServers(),
         };
-        return [opening, .. snapshots];
+        return [opening, .. moments];
     }
 
     private string DescribeResult(double pauseMs)
@@ -73,86 +80,77 @@ internal sealed class UniqueIdsNarrator : SnapshotsNarrator
         };
     }
 
-    private IEnumerable<Snapshot> NarrateClock()
+    private IEnumerable<Moment> NarrateClock()
     {
         const int ChangeMs = UniqueIdsModel.ChangeMs;
-        var setBack = GetInt("set-back");
-        var start = ChangeMs - Math.Max(1, setBack);
-        var ids = new[] { $"{start}-1-0", $"{ChangeMs - 1}-1-{GetInt("rate") - 1}" }.Distinct(StringComparer.Ordinal);
+        var start = ChangeMs - Math.Max(1, GetInt("set-back"));
         var change = GetEvents(TraceEventKind.Local).LastOrDefault();
-        var range = $"Server: [{string.Join(" …, ", ids)}]";
-        yield return CreateSnapshot(
+        yield return CreateStep(
             Events.Last(stored => stored.Seconds < ChangeMs / 1000.0),
-            "Each ID starts with the clock's millisecond",
             $"The server creates IDs until its clock shows {ChangeMs - 1} ms.",
             "An ID consists of a millisecond timestamp, the server's number, and a counter.",
-            range, "Server -> Database: IDs", "Database: all new");
+            $"Order A: {FormatFirstId(start)}", $"Clock: runs on to {ChangeMs} ms", "Database: all IDs are new");
         if (change is not null)
         {
-            yield return CreateSnapshot(
+            var reaction = InvariantHolds ? "waits" : "doesn't notice";
+            yield return CreateStep(
                 change,
-                $"The clock is set back by {Prose.FormatNumber(setBack)} ms",
                 $"The clock is set back to {start} ms.",
                 "That happens when a clock that ran fast is corrected.",
-                $"Server: [{ChangeMs} → {start}] {(InvariantHolds ? "notices, and waits" : "doesn't notice")}");
+                $"Clock: jumps back from {ChangeMs} to {start} ms, and the server {reaction}");
         }
 
-        yield return CreateEnding(
-            InvariantHolds ? "The clock reaches a new millisecond" : "The same milliseconds come again",
-            InvariantHolds ? $"Server: [{ChangeMs}-1-0]" : range);
+        yield return InvariantHolds
+            ? CreateEnding("The clock reaches a new millisecond.", $"Order B: {FormatFirstId(ChangeMs)}")
+            : CreateEnding(
+                "The same milliseconds come again.", $"Order A, Order B: {FormatFirstId(start)} same ID!");
     }
 
-    private IEnumerable<Snapshot> NarrateRandom()
+    private IEnumerable<Moment> NarrateRandom()
     {
         var ids = GetInt("ids");
-        yield return CreateSnapshot(
+        var pairs = Prose.FormatCount(ids * (ids - 1.0) / 2, "pair");
+        yield return CreateStep(
             Events[1],
-            $"Each ID is {GetInt("bits")} random bits",
             $"An ID consists of {GetInt("bits")} random bits.",
             "The server doesn't check whether it's taken.",
-            $"Server: [ID] one of 2^{GetInt("bits")} values", "Server -> Database: ID", "Database: new");
+            $"Each ID: [{GetInt("bits")} bits] one of 2^{GetInt("bits")} values, at random", "Database: one order");
         yield return CreateEnding(
-            "Any two IDs can be the same",
-            $"Server: [{Prose.FormatCount(ids, "ID")}] {Prose.FormatCount(ids * (ids - 1.0) / 2, "pair")}");
+            "Any two IDs can be the same.", $"All IDs: [{Prose.FormatCount(ids, "ID")}] {pairs} that could match");
     }
 
-    private IEnumerable<Snapshot> NarrateServers()
+    private IEnumerable<Moment> NarrateServers()
     {
         var saves = GetEvents(TraceEventKind.Receive, "database")
             .DistinctBy(save => save.Cause!.Lane, StringComparer.Ordinal);
         foreach (var (save, server) in saves.Zip(Servers))
         {
             var block = FindValueAt(save, save.Cause!.Lane, "block");
-            var (rule, id) = Settings.Text("scheme") switch
+            var (id, rule) = Settings.Text("scheme") switch
             {
-                "blocks" => ($"reserves {Prose.FormatNumber(GetInt("block"))}", block!.Split('–')[0]),
-                "same-number" => ("has the number 1", "0-1-0"),
-                _ => ("counts from 1", "1"),
+                "blocks" => ($"[ID {block!.Split('–')[0]}]", $"has reserved {block}"),
+                "same-number" => (FormatFirstId(0), ""),
+                _ => ("[ID 1]", "counts from 1"),
             };
-            yield return CreateSnapshot(
-                save,
-                $"{server} {rule}",
-                save.Cause.Text,
-                save.Text,
-                $"{server}: [ID {id}]", $"{server} -> Database: {id}",
-                save["created twice"] == "0" ? "Database: new" : "Database: already taken!");
+            string[] actions = save["created twice"] == "0"
+                ? [$"{server}: {id} {rule}", "Database: all IDs are new"]
+                : [$"{Servers[0]}, {server}: {id} same ID!", "Database: that ID is taken"];
+            yield return CreateStep(save, save.Cause.Text, save.Text, actions);
         }
 
-        yield return CreateEnding("All keep counting", "");
+        yield return CreateEnding("All keep counting.", "");
     }
 
-    private Snapshot CreateEnding(string caption, string action)
+    private Moment CreateEnding(string happens, string action)
     {
         var note = HasSetting("scheme", "random")
             ? $"odds of a collision: {FormatOdds()}"
             : Prose.FormatCount(GetFact("twice"), "duplicate ID");
-        return CreateSnapshot(
-            null,
-            caption,
-            $"{caption}.",
-            Verdict.Reason,
-            action, $"{JoinNames(Servers)} -> Database: IDs", $"Database: {note}{MarkWrong(!InvariantHolds)}");
+        return CreateStep(null, happens, Verdict.Reason, action, $"Database: {note}{MarkWrong(!InvariantHolds)}");
     }
+
+    /// <summary>The cells of the first ID that server 1 creates in a millisecond.</summary>
+    private static string FormatFirstId(int millisecond) => $"[{millisecond} ms, server 1, counter 0]";
 
     private string Cause => Settings.Text("scheme") switch
     {
