@@ -1,5 +1,6 @@
 using System.Net;
 using Interview.Questions;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -58,6 +59,6 @@ public sealed class CheckYourselfTests(App app)
         using var response = await _browser.GetAsync(
             new Uri(button.GetAttribute("href")!, UriKind.Relative), TestContext.Current.CancellationToken);
         Assert.Equal(HttpStatusCode.Redirect, response.StatusCode);
-        return response.Target();
+        return response.Target()!;
     }
 }
