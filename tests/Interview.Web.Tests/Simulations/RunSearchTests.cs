@@ -1,4 +1,3 @@
-using AngleSharp.Html.Dom;
 using Interview.Web.Tests.Hosting;
 
 namespace Interview.Web.Tests.Simulations;

@@ -14,6 +14,8 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
     private const int FirstHeartbeatsHeardEvent = 5;
     private const int CrashEvent = 6;
 
+    protected override double Tail => 0.3;
+
     protected override (string Id, string Name)[] Lanes =>
         [("live", $"{Node.Label} A"), ("paused", $"{Node.Label} B"), ("dead", $"{Node.Label} C")];
 
@@ -163,7 +165,7 @@ internal sealed class HeartbeatsNarrator : LanesNarrator
 
     private Mark CreateSuspicionMark(string id, RunEvent suspicion)
     {
-        var mark = new Mark(GetLane(id), GetX(suspicion) + 0.11, "suspected") { Known = GetX(suspicion) };
+        var mark = new Mark(GetLane(id), GetX(suspicion) + 0.19, "suspected") { Known = GetX(suspicion) };
         return id switch
         {
             "dead" when Holds("dead-found") => mark with { Text = "correctly", Look = SceneStyle.Right },
