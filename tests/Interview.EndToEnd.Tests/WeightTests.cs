@@ -23,7 +23,7 @@ public sealed class WeightTests(Chromium chromium, PublishedAppProcess app)
     [InlineData("/mock", 150)]
     [InlineData("/designs/url-shortener", 150)]
     [InlineData("/scenarios/quorum", 210)]
-    [InlineData("/scenarios/raft-election", 210)]
+    [InlineData("/scenarios/raft-election", 210, MaxRequests + 4)] // Its live cluster uses the sandbox's scripts.
     [InlineData("/practice", 150)]
     [InlineData("/plans/one-week", 150)]
     [InlineData("/settings", 270)]

@@ -66,7 +66,7 @@ public sealed class CorePictureTests(Chromium chromium, AppProcess app) : Widget
     public async Task A_solved_challenge_leads_to_a_scored_question_and_back()
     {
         await Open("/scenarios/raft-election");
-        foreach (var server in new[] { "S1", "S2", "S3" })
+        foreach (var server in new[] { "S2", "S3", "S1" })
         {
             await GetTarget($"Crash {server}").ClickAsync();
             await Expect(GetTarget($"Restart {server}")).ToBeVisibleAsync();

@@ -12,7 +12,7 @@ public sealed class RequestsWidgetTests(Chromium chromium, AppProcess app) : Wid
     public async Task The_chart_scrubs_and_a_change_returns_to_the_result()
     {
         await Page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });
-        await Open("/scenarios/retry-storm");
+        await OpenGuide("failures/metastable");
 
         await Scrubber.PressAsync("Home");
         await Expect(Hint).ToContainTextAsync("The load fits");
@@ -33,11 +33,20 @@ public sealed class RequestsWidgetTests(Chromium chromium, AppProcess app) : Wid
     public async Task With_reduced_motion_the_button_steps_through_stills()
     {
         await Page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });
-        await Open("/scenarios/stampede");
+        await OpenGuide("load/cache-stampede");
 
         await GetTarget("Next").ClickAsync();
         await Expect(Picture).ToContainTextAsync("Page cached");
         await GetTarget("Next").ClickAsync();
         await Expect(Picture).ToContainTextAsync("1 running");
+    }
+
+    /// <summary>In a guide, the picture has its own Play button. A scenario's page has one for all pictures.</summary>
+    private async Task OpenGuide(string topic)
+    {
+        await Page.GotoAsync($"/guides/{topic}");
+        await Page.UntilReady();
+        await Picture.ScrollIntoViewIfNeededAsync();
+        await Page.Locator("scenario-widget[data-swept]").WaitForAsync();
     }
 }

@@ -39,7 +39,7 @@ public sealed class WidgetFitTests(Chromium chromium, AppProcess app) : BrowserT
             await Expect(Page.Locator(".widget-picture svg text, .race-card").First).ToBeAttachedAsync();
             await Page.EvaluateAsync("document.fonts.ready");
             var phoneParts = TallPictures.Contains(slug) ? ".widget-stage" : ".widget-stage, .widget-control";
-            var bottom = await GetBottom(isPhone ? phoneParts : ".widget-body");
+            var bottom = await GetBottom(isPhone ? phoneParts : ".widget-stage, .widget-panel");
             if (bottom > height - (isPhone ? PhoneNavigationHeight : 0))
             {
                 faults.Add($"{slug} ends at {bottom}");

@@ -40,7 +40,7 @@ public sealed class WidgetMouseTests(Chromium chromium, AppProcess app) : Widget
     {
         await Open("/scenarios/quorum");
         var nodes = await Page.EvaluateHandleAsync("""
-            [".widget-hint", "span[data-hue='1']", ".widget-figures dt", "[data-name=r] b", "[data-says^=S1] text"]
+            [".widget-hint", "span[data-hue='1']", "[data-name=r] b", "[data-says^=S1] text"]
                 .map(selector => document.querySelector(selector).firstChild)
             """);
 
@@ -68,7 +68,7 @@ public sealed class WidgetMouseTests(Chromium chromium, AppProcess app) : Widget
     [Theory]
     [InlineData("partition?policy=majority", "Cut the link between S1", "unavailable", "Reconnect the link between S1")]
     [InlineData("redlock", "Take S3 down", "lucky", "Bring S3 back")]
-    [InlineData("ring?scheme=slots", "Take S2 down", "holds", "Bring S2 back")]
+    [InlineData("ring?scheme=slots", "Remove S2", "holds", "Bring S2 back")]
     public async Task A_click_on_the_picture_causes_a_fault(string link, string target, string outcome, string undo)
     {
         await Open($"/scenarios/{link}");

@@ -8,7 +8,7 @@ class ScenarioPage extends HTMLElement {
   #places = new Map();
   #event = -1; // the last event that the diagram shows
   #picked; // an event within the stage's step that was asked for
-  #next = { focuses: "scenario-stage" }; // what to do once the page has come back
+  #next = { focuses: "scenario-stage", scrollsUp: !location.hash }; // what to do once the page has come back
 
   constructor() {
     super();
@@ -52,7 +52,7 @@ class ScenarioPage extends HTMLElement {
   }
 
   #arrive() {
-    const [stage, { scrolls, focuses, moves, taps }] = [this.#stage, this.#next];
+    const [stage, { scrolls, scrollsUp, focuses, moves, taps }] = [this.#stage, this.#next];
     [this.#scene, this.#next] = [stage.scene, {}];
     this.#picked = Number(this.querySelector("#events")?.dataset.event ?? NaN);
     this.#refresh?.abort();
@@ -63,11 +63,11 @@ class ScenarioPage extends HTMLElement {
     };
 
     const desk = this.querySelector(".desk");
-    const target = scrolls ? desk : null;
-    if (target) {
-      const { top, bottom } = target.querySelector(".widget-body").getBoundingClientRect();
-      if (top < 0 || bottom > innerHeight) target.scrollIntoView({ block: "start" });
-      (target.querySelector(".choice-list") ?? stage).focus({ preventScroll: true });
+    const { top, bottom } = desk.querySelector(".widget-body").getBoundingClientRect();
+    if (((scrolls || scrollsUp) && top < 0) || (scrolls &&
+      bottom > innerHeight)) desk.scrollIntoView({ block: "start" });
+    if (scrolls) {
+      (desk.querySelector(".choice-list") ?? stage).focus({ preventScroll: true });
     } else if (focuses && !this.querySelector(".choice-list:focus-within")) {
       this.querySelector(focuses)?.focus({ preventScroll: true });
     }

@@ -11,17 +11,18 @@ import { arrowhead, between, curve, disc, distance, label, legendKey, polar, tap
  */
 
 const maxNodesInCircle = 32;
+const captionHeight = 18;
 const goldenAngle = 0.381966;
 
 /** @param {Picture} _picture @param {number} width */
-export const getMinHeight = (_picture, width) => (width < 640 ? 260 : 0);
+export const getMinHeight = (_picture, width) => (width < 640 ? 276 : 0);
 
 /** A few nodes stand in a circle, and more fill a disc. @param {number} nodes @param {number} w @param {number} h */
 function createLayout(nodes, w, h) {
   const isSmall = w < 640;
   const room = Math.max(0.55 * w, Math.min(w - 104, 260));
-  const center = [room / 2 + 2, h / 2];
-  const outer = Math.min(room, h) / 2 - 7;
+  const center = [room / 2 + 2, (h - captionHeight) / 2];
+  const outer = Math.min(room, h - captionHeight) / 2 - 7;
   const isCircle = nodes <= maxNodesInCircle;
   const radius = isCircle ? Math.min(isSmall ? 15 : 20, 2.5 * outer / nodes) : 0.68 * outer / Math.sqrt(nodes);
   const place = (/** @type {number} */ node) => (isCircle
@@ -119,8 +120,9 @@ function drawRounds({ learnedIn, down, rounds }, now, { w, h, isSmall, isCircle,
     !isSmall && [
       legendKey([left, keyY], hue(0), "knew", 12.5),
       legendKey([left + 64, keyY], color.lit, "just learned", 12.5),
-      isCircle && legendKey([left + 168, keyY], color.line, "wasted call", 12.5),
     ],
+    isCircle && now > 0 && label([room / 2 + 2, h - 9], `Arrows: round ${Math.ceil(now)}'s calls. Gray: no news.`,
+      { size: isSmall ? 11.5 : 12.5, fill: color.soft }),
   ];
 }
 

@@ -35,16 +35,15 @@ export function drawMeter({ limit, limitText, balance, isOver, parts, end }, now
     const left = x(starts[index]);
     const width = x(starts[index] + filled) - left;
     const isFull = now >= starts[index] + part.amount - roundingError;
-    // The limit's line would cross a centered label, so the label takes the wider side.
-    const split = clamp(x(limit), left, left + width);
-    const [from, to] = split - left >= width / 2 ? [left, split] : [split, left + width];
-    const words = isFull ? findFitting([part.label], to - from - 10, size) : "";
+    // On one side of the limit, a label would seem to measure only that side.
+    const crossesLimit = left < x(limit) && x(limit) < left + width - 1;
+    const words = isFull && !crossesLimit ? findFitting([part.label], width - 10, size) : "";
     const y = barBottom + size * (2.9 + 1.5 * index);
     return {
       shape: filled > 0 && box(left, barTop, width, thickness, { fill: hue(part.hue), stroke: color.stage }),
       labels: saying(part.text,
         legendKey([inset, y], hue(part.hue), part.text, fitSize(part.text, room - 15, size)),
-        label([(from + to) / 2, barTop + thickness / 2], words, { size, fill: color.stage, bold: true })),
+        label([left + width / 2, barTop + thickness / 2], words, { size, fill: color.stage, bold: true })),
     };
   });
   return [

@@ -192,7 +192,7 @@ function drawDemand(scene) {
   const { demands, isHanging, waiting, size } = scene;
   const { left, right, y } = placeInset(scene);
   const sum = demands[Number(isHanging)];
-  const note = isHanging ? "Each call holds one until it times out." : "Each call holds one until it's answered.";
+  const note = isHanging ? "Each call holds one until it times out." : "Checkout needs just as many.";
   return saying(sum,
     label([(left + right) / 2, y - 6], sum,
       { size: fitSize(sum, right - left, size + 4), fill: waiting ? color.wrong : color.ink, bold: true }),

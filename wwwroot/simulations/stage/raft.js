@@ -3,8 +3,8 @@
 import { layOut } from "../sandbox/layout.js";
 import { cluster } from "../sandbox/picture.js";
 import { address, ask, getMoment, readActs, Run, writeActs } from "../sandbox/run.js";
-import { clamp, prefersReducedMotion, saying } from "./paint.js";
-import { tapAreas } from "./shapes.js";
+import { clamp, color, prefersReducedMotion, saying } from "./paint.js";
+import { label, tapAreas } from "./shapes.js";
 
 /**
  * @typedef {{ at: number, kind: string, target: string }} Act
@@ -165,8 +165,10 @@ export function draw(picture, now, view) {
   const layout = layOut(moment, w, h, hasLogs);
   const servers = moment.nodes.slice(0, moment.members);
   const size = 2 * layout.r + 10;
+  const [x, y] = layout.put(moment.nodes.length - 1);
   return [
     cluster(moment, layout, { isInert: true, caption: picture.logCaption, servers: picture.plan.servers }),
+    label([x, y + (layout.isNarrow ? 21 : 27)], "clients", { size: 12, fill: color.soft, halo: true }),
     ["g", {}, servers.map(({ name, up, look }) => saying(`${name}: ${up ? `${look.role}, ${look.label}` : "down"}`))],
     tapAreas(view, (picture.stretch.broken ? [] : servers).map((server) => ({
       key: `server${server.id}`, target: getTarget(picture, moment, server), center: layout.put(server.id),

@@ -158,8 +158,8 @@ function drawRing(scene) {
         key: key.name, target: { label: `Follow ${key.name}`, change: `key=${index}` }, center: keySpots[index],
         width: 12, height: 12, attributes: { tabindex: -1, "data-instant": "" },
       })),
-      ...discs.map(({ server, spot }, index) => ({
-        key: discs.findIndex((other) => other.server === server) < index ? `point${index}` : getAreaKey(scene, server),
+      ...discs.toSorted((a, b) => a.server - b.server).map(({ server, spot }, index, sorted) => ({
+        key: sorted[index - 1]?.server === server ? `point${index}` : getAreaKey(scene, server),
         target: servers[server].target, center: spot, width: 2 * serverRadius, height: 2 * serverRadius,
       })),
       ...addition.areas,

@@ -101,7 +101,6 @@ function drawCard({ titles, states, number, icon }, { center: [x, y], width, hei
   const title = findFitting(titles, room, size - 2) || titles[titles.length - 1];
   const note = state?.text ?? "";
   const offset = Math.min(0.21 * height, 0.72 * size);
-  const corner = [x - width / 2 + 2, y - height / 2 + 2];
   return sayingAt(ink ? number : undefined, ink ? `${titles[0]}: ${note}` : "",
     tile([x, y], width, height, ink
       ? { rx: 12, fill: tint(ink), stroke: ink }
@@ -109,9 +108,17 @@ function drawCard({ titles, states, number, icon }, { center: [x, y], width, hei
     iconPath && curve(iconPath, ink ?? color.line, 1.9, { transform: `translate(${x - width / 2 + 16} ${y - 12})` }),
     label([textX, note ? y - offset : y], title,
       { size: fitSize(title, room, size), fill: ink ? color.ink : idleInk, bold: true }),
-    label([textX, y + offset], note, { size: fitSize(note, room, size - 1.5), fill: ink ?? idleInk }),
-    ink && [disc(corner, 0.72 * size, { fill: ink }),
-      label(corner, number, { size: size - 2, fill: color.stage, bold: true })]);
+    label([textX, y + offset], note, { size: fitSize(note, room, size - 1.5), fill: ink ?? idleInk }));
+}
+
+/** @param {Card} card @param {Place} place @param {number} now @param {Layout} layout */
+function drawNumber({ states, number }, { center: [x, y], width, height }, now, { size }) {
+  const ink = inks[states.findLast(({ at }) => at <= now)?.look ?? ""];
+  const corner = [x - width / 2 + 2, y - height / 2 + 2];
+  return ink && [
+    disc(corner, 0.72 * size, { fill: ink }),
+    label(corner, number, { size: size - 2, fill: color.stage, bold: true }),
+  ];
 }
 
 /** @param {string} words @param {Place} place @param {string | false} fill @param {Layout} layout */
@@ -184,6 +191,7 @@ export function draw(picture, now, view) {
         drawCaption("Back: a new transaction undoes each step", 1, picture.failing ? inks.undo : idleInk),
     ]],
     tapAreas(view, cards),
+    ["g", { "pointer-events": "none" }, cards.map((item) => drawNumber(item.card, item, now, layout))],
   ];
 }
 

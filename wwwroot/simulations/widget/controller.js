@@ -1,9 +1,10 @@
 // @ts-check
 // Shows the frame for a widget's controls. It prefetches every frame that's one change away (a sweep), which
 // colors the tracks and means that dragging doesn't wait for the network.
-import { applyChange, FrameStore } from "./frames.js";
-import { WidgetPicture } from "./picture.js";
-import { Control, find, findAll, showChallenges, showMainControls, showResult, showSavedChallenges } from "./view.js";
+import { applyChange, FrameStore, WidgetPicture } from "./frames.js";
+import {
+  assignChanged, Control, find, findAll, showChallenges, showMainControls, showResult, showSavedChallenges,
+} from "./view.js";
 
 /** @typedef {import("./frames.js").Frame} Frame */
 
@@ -46,6 +47,7 @@ export class WidgetController {
       getFrame: () => this.#frame,
       change: (change) => this.#change(change),
       prefetch: (changes) => this.#store.prefetch(this.#query, changes),
+      setHint: (text) => assignChanged(find(root, ".widget-hint"), { textContent: text }),
     });
     const legend = Object.fromEntries(
       findAll(root, ".widget-legend i").map((key) => [key.dataset.outcome, key.parentElement?.textContent]));

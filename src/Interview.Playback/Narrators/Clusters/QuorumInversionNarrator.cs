@@ -28,7 +28,7 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             outcome switch
             {
                 DesignOutcome.Breaks when !model.WriteBack && !Wording.HidesFix =>
-                    $"Without write-back, a read can return the new {Item}, and a later one the old.",
+                    $"Mid-write, one read finds the new {Item}, and a later one misses it.",
                 DesignOutcome.Breaks => $"One read can return the new {Item}, and a later read the old one.",
                 DesignOutcome.Lucky when HasSetting("readers", "same-set") =>
                     "These reads don't go back, but readers that ask different replicas can.",
@@ -46,7 +46,7 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             new KeyFigure("First read sees it", Prose.FormatPercent(GetFact("first-new"))),
             new KeyFigure("New, then old", Prose.FormatPercent(GetFact("inversion"))))
         {
-            Hint = outcome == DesignOutcome.Holds ? "" : "This design isn't linearizable.",
+            Hint = outcome == DesignOutcome.Holds ? "" : ExplainAnomaly(model),
         };
     }
 
@@ -170,4 +170,8 @@ internal sealed class QuorumInversionNarrator : ReplicasNarrator
             ? "Every read goes to the leader, and the leader only moves forward."
             : $"Whichever replicas answer, reader 2 can't miss {Item.WithArticle} that reader 1 returned.";
     }
+
+    private string ExplainAnomaly(InversionModel model) => model.WriteBack || Wording.HidesFix
+        ? "This design isn't linearizable."
+        : "This isn't linearizable. With write-back, a reader copies what it saw to a quorum before it answers.";
 }

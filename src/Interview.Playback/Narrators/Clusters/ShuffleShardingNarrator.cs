@@ -39,7 +39,9 @@ internal sealed class ShuffleShardingNarrator : ClusterSceneNarrator
         new KeyFigure("Tenants affected", Prose.FormatPercent(GetFact("lose-any"))),
         new KeyFigure("Tenants cut off", Shards.Shards == 1 ? "100%" : $"1 in {Prose.FormatNumber(Shards.Shards)}"))
     {
-        Hint = $"Four example tenants, on {Shards.Shown} of {Shards.Servers} servers.",
+        Hint = Shards.Shown < Shards.Servers
+            ? $"Four of many tenants, and {Shards.Shown} of the {Shards.Servers} servers."
+            : "Four of many tenants.",
     };
 
     protected override StepScene DrawSteps(Situation situation) => CreateScene(situation) with

@@ -93,8 +93,16 @@ internal sealed class RaftClusterNarrator : Narrator<RaftCluster>
     private static (DesignOutcome Outcome, string Sentence, string Reason) JudgeLeader(
         RaftCluster cluster, NodeSnapshot leader)
     {
-        var servers = cluster.Plan.Servers;
         var name = cluster.Settled.Names[leader.Node];
+        var followsRules = cluster.Plan.HasRule("right");
+        if (cluster.Plan.Acts.IsEmpty && !followsRules)
+        {
+            return (
+                DesignOutcome.Lucky,
+                $"{name} leads, and nothing is lost, but only because nothing has failed.",
+                "With this [rule|rule], the right fault can break Raft's guarantees.");
+        }
+
         if (cluster.Plan.Acts.IsEmpty)
         {
             return (
@@ -103,20 +111,25 @@ internal sealed class RaftClusterNarrator : Narrator<RaftCluster>
                 $"Each ring is a timer, which {name}'s heartbeats reset. If one runs out, an election starts.");
         }
 
-        var outcome = cluster.Plan.HasRule("right") ? DesignOutcome.Holds : DesignOutcome.Lucky;
+        var (sentence, reason) = DescribeRecovery(cluster, leader);
+        return (followsRules ? DesignOutcome.Holds : DesignOutcome.Lucky, sentence, reason);
+    }
+
+    private static (string Sentence, string Reason) DescribeRecovery(RaftCluster cluster, NodeSnapshot leader)
+    {
+        var servers = cluster.Plan.Servers;
+        var name = cluster.Settled.Names[leader.Node];
         var term = leader.Look.Label;
         var wasElected = cluster.Settled.Reigns[^1].At > cluster.LastActMs;
         if (wasElected)
         {
             return (
-                outcome,
                 $"{DescribeLastAct(cluster)}, and {name} wins the election for {term}.",
                 $"Its timer ran out, and it got {cluster.Majority} of {servers} votes. "
                     + "Each server votes once per term.");
         }
 
         return (
-            outcome,
             $"{DescribeLastAct(cluster)}, and {name} still leads {term}.",
             $"{cluster.ServersUp} of {servers} servers are up. {DescribeQuorum(cluster)}");
     }
@@ -148,6 +161,11 @@ internal sealed class RaftClusterNarrator : Narrator<RaftCluster>
         if (Result.ServersUp < Result.Majority)
         {
             return "Tap a crashed server to restart it.";
+        }
+
+        if (!Result.Plan.HasRule("right"))
+        {
+            return "Press “Find a way to break it”, or tap a server to crash it.";
         }
 
         return Result.Plan.Acts.IsEmpty ? "Tap the leader to crash it." : "Tap another server to crash or restart it.";

@@ -153,7 +153,7 @@ internal sealed class GossipNarrator : Narrator<ImmutableArray<GossipRound>>
 
         return Pulls
             ? ("Raise the fanout, or allow more rounds.", "fanout")
-            : ("The last nodes are only picked by chance. Try Push and pull.", "exchange");
+            : ("A node only learns if someone happens to pick it. Try Push and pull.", "exchange");
     }
 
     private Moment NarrateRound(int round, string why)

@@ -82,7 +82,7 @@ internal sealed class ContinuousBatchingNarrator : Narrator
         if (!InvariantHolds)
         {
             var wasted = Prose.FormatCount(Schedule.Wasted, "token");
-            return $"Slots sit empty while requests wait, wasting room for {wasted}.";
+            return $"A batch waits for its longest response, so empty slots waste room for {wasted}.";
         }
 
         if (!HasSetting("batching", "static"))

@@ -66,7 +66,7 @@ internal sealed class FanOutNarrator : LanesNarrator
             GetOutcome(),
             DescribeResult(),
             Spare == 0
-                ? $"1 − (1 − {call})^{width} {result}"
+                ? $"It waits for all {width}, each slow {call} of the time: 1 − (1 − {call})^{width} {result}"
                 : $"P(over [spare|{Spare}] of {width} slow, at {call} each) {result}",
             new KeyFigure($"Slow {Request.Plural}", Share),
             new KeyFigure("Goal", "At most 1%"),

@@ -42,7 +42,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
         {
             "lww" => (
                 $"Both regions said \"saved\", and \"{ValueA}\" is lost.",
-                $"The later write wins. {load}, {lost} are lost"),
+                $"Both wrote one key, and the later write wins. {load}, {lost} are lost"),
             "last-arrival" => (
                 "The writes cross and overwrite each other, so the regions disagree.",
                 $"Each arrives after {delay}, and is applied without a comparison"),

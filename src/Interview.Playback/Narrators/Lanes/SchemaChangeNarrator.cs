@@ -62,7 +62,8 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
     {
         picture.Bars.AddRange(
             GetEvents(TraceEventKind.Send, "Report")
-                .Select(done => new Bar(ReportLane, Begin, GetX(done), "reads the table|reads", Hue: 2)));
+                .Select(done => new Bar(
+                    ReportLane, Begin, GetX(done), "reads, and holds a shared lock|holds a lock|reads", Hue: 2)));
         var retries = $"gives up {Model.Tries.Length - 1}×";
         foreach (var attempt in Attempts)
         {
@@ -74,7 +75,7 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
                     MigrationLane,
                     GetX(attempt),
                     GetX(waitEnd),
-                    "waits for the report|waits",
+                    "waits for an exclusive lock|waits for it|waits",
                     Hue: 1,
                     SceneStyle.Paused));
             }
@@ -116,7 +117,8 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
             var end = FindNext(first, runEvent => runEvent["waiting"] == "0");
             var longest = Events.Take(end?.Number ?? Events.Count).Last(runEvent => runEvent["waiting"] is not null);
             var isLong = !InvariantHolds && (end ?? Events[^1]).Seconds - first.Seconds > 1;
-            picture.Bars.Add(new Bar(AppLane, GetX(first), GetX(end), "queued", Look: SceneStyle.Paused));
+            picture.Bars.Add(new Bar(
+                AppLane, GetX(first), GetX(end), "queued behind the migration|queued", Look: SceneStyle.Paused));
             picture.Marks.Add(new Mark(AppLane, GetX(longest), longest["waiting"]!, "in line", Hue: 5));
             if (isLong)
             {

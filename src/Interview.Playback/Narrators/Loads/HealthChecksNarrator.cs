@@ -90,8 +90,9 @@ internal sealed class HealthChecksNarrator : RequestsNarrator
             return "Users see no errors: retries go to a healthy server.";
         }
 
-        var comparison = InvariantHolds ? "but that's within" : "more than";
-        return $"Users see {Prose.FormatCount(Errors.Failed, "error")}, {comparison} the hour's error budget.";
+        var comparison = InvariantHolds ? "within" : "over";
+        return $"A dead server gets traffic until it's noticed: {Prose.FormatCount(Errors.Failed, "error")}, "
+            + $"{comparison} the budget.";
     }
 
     private string FormatFormula()

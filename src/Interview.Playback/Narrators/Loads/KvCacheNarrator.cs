@@ -42,8 +42,9 @@ internal sealed class KvCacheNarrator : Narrator
             GetOutcome(),
             InvariantHolds
                 ? "The running requests fit in the cache, and no response freezes."
-                : $"The cache fills up, and {freezes} partway through.",
-            $"Needed: {GetFact("running")} × ({Settings.Highlight("prompt")} + {Settings.Highlight("answer")}) "
+                : $"Responses grow until the cache is full, and {freezes} partway through.",
+            $"Needed: {GetFact("running")} × ({Settings.Highlight("prompt", " in")} + "
+                + $"{Settings.Highlight("answer", " out")}) "
                 + $"{Equation.FormatComparison(needed, Model.Memory)} {Settings.Highlight("memory", " tokens")}",
             CreateFigure("Largest batch", "running"),
             CreateFigure("Longest freeze", "longest-pause"),

@@ -77,7 +77,8 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
         return Model switch
         {
             { TwoCanBeChosen: true } =>
-                ($"{rules}, both X and Y are chosen.", "A proposer ignored the value that the promises reported"),
+                ($"{rules}, a majority accepts X, and then another accepts Y.",
+                    "Both count as chosen. A proposer ignored the value that the promises reported"),
             { DuelIsEndless: true } =>
                 ("Paxos stays safe, but the proposers can outbid each other forever.", "Neither one backs off"),
             { IsMajority: false } => (

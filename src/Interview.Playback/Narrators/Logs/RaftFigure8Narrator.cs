@@ -26,7 +26,9 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
         };
         return new(
             JudgeDesign(!CountsAnyTerm),
-            InvariantHolds ? sentenceIfHolds : "With Raft's commit rule off, S5 overwrites a committed entry.",
+            InvariantHolds
+                ? sentenceIfHolds
+                : "S1 commits an old term's entry by counting its copies, and S5 overwrites it.",
             wins
                 ? "Voters compare terms, not copies: S5's term 3 beats term 2"
                 : "S5's last term 3 < [reach|term 4] on a majority",

@@ -17,7 +17,8 @@ internal sealed class RollingDeployNarrator : SnapshotsNarrator
         var sum = Settings.Highlight("pods") + (GetInt("pods") > 2 ? " + … + 1" : " + 1");
         var cause = Settings.Text("plan") switch
         {
-            "copy-first" or "early-copy" => $"Old pods write {sum} = {lost} rows after the copy",
+            "copy-first" or "early-copy" =>
+                $"After the copy, old pods still write {sum} = {lost} rows to the old column",
             "rename" => $"Old pods write {sum} = {failed} rows to a missing column",
             "expand-contract" => "Each version writes the column that the other reads",
             _ => "Old pods read phone, while new pods only use mobile",

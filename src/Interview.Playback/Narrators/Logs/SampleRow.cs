@@ -8,8 +8,8 @@ namespace Interview.Playback.Narrators.Logs;
 /// <param name="losesNumbers">Whether the plan loses data. If so, that's the only problem that's marked.</param>
 internal sealed class SampleRow(FinishedStep signUpStep, bool isAtOldPod, bool losesNumbers)
 {
-    public const string PhoneColumn = "Ben's phone";
-    public const string MobileColumn = "Ben's mobile";
+    public const string PhoneColumn = "Column phone";
+    public const string MobileColumn = "Column mobile";
 
     private readonly CustomerTable _table = new(customers: 0);
 

@@ -58,7 +58,7 @@ internal sealed class HotKeyNarrator : Narrator
         new("Busiest vs. capacity", $"{Prose.FormatNumber(Model.Loads.HottestShare.Value / Model.Capacity)}×"))
     {
         Hint = GetInt("sized-for") > 0
-            ? $"Each {Node}'s capacity is fixed. A fair share is 1/{GetInt("sized-for")} of the traffic."
+            ? $"Each {Node}'s capacity is fixed: it's sized for a cluster of {GetInt("sized-for")}."
             : $"Total capacity is fixed, so fewer {Node.Plural} are bigger ones.",
     };
 
