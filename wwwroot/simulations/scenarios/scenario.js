@@ -64,8 +64,8 @@ class ScenarioPage extends HTMLElement {
 
     const desk = this.querySelector(".desk");
     const { top, bottom } = desk.querySelector(".widget-body").getBoundingClientRect();
-    if (((scrolls || scrollsUp) && top < 0) || (scrolls &&
-      bottom > innerHeight)) desk.scrollIntoView({ block: "start" });
+    const needsScroll = scrolls ? top < 0 || bottom > innerHeight : scrollsUp && top < 0;
+    if (needsScroll) desk.scrollIntoView({ block: "start" });
     if (scrolls) {
       (desk.querySelector(".choice-list") ?? stage).focus({ preventScroll: true });
     } else if (focuses && !this.querySelector(".choice-list:focus-within")) {

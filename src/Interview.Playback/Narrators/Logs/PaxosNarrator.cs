@@ -77,7 +77,7 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
         return Model switch
         {
             { TwoCanBeChosen: true } =>
-                ($"{rules}, a majority accepts X, and then another accepts Y.",
+                ($"{rules}, one majority accepts X, and another accepts Y.",
                     "Both count as chosen. A proposer ignored the value that the promises reported"),
             { DuelIsEndless: true } =>
                 ("Paxos stays safe, but the proposers can outbid each other forever.", "Neither one backs off"),

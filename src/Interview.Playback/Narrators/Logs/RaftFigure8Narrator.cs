@@ -28,7 +28,7 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
             JudgeDesign(!CountsAnyTerm),
             InvariantHolds
                 ? sentenceIfHolds
-                : "S1 commits an old term's entry by counting its copies, and S5 overwrites it.",
+                : "With Raft's commit rule off, S1 commits an old entry by count, and S5 overwrites it.",
             wins
                 ? "Voters compare terms, not copies: S5's term 3 beats term 2"
                 : "S5's last term 3 < [reach|term 4] on a majority",
