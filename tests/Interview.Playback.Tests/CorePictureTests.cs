@@ -31,6 +31,18 @@ public sealed class CorePictureTests
     }
 
     [Theory]
+    [InlineData("mod")]
+    [InlineData("slots")]
+    [InlineData("rendezvous")]
+    public void A_fifth_bucket_gets_a_fifth_of_the_keys_that_are_drawn(string scheme)
+    {
+        var keys = Draw<RingScene>("ring", $"scheme={scheme}&n=4&change=add").Keys;
+
+        Assert.Equal(24, keys.Count);
+        Assert.All(keys.CountBy(key => key.After), bucket => Assert.InRange(bucket.Value, 4, 5));
+    }
+
+    [Theory]
     [InlineData("push")]
     [InlineData("push-pull")]
     public void In_gossip_only_a_live_node_that_knew_before_the_round_passes_on_the_news(string exchange)
@@ -66,7 +78,7 @@ public sealed class CorePictureTests
         var story = narrator.Narrate("");
 
         Assert.Equal(
-            ["Leader", "Write", "Copy", "Saved", "Crash", "Election", "Wins", "Result"],
+            ["Leader", "Write", "Copy", "Saved", "Crash", "Vote", "Wins", "Result"],
             story.Moments.Select(moment => moment.Name));
         Assert.Equal("", Assert.IsType<RaftScene>(narrator.DrawResult(story)).Plan.Acts);
     }

@@ -56,7 +56,11 @@ public sealed record StagedRun(string Promise, Situation Situation)
         var narrator = Narrator.Create(story, settings, run, selection);
         var situation =
             story?.FindWritten(scenario, settings, run.Id.Seed, selection) ?? narrator.Narrate(CustomSettingsName);
-        var promise = story?.Promise ?? narrator.Verdict.Invariant.Text.TrimEnd('.');
+        var invariant = narrator.Verdict.Invariant;
+
+        // For some settings, a narrator judges another invariant than the story's.
+        var isStorysInvariant = story is not null && (story.Invariant ?? invariant.Name) == invariant.Name;
+        var promise = isStorysInvariant ? story!.Promise : invariant.Text.TrimEnd('.');
         return new StagedRun(promise, situation).WithScene(narrator);
     }
 

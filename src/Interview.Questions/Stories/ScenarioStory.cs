@@ -56,6 +56,9 @@ public sealed record ScenarioStory(
     /// <summary>The settings that fill in what a URL omits, as a query. They stay when the presets change.</summary>
     internal string Defaults { get => field ?? Situations[0].Settings; init; }
 
+    /// <summary>The names of the nodes on its stage.</summary>
+    internal ImmutableArray<string> Nodes { get; init; } = [];
+
     /// <summary>The ID of the question that "Check yourself" asks first, or null.</summary>
     internal string? CheckQuestion { get; init; }
 

@@ -91,6 +91,7 @@ internal sealed class StoryReader
             Legend = ReadTexts("legend"),
             Challenges = ReadChallenges(),
             Defaults = ReadDefaults() ?? situations.FirstOrDefault()?.Situation.Settings ?? "",
+            Nodes = [.. _stage.SelectMany(row => row.Nodes).Select(node => node.Name)],
             CheckQuestion = _fields.OptionalText("check"),
             Sandbox = ReadSandbox(),
         };

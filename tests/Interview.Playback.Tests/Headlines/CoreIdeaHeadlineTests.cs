@@ -47,6 +47,7 @@ public sealed partial class CoreIdeaHeadlineTests
                 ("standby takes over", replicated == "on" && inDoubt > 0),
                 ("by asking a peer", peers == "on" && inDoubt > 0 && inDoubt < n),
                 ("before any yes", !yesVoters.Any()),
+                ("votes no before", no == 1 && point > 0),
                 ("blocks no one", inDoubt == 0),
                 ("all voted yes", inDoubt == n),
                 ("finds no decision", point < 3));
@@ -171,7 +172,7 @@ public sealed partial class CoreIdeaHeadlineTests
             ("threads run out", stalls),
             ("already back", opensAt >= outage),
             ("Checkout keeps working", !stalls && opens && opensAt < outage),
-            ("too few failures", breaker != "none"),
+            ("stays closed", breaker != "none"),
             ("Nothing stops the calls", breaker == "none"));
     });
 
@@ -208,6 +209,12 @@ public sealed partial class CoreIdeaHeadlineTests
         Assert.DoesNotContain(down, server => leader == $"S{server + 1}");
         Assert.Equal(2 * up <= servers, headline.Outcome == DesignOutcome.Unavailable);
     });
+
+    [Theory]
+    [InlineData("4000x0-1_4000x0-2_4000x0-3_4000x0-4_4000c1_4000c2", "S1 only reaches 1 of 5 servers")]
+    [InlineData("4000x0-1_4000x0-2_4100h0-1_4100h0-2", "S1 still leads")]
+    public void A_leader_only_counts_the_servers_that_it_reaches(string acts, string words) => Assert.Contains(
+        words, new Headline("raft-election", $"view=cluster&acts={acts}").Sentence, StringComparison.Ordinal);
 
     [GeneratedRegex(@"[\d.]+(?=%)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Percentage();

@@ -108,6 +108,20 @@ public sealed class ScenarioPageTests(App app)
         Assert.Contains(settings, (string)JsonNode.Parse(frame)!["query"]!, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("ring", "S1")]
+    [InlineData("saga", "Hotel")]
+    [InlineData("two-phase-commit", "Orders")]
+    [InlineData("circuit-breaker", "Reviews")]
+    [InlineData("gossip", "Nodes")]
+    [InlineData("raft-election", "S2")]
+    public async Task An_embed_renames_the_nodes_that_it_did_before_the_presets_changed(string id, string node)
+    {
+        var page = await _browser.Page($"/embed/scenarios/{id}?name.{node}=Zed&step=0");
+
+        Assert.Contains("Zed", page.Scene().GetRawText(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Every_setting_has_a_form_field_and_words_for_its_values()
     {

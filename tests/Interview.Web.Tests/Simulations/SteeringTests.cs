@@ -88,7 +88,7 @@ public sealed class SteeringTests(App app)
     [Fact]
     public async Task A_fault_that_cannot_happen_has_its_node_and_a_reason_in_words() => Assert.Equal(
         "With these settings, it only crashes after it has logged the decision.",
-        (await Steer("two-phase-commit")).Words("li[data-kind=crash][data-node=Coordinator] span"));
+        (await Steer("two-phase-commit?crash=p3")).Words("li[data-kind=crash][data-node=Coordinator] span"));
 
     [Fact]
     public async Task The_servers_of_Raft_show_their_logs()

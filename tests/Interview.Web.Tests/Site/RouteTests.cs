@@ -190,7 +190,7 @@ public sealed class RouteTests(App app)
     {
         var page = await _browser.Page(address);
 
-        var targets = page.QuerySelectorAll("a[href^='/']")
+        var targets = page.QuerySelectorAll("a[href^='/']:not(.check-yourself)") // That one redirects to a question.
             .Select(link => link.GetAttribute("href")!.Split('#')[0])
             .Distinct(StringComparer.Ordinal);
         foreach (var target in targets)

@@ -74,8 +74,8 @@ function server({ id, name, up, look, timer }, { at }, { put, r, isNarrow }, { n
     leads && ["path", {
       d: "M-13 0L-15 -12L-6.5 -6L0 -15L6.5 -6L15 -12L13 0Z", transform: move([0, -r - 2]), fill: lit, stroke: dark,
     }]],
-    name.length > 3 ? plate(name, isNarrow) : words(name, middle, leads && inverse, { "font-size": 17, "font-weight": 660 }),
-    words(up ? look.label : "down", middle, leads && inverse, { "font-size": 12, y: isNarrow ? 13 : 16 }));
+    name.length > 3 ? plate(name, isNarrow) : words(name, middle, leads && inverse, { "font-size": isNarrow ? 14 : 17, "font-weight": 660 }),
+    words(up ? look.label : "down", middle, leads && inverse, { "font-size": isNarrow ? 11 : 12, y: isNarrow ? 13 : 16 }));
 }
 
 function client({ id, look }, { put, isNarrow }) {

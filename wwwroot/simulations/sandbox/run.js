@@ -1,6 +1,6 @@
 // A run is its plan: settings, seed, and acts. The server turns a plan into stretches, and this keeps those it has got.
 export const longestRun = 600000;
-const mostActs = 300;
+export const mostActs = 300;
 const mostBranches = 4;
 
 export const readActs = (text) => text.split("_").filter(Boolean).map((word) => {

@@ -50,7 +50,8 @@ function createLayout({ databases, end }, w, h) {
     (lane === 0 ? first + thickness / 2 : last - thickness / 2 - (others - lane) * (thickness + 3));
   const middle = (getDatabase(0) + getDatabase(1)) / 2;
   const nameHeight = isCrowded ? 84 : 48;
-  const start = isVertical ? nameHeight : nameWidth + 24;
+  const nameGap = w < 640 ? 36 : 24;
+  const start = isVertical ? nameHeight : nameWidth + nameGap;
   const along = (/** @type {number} */ time) => mix(start, isVertical ? h - 4 : w - 10, time / end);
   const across = (/** @type {number} */ lane) => (lane === coordinator ? middle : getDatabase(lane));
 
@@ -180,7 +181,7 @@ export function draw(picture, now, view) {
   return [
     ["g", {}, picture.phases.map((phase) => drawPhase(phase, layout))],
     ["g", {}, parties.map((_, index) =>
-      segment(orient(start - 20, across(index - 1)), orient(along(picture.end), across(index - 1)), color.line))],
+      segment(orient(start - 26, across(index - 1)), orient(along(picture.end), across(index - 1)), color.line))],
     ["g", {}, picture.spans.filter(({ from }) => from < now).map((span) =>
       (span.look === "log" ? drawLog(span, now, layout) : drawSpan(span, getName(span.lane), now, layout)))],
     ["g", {}, picture.messages.filter(({ leaves }) => leaves < now)

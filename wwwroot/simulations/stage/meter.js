@@ -36,7 +36,7 @@ export function drawMeter({ limit, limitText, balance, isOver, parts, end }, now
     const width = x(starts[index] + filled) - left;
     const isFull = now >= starts[index] + part.amount - roundingError;
     // On one side of the limit, a label would seem to measure only that side.
-    const crossesLimit = left < x(limit) && x(limit) < left + width - 1;
+    const crossesLimit = left + 3 < x(limit) && x(limit) < left + width - 3;
     const words = isFull && !crossesLimit ? findFitting([part.label], width - 10, size) : "";
     const y = barBottom + size * (2.9 + 1.5 * index);
     return {

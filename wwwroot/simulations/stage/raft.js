@@ -2,8 +2,8 @@
 // The sandbox's Raft cluster. As a result, it keeps running. RaftScene.cs supplies the data.
 import { layOut } from "../sandbox/layout.js";
 import { cluster } from "../sandbox/picture.js";
-import { address, ask, getMoment, readActs, Run, writeActs } from "../sandbox/run.js";
-import { clamp, color, prefersReducedMotion, saying } from "./paint.js";
+import { address, ask, getMoment, longestRun, mostActs, readActs, Run, writeActs } from "../sandbox/run.js";
+import { clamp, color, mix, part, prefersReducedMotion, saying } from "./paint.js";
 import { label, tapAreas } from "./shapes.js";
 
 /**
@@ -12,7 +12,8 @@ import { label, tapAreas } from "./shapes.js";
  * @typedef {{ at: number, members: number, nodes: Server[] }} Moment
  * @typedef {{ plan: { system: string, servers: number, rule: string, seed: number, acts: string }, logCaption: string,
  *   stretch: { names: string[], broken?: object }, suggested?: number, end: number }} Picture
- * @typedef {{ picture?: Picture, run?: Run, moment?: Moment, replayPace?: number, isPaused?: boolean }} State
+ * @typedef {{ picture?: Picture, run?: Run, moment?: Moment, replayPace?: number, pausesAt?: number,
+ *   isPaused?: boolean }} State
  * @typedef {{ svg: SVGElement, tools: HTMLElement | null, state: State, signal: AbortSignal, redraw: () => void,
  *   getFrame: () => { picture: Picture }, change: (change: string) => void, setHint: (text: string) => void }} Host
  */
@@ -22,6 +23,8 @@ const pace = 0.25;
 const replayMs = 2000;
 /** The server replays a run from its start, so a forgotten page pauses after this much of the cluster's time. */
 const maxRunningMs = 30_000;
+/** A step of the story ends at most this long after its event. */
+const stepMs = 260;
 const minHeightWithLogs = 360;
 
 /** @param {Picture} _picture @param {number} width */
@@ -42,6 +45,7 @@ function syncRun(state, picture) {
   const start = isAfterTap && !state.isPaused && tappedAt < picture.end ? tappedAt : picture.end;
   state.picture = picture;
   state.run = state.isPaused ? undefined : new Run(plan, start, () => {});
+  state.pausesAt = picture.end + maxRunningMs;
   state.replayPace = (picture.end - start) / replayMs;
   if (start === picture.end) {
     state.moment = undefined;
@@ -105,7 +109,6 @@ export function attach(host) {
 
   const searchButton = createButton("Find a way to break it");
   const pauseButton = createButton("");
-  let pausesAfterMs = maxRunningMs;
   const setPaused = (/** @type {boolean} */ isPaused) => {
     state.isPaused = isPaused;
     pauseButton.textContent = isPaused ? "Resume" : "Pause";
@@ -113,10 +116,19 @@ export function attach(host) {
   setPaused(prefersReducedMotion());
   searchButton.addEventListener("click", () => searchButton.ariaBusy || search(host, searchButton));
   pauseButton.addEventListener("click", () => {
-    pausesAfterMs = (state.run?.now ?? 0) - host.getFrame().picture.end + maxRunningMs;
+    state.pausesAt = (state.run?.now ?? host.getFrame().picture.end) + maxRunningMs;
     setPaused(!state.isPaused);
   });
   tools.replaceChildren(searchButton, pauseButton);
+
+  // A tap adds to the faults that are shown, so it would drop one that's still on its way.
+  for (const type of ["click", "keydown"]) {
+    svg.addEventListener(type, (event) => {
+      if (svg.closest("[aria-busy]") && !("key" in event && event.key === "Tab")) {
+        event.preventDefault();
+      }
+    }, { capture: true, signal });
+  }
 
   let isInView = false;
   const visibility = new IntersectionObserver((entries) => { isInView = Boolean(entries.at(-1)?.isIntersecting); });
@@ -132,7 +144,7 @@ export function attach(host) {
     const hasStopped = state.run?.isOver || (state.run?.failure && !state.moment);
     if (!state.isPaused && !hasStopped && isInView && !svg.closest("[data-mode=playback]")) {
       advance(host, clamp(time - previous, 0, 100));
-      setPaused((state.run?.now ?? 0) > host.getFrame().picture.end + pausesAfterMs);
+      setPaused((state.run?.now ?? 0) > (state.pausesAt ?? Infinity));
     }
 
     previous = time;
@@ -159,8 +171,12 @@ export function draw(picture, now, view) {
     syncRun(state, picture);
   }
 
+  const { acts } = readPlan(picture);
+
   /** @type {Moment} */
-  const moment = state?.moment ?? getMoment(picture.stretch, now, readPlan(picture).acts.filter(({ at }) => at <= now));
+  const shown = state?.moment ?? getMoment(picture.stretch, now, acts.filter(({ at }) => at <= now));
+  const moment = { ...shown, nodes: shown.nodes.map((node) => ({ ...node, name: picture.stretch.names[node.id] })) };
+  const takesFaults = !picture.stretch.broken && acts.length < mostActs && moment.at < longestRun;
   const hasLogs = w >= 600 || h >= minHeightWithLogs;
   const layout = layOut(moment, w, h, hasLogs);
   const servers = moment.nodes.slice(0, moment.members);
@@ -170,12 +186,21 @@ export function draw(picture, now, view) {
     cluster(moment, layout, { isInert: true, caption: picture.logCaption, servers: picture.plan.servers }),
     label([x, y + (layout.isNarrow ? 21 : 27)], "clients", { size: 12, fill: color.soft, halo: true }),
     ["g", {}, servers.map(({ name, up, look }) => saying(`${name}: ${up ? `${look.role}, ${look.label}` : "down"}`))],
-    tapAreas(view, (picture.stretch.broken ? [] : servers).map((server) => ({
+    tapAreas(view, (takesFaults ? servers : []).map((server) => ({
       key: `server${server.id}`, target: getTarget(picture, moment, server), center: layout.put(server.id),
       width: size, height: size,
     }))),
   ];
 }
 
+/**
+ * A step's sentence comes first, so the wait before its event passes in a flash.
+ * @param {Picture} _picture @param {number} since @param {number} until @param {number} share
+ */
+export function interpolate(_picture, since, until, share) {
+  const start = Math.max(since, until - stepMs);
+  return share < 0.1 ? mix(since, start, part(share, 0, 0.1)) : mix(start, until, part(share, 0.1, 1));
+}
+
 /** @param {Picture} _picture @param {number} since @param {number} until */
-export const seconds = (_picture, since, until) => clamp((until - since) / pace / 1000, 0.8, 4);
+export const seconds = (_picture, since, until) => clamp((until - since) / 150, 0.8, 1.8);

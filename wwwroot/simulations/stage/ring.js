@@ -206,7 +206,7 @@ function drawBuckets(scene) {
 
   const rule = hasChanged && rules[0] !== rules[1] ? rules.join(" → ") : rules[0];
   const namesOrigins = moved > 0 && cell > 19;
-  const note = namesOrigins ? "Each key shows where it came from." : "Each dot is a key.";
+  const note = namesOrigins ? "Each dot shows where it came from." : "Each dot is a key.";
   const addition = drawAddition(scene, getFoot(servers.length), Math.max(12, radius));
   return {
     shapes: [

@@ -83,6 +83,7 @@ export class WidgetController {
         this.#handleClick(event);
       }
     }, options);
+    addEventListener("online", () => this.#judgeChallenges(), options); // Saves what was solved offline.
     addEventListener("scroll", () => this.#loadPainter(), { ...options, once: true });
 
     const visibility = new IntersectionObserver((entries) => {

@@ -164,7 +164,7 @@ internal sealed class ThreadPoolNarrator : Narrator<CircuitBreakerModel>
             DesignOutcome.Lucky,
             Timeout == 0 ? $"{calls} at once, so the threads last." : $"The threads last, but {calls} after a wait.",
             Result.HasBreaker
-                ? "The breaker sees too few failures to open."
+                ? "The breaker stays closed: failures are too few, or successes come in between."
                 : $"Nothing stops the calls, so {Service} gets no rest.");
     }
 
@@ -222,7 +222,9 @@ internal sealed class ThreadPoolNarrator : Narrator<CircuitBreakerModel>
                 "Full",
                 WorstTime,
                 "All threads are taken, so Checkout stalls, too.",
-                $"It never calls {Service}, but it needs a thread. That's a cascading failure."));
+                IsUndersized
+                    ? "Even healthy traffic needs more threads than the pool has."
+                    : $"It never calls {Service}, but it needs a thread. That's a cascading failure."));
         }
     }
 

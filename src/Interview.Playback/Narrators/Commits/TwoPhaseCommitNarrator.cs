@@ -134,11 +134,23 @@ internal sealed class TwoPhaseCommitNarrator : Narrator
                     : "The [replicated|standby] finds the decision, because two of three coordinators logged it.");
         }
 
+        return DescribeHarmlessCrash();
+    }
+
+    private (string Sentence, string Reason) DescribeHarmlessCrash()
+    {
         if (Timeline.PeerAnswers.Count > 0)
         {
             return (
                 $"{Describe(Timeline.PeerAnswers, $"{Outcome}s", Outcome)} without the coordinator, by asking a peer.",
                 "[peers|That] only works if a peer knows the outcome, or hasn't voted.");
+        }
+
+        if (GetFact("voted") == 0 && Timeline.Steps.Any(step => step.NoVote is not null))
+        {
+            return (
+                $"{Slots[GetInt("no") - 1].Label} votes no before anyone promises, so the crash blocks no one.",
+                "Until it promises, a database is free to give up.");
         }
 
         if (GetFact("voted") == 0 && Timeline.Crash!.Events.Count > 0)

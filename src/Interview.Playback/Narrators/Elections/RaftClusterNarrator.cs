@@ -94,6 +94,15 @@ internal sealed class RaftClusterNarrator : Narrator<RaftCluster>
         RaftCluster cluster, NodeSnapshot leader)
     {
         var name = cluster.Settled.Names[leader.Node];
+        var reachable = cluster.CountReachable(leader.Node);
+        if (reachable < cluster.Majority)
+        {
+            return (
+                DesignOutcome.Unavailable,
+                $"{name} only reaches {reachable} of {cluster.Plan.Servers} servers, so it can't commit.",
+                DescribeQuorum(cluster));
+        }
+
         var followsRules = cluster.Plan.HasRule("right");
         if (cluster.Plan.Acts.IsEmpty && !followsRules)
         {
@@ -123,10 +132,13 @@ internal sealed class RaftClusterNarrator : Narrator<RaftCluster>
         var wasElected = cluster.Settled.Reigns[^1].At > cluster.LastActMs;
         if (wasElected)
         {
+            var previousTerm = cluster.Settled.Reigns.SkipLast(1).LastOrDefault(reign => reign.Node >= 0)?.Hue ?? 0;
+            var votes = $"{cluster.Majority} of {servers} votes";
             return (
                 $"{DescribeLastAct(cluster)}, and {name} wins the election for {term}.",
-                $"Its timer ran out, and it got {cluster.Majority} of {servers} votes. "
-                    + "Each server votes once per term.");
+                leader.Look.Hue > previousTerm + 1
+                    ? $"In the term before, no candidate got {votes}, so they tried again."
+                    : $"Its timer ran out, and it got {votes}. Each server votes once per term.");
         }
 
         return (
@@ -147,7 +159,8 @@ internal sealed class RaftClusterNarrator : Narrator<RaftCluster>
             SandboxActionKind.TimeOut => "A timer fires early",
             SandboxActionKind.Cut => "A link is cut",
             SandboxActionKind.Reconnect => "A link is repaired",
-            _ => "A message is held up",
+            SandboxActionKind.Drop => "A message is lost",
+            _ => "A message is delayed",
         };
     }
 

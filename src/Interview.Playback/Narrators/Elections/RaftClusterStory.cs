@@ -12,8 +12,8 @@ internal sealed class RaftClusterStory
 
     private const int MaxCaptions = 10;
 
-    /// <summary>A caption's picture is a little later, when its messages are on their way.</summary>
-    private const int CaptionDelayMs = 60;
+    /// <summary>A caption's picture is later, so that it shows what follows. raft.js skips to the event.</summary>
+    private const int CaptionDelayMs = 240;
 
     private readonly RaftCluster _cluster;
     private readonly RunSegment _segment;
@@ -72,20 +72,28 @@ internal sealed class RaftClusterStory
                 isEarly ? answer.End : GetMiddle(answer),
                 isEarly
                     ? $"{leader} tells the client that it's saved, without waiting for a majority."
-                    : $"{_cluster.Majority} of {_cluster.Plan.Servers} servers have it, so {leader} commits it, and "
-                        + "tells the client.",
-                "Any two majorities share a server. That's why a committed write survives an election."),
+                    : $"A majority has it now, so {leader} commits it, and tells the client.",
+                ExplainCommit()),
         ];
         return [.. moments.OrderBy(moment => moment.At)];
     }
 
+    private string ExplainCommit() => _cluster.Plan.HasRule("early") || _cluster.Plan.HasRule("blind")
+        ? "Under this rule, a server that lacks the write can still win an election."
+        : "Any two majorities share a server. That's why a committed write survives an election.";
+
     private static int GetMiddle(MessageSnapshot flight) => (flight.Sent + flight.End) / 2;
 
-    private IEnumerable<Moment> ListCaptions(double after) => _segment.News
-        .Where(caption => caption.At >= after)
-        .TakeLast(MaxCaptions)
-        .Select(caption => CreateMoment(
-            GetName(caption), Math.Min(caption.At + CaptionDelayMs, _segment.Until), caption.Happens, caption.Why));
+    private IEnumerable<Moment> ListCaptions(double after)
+    {
+        var captions = _segment.News.Where(caption => caption.At >= after).TakeLast(MaxCaptions).ToList();
+        var limits = captions.Skip(1).Select(next => next.At - 1).Append(_segment.Until);
+        return captions.Zip(limits, (caption, limit) => CreateMoment(
+            GetName(caption),
+            Math.Max(caption.At, Math.Min(caption.At + CaptionDelayMs, limit)),
+            caption.Happens,
+            caption.Why));
+    }
 
     private string GetName(SandboxCaption caption)
     {
@@ -94,6 +102,6 @@ internal sealed class RaftClusterStory
             return act.Kind.ToString();
         }
 
-        return _segment.Reigns.Any(reign => reign.At == caption.At && reign.Node >= 0) ? "Wins" : "Election";
+        return _segment.Reigns.Any(reign => reign.At == caption.At && reign.Node >= 0) ? "Wins" : "Vote";
     }
 }

@@ -111,7 +111,7 @@ internal sealed class ErrorBudgetNarrator : Narrator
         string[] names = count > MaxDependencyParts
             ? [$"{count} dependencies"]
             : [.. Enumerable.Range(1, count).Select(number => $"Dependency {number}")];
-        foreach (var name in names)
+        foreach (var name in UsedByDependencies > NegligibleMinutes ? names : [])
         {
             var minutes = UsedByDependencies / names.Length;
             var state = GetInt("copies") > 1 ? "all copies down" : "down";

@@ -26,8 +26,7 @@ internal sealed class RingSceneBuilder(RingPlacement placement, Slot item, Slot 
 
     private bool HasFewPoints => placement.NodesBefore * placement.Points <= MaxLabeledPoints;
 
-    public RingScene Build(int followedKey) => new(
-        ListServers(), [.. Enumerable.Range(0, RingScenario.KeysShown).Select(CreateKey)], followedKey)
+    public RingScene Build(int followedKey) => new(ListServers(), [.. PickKeys().Select(CreateKey)], followedKey)
     {
         End = placement.Changes ? MovedAt : PlacedAt,
         Changed = placement.Changes ? placement.Numbers[^1] : null,
@@ -42,6 +41,17 @@ internal sealed class RingSceneBuilder(RingPlacement placement, Slot item, Slot 
     private static double ToFraction(UInt128 position) => (double)position / (double)UInt128.MaxValue;
 
     private static double ToShare(int keys) => (double)keys / RingPlacement.Keys;
+
+    /// <summary>
+    /// A ring shows the first keys, which a reader can follow. In buckets, so few would suggest the wrong shares, so
+    /// they're picked in proportion to where all keys come from and go.
+    /// </summary>
+    private IEnumerable<int> PickKeys() => IsRing
+        ? Enumerable.Range(0, RingScenario.KeysShown)
+        : Enumerable.Range(0, RingPlacement.Keys)
+            .OrderBy(key => (placement.After[key] * placement.Numbers.Length) + placement.Before[key])
+            .Chunk((RingPlacement.Keys / RingScenario.KeysShown) + 1)
+            .Select(keys => keys[keys.Length / 2]);
 
     private Server[] ListServers()
     {

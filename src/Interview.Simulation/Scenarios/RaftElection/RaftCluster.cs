@@ -59,6 +59,9 @@ internal sealed class RaftCluster
     public NodeSnapshot? Leader =>
         Servers.Where(server => server is { Up: true, Look.Leads: true }).MaxBy(server => server.Look.Hue);
 
+    /// <summary>How many servers a server can reach, including itself.</summary>
+    public int CountReachable(int server) => Servers.Count(other => other.Up && !IsCut(server, other.Node));
+
     public static bool AreValidActs(string text) => ParseActs(text) is not null;
 
     public static RaftCluster Of(Settings settings)
@@ -85,6 +88,10 @@ internal sealed class RaftCluster
         };
         return SandboxPlan.Parse(query.GetValueOrDefault).Plan?.Acts;
     }
+
+    private bool IsCut(int first, int second) => Plan.Acts
+        .LastOrDefault(act => act.IsOnLink && ((act.Target, act.Other) == (first, second)
+            || (act.Target, act.Other) == (second, first)))?.Kind == SandboxActionKind.Cut;
 
     private int FindSettledTime(RunSegment watched)
     {

@@ -3,6 +3,7 @@ using Interview.Playback.Races;
 using Interview.Playback.Runs;
 using Interview.Playback.Stage;
 using Interview.Playback.Widgets;
+using Interview.Questions.Stories;
 using Interview.Simulation.Sandbox.Runs;
 
 namespace Interview.Web.Simulations.Embedding;
@@ -36,8 +37,7 @@ internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Customi
 
         var view = ScenarioView.Parse(scenario, embed.Story, QueryString.Create(embed.RunQuery).Value, runs);
         var staged = view.Staged;
-        var nodeNames = staged.Situation.Stage.SelectMany(row => row.Nodes).Select(node => node.Name);
-        var customization = embed.GetCustomization(nodeNames);
+        var customization = embed.GetCustomization(ListNodes(staged, embed.Story));
         return new EmbeddedRun(
             customization.Names.IsEmpty ? staged : staged.WithRewrittenText(customization.ApplyNames),
             customization,
@@ -70,5 +70,19 @@ internal sealed record EmbeddedRun(StagedRun? Staged, EmbedCustomization Customi
 
         var firstStep = IsRace && !IsPlayback ? 1 : 0;
         return Math.Clamp(step.Value, firstStep, Staged.Situation.Moments.Length - 1);
+    }
+
+    /// <summary>
+    /// A narrator's own picture may have no stage. It then has those of the story's nodes that it names.
+    /// </summary>
+    private static IEnumerable<string> ListNodes(StagedRun staged, ScenarioStory? story)
+    {
+        if (story is null || !staged.Situation.Stage.IsEmpty)
+        {
+            return staged.Situation.Stage.SelectMany(row => row.Nodes).Select(node => node.Name);
+        }
+
+        var scene = staged.Scene;
+        return story.Nodes.Where(node => scene.Contains(node, StringComparison.Ordinal));
     }
 }

@@ -158,7 +158,7 @@ public sealed class BookmarkTests(App app)
         Assert.Equal($"1 {noun} you've {verb}", shown.QuerySelector(".count")!.TextContent);
         Assert.NotNull(shown.QuerySelector(item));
         Assert.Equal($"/{noun}s?kept=done", shown.QuerySelector(".chip[aria-current]")!.GetAttribute("href"));
-        Assert.Equal("1", shown.QuerySelector(".chip[aria-current] small")!.TextContent);
+        Assert.Equal(noun == "guide" ? "1" : "", shown.QuerySelector(".chip[aria-current] small")!.TextContent);
         var left = await _browser.Page($"/{noun}s?kept=open");
         Assert.EndsWith(
             $" {noun}s you haven't {verb}", left.QuerySelector(".count")!.TextContent, StringComparison.Ordinal);
