@@ -22,7 +22,7 @@ public sealed class GalleryTests(App app)
 
         Assert.Equal(ScenarioCatalog.All.Select(scenario => scenario.Id), Shown(page).Order(StringComparer.Ordinal));
         Assert.Equal(8, page.QuerySelectorAll(".scenario-card > svg:has(text)").Length);
-        Assert.Equal("Sagas What if one booking fails?", page.Read("li:has(> [href='/scenarios/saga'])"));
+        Assert.Equal("What if one booking fails?", page.Read("[href='/scenarios/saga'] ~ p"));
     }
 
     [Fact]

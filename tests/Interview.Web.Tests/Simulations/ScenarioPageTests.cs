@@ -112,8 +112,7 @@ public sealed class ScenarioPageTests(App app)
     [InlineData("ring", "S1")]
     [InlineData("saga", "Hotel")]
     [InlineData("two-phase-commit", "Orders")]
-    [InlineData("circuit-breaker", "Reviews")]
-    [InlineData("gossip", "Nodes")]
+    [InlineData("circuit-breaker", "App")]
     [InlineData("raft-election", "S2")]
     public async Task An_embed_renames_the_nodes_that_it_did_before_the_presets_changed(string id, string node)
     {

@@ -125,12 +125,15 @@ function hint(moment, { put, way, r, width }, { near, pointer }) {
 
 export function cluster(moment, layout, view) {
   const unseen = { "aria-hidden": "true" };
+  // A message that can be dropped has to stay in view. Otherwise, it passes behind the clients' words.
+  const clients = ["g", unseen, moment.nodes.slice(moment.members).map((node) => client(node, layout))];
   return [
     ["g", {}, moment.links.map((link) => wire(link, moment, layout, view))],
     ["g", unseen, layout.hasLogs && logs(moment, layout, view)],
-    ["g", unseen, moment.nodes.slice(moment.members).map((node) => client(node, layout))],
+    !view.isInert && clients,
     ["g", {}, moment.nodes.slice(0, moment.members).map((node) => server(node, moment, layout, view))],
     ["g", {}, moment.flights.map((flight) => message(flight, moment, layout, view))],
+    view.isInert && clients,
     ["g", unseen,
       view.slash && ["path", { class: "sb-slash", d: `M${view.slash.map((point) => point.join(" ")).join("L")}` }],
       view.near && view.pointer && hint(moment, layout, view)],

@@ -96,7 +96,9 @@ function drawSpan({ lane, from, to, look, labels }, name, now, layout) {
   const words = findFitting(labels, (isUpright ? height : width) - 6, style.size);
   return sayingAt(from, `${name}: ${labels[0]}`,
     tile(center, width, height, { fill, stroke, ...(look === "down" && dashed) }),
-    isUpright ? uprightLabel(center, words, style) : (!isVertical || length > 14) && label(center, words, style));
+    isUpright && words.length > 1
+      ? uprightLabel(center, words, style)
+      : (!isVertical || length > 14) && label(center, words, style));
 }
 
 /** @param {Message} message @param {(lane: number) => string} getName @param {number} now @param {Layout} layout */

@@ -117,8 +117,7 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
             var end = FindNext(first, runEvent => runEvent["waiting"] == "0");
             var longest = Events.Take(end?.Number ?? Events.Count).Last(runEvent => runEvent["waiting"] is not null);
             var isLong = !InvariantHolds && (end ?? Events[^1]).Seconds - first.Seconds > 1;
-            picture.Bars.Add(new Bar(
-                AppLane, GetX(first), GetX(end), "queued behind the migration|queued", Look: SceneStyle.Paused));
+            picture.Bars.Add(new Bar(AppLane, GetX(first), GetX(end), "queued", Look: SceneStyle.Paused));
             picture.Marks.Add(new Mark(AppLane, GetX(longest), longest["waiting"]!, "in line", Hue: 5));
             if (isLong)
             {
