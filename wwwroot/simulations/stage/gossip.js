@@ -55,7 +55,7 @@ const drawContacts = ({ pushes, pulls, wasted }, share, layout) => share > 0.05 
 ];
 
 /** @param {Picture} picture @param {number} node @param {number} now @param {Layout} layout */
-function drawNode({ learnedIn, down, rounds }, node, now, { radius, place }) {
+function drawNode({ learnedIn, down, rounds }, node, now, { isCircle, radius, place }) {
   const center = place(node);
   if (down.includes(node)) {
     const arm = 0.34 * radius;
@@ -67,7 +67,7 @@ function drawNode({ learnedIn, down, rounds }, node, now, { radius, place }) {
 
   const drawFilled = (/** @type {string} */ fill, /** @type {string | number} */ words) => [
     disc(center, radius, { fill }),
-    radius > 8 && label(center, words, { size: Math.max(10, 0.85 * radius), fill: color.stage, bold: true }),
+    isCircle && label(center, words, { size: Math.max(10, 0.85 * radius), fill: color.stage, bold: true }),
   ];
   const round = learnedIn[node];
   if (round === null && now >= rounds.length) {
@@ -82,7 +82,7 @@ function drawNode({ learnedIn, down, rounds }, node, now, { radius, place }) {
     return drawFilled(color.ink, "★");
   }
 
-  return drawFilled(round === Math.ceil(now) ? color.lit : tint(hue(0), mix(1, 0.62, round / rounds.length)), round);
+  return drawFilled(round === Math.ceil(now) ? color.lit : tint(hue(0), mix(1, isCircle ? 0.62 : 0.35, round / rounds.length)), round);
 }
 
 /** @param {Picture} picture @param {number} now @param {Layout} layout */

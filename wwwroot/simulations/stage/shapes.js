@@ -10,6 +10,9 @@ import { box, color, line, mix, pill, text, tip, widthOf } from "./paint.js";
  * @typedef {{ key: string, target?: Target, center: Point, width: number, height: number, attributes?: object }} Area
  */
 
+/** More would slow down a drag. */
+const maxTooltips = 40;
+
 /** @param {Point} from @param {Point} to @param {number} share */
 export const between = (from, to, share) => [mix(from[0], to[0], share), mix(from[1], to[1], share)];
 
@@ -84,5 +87,5 @@ export function tapAreas({ isResult, isReadOnly }, areas) {
       key, class: "tap-area", role: "button", tabindex: 0, "aria-label": target.label, "data-change": target.change,
       rx: area.width === area.height ? area.width : 13, fill: "transparent", "stroke-width": 2,
       stroke: target.isSuggested ? color.lit : "none", ...area.attributes,
-    }), ["title", {}, target.label]])];
+    }), areas.length <= maxTooltips && ["title", {}, target.label]])];
 }

@@ -148,7 +148,10 @@ internal sealed class GossipNarrator : Narrator<ImmutableArray<GossipRound>>
     {
         if (InvariantHolds)
         {
-            return ("Tap a node to crash it. A number is the round in which it learned.", null);
+            var key = Nodes > MaxNodesInCircle
+                ? "The brighter it is, the sooner it learned."
+                : "A number is the round in which it learned.";
+            return ($"Tap a node to crash it. {key}", null);
         }
 
         return Pulls
