@@ -82,7 +82,8 @@ function drawNode({ learnedIn, down, rounds }, node, now, { isCircle, radius, pl
     return drawFilled(color.ink, "★");
   }
 
-  return drawFilled(round === Math.ceil(now) ? color.lit : tint(hue(0), mix(1, isCircle ? 0.62 : 0.35, round / rounds.length)), round);
+  const brightness = mix(1, isCircle ? 0.62 : 0.35, round / rounds.length);
+  return drawFilled(round === Math.ceil(now) ? color.lit : tint(hue(0), brightness), round);
 }
 
 /** @param {Picture} picture @param {number} now @param {Layout} layout */

@@ -149,7 +149,7 @@ internal sealed class PaxosNarrator : SnapshotsNarrator
         [
             $"{proposer} -> {receivers}: {value}",
             $"{receivers}: rejects round {round}",
-            .. accepts.Select(reply => $"{reply.Lane}: [{value}] {(reply.Cause is null ? "still counts" : "accepts")}"),
+            .. accepts.Select(reply => $"{reply.Lane}: [{value}] {(reply.Cause is null ? "said yes" : "accepts")}"),
             $"{proposer}: {outcome}{MarkWrong(isWrong)}",
         ];
         if (isWrong && Model.TwoCanBeChosen)

@@ -36,7 +36,9 @@ internal sealed class RaftFigure8Narrator : SnapshotsNarrator
             CreateFigure("S1 committed it", "old-committed"),
             new("Votes for S5", $"{GetFact("votes")} of 5"))
         {
-            Hint = "Outlined: committed by S1. The entry of term 1, which all share, is left out.",
+            Hint = InvariantHolds || Wording.HidesFix
+                ? "Outlined: committed by S1. The entry of term 1, which all share, is left out."
+                : "The rule: a leader only commits by count in its own term. Outlined: committed by S1.",
         };
     }
 
