@@ -61,6 +61,7 @@ public sealed class ScriptTests : IDisposable
     [InlineData("dive: 1", "dive: 2", "8: The value of dive is \"2\".")]
     [InlineData("read: replication/quorum", "read: cooking", "8: The topic \"cooking\" is unknown.")]
     [InlineData("for all three?", "for two?", "10: The mock has no heading under \"Follow-ups\"")]
+    [InlineData("    fixes:", "    point: 9\n    fixes:", "13: The value of point is \"9\".")]
     [InlineData("w=2&r=2", "w=many", "13: ")]
     [InlineData("points:", "points: [", "This cannot be read as YAML")]
     public void Lint_names_what_does_not_agree_with_the_mock(string right, string wrong, string fault)

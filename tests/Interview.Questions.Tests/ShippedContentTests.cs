@@ -17,6 +17,22 @@ public class ShippedContentTests
     public void A_drill_uses_the_terms_of_its_scenario_but_keeps_code(string id, string expected) =>
         Assert.Contains(expected, Bank.Find(id)!.RightAnswer.Plain, StringComparison.Ordinal);
 
+    [Fact]
+    public void Every_spoken_question_has_a_short_checklist() => Assert.All(Bank.Mocks, mock =>
+    {
+        var script = Bank.Scripts.GetScript(mock);
+        var designPoints = script.Points.Where(point => point.Stage == mock.Stages.Length - 3);
+
+        var lists = designPoints.Select(point => point.Checks).Concat(script.Dives.Select(dive => dive.Checks));
+
+        Assert.All(script.ApiChecks.IsEmpty ? lists : lists.Append(script.ApiChecks), checks =>
+        {
+            Assert.InRange(checks.Length, 2, 3);
+            Assert.All(checks, check => Assert.InRange(check.Split(' ').Length, 3, 16));
+        });
+        Assert.All(script.Dives, dive => Assert.NotNull(dive.EasierAnswer));
+    });
+
     /// <summary>An empty response is reserved for a user who revealed the answer.</summary>
     [Fact]
     public void No_question_takes_an_empty_answer() =>

@@ -182,6 +182,9 @@ points:
       each/every step … saved/stored/persisted/database/log, history/state … database/postgres, event history]
     ask: Where is a run's history while it works?
     read: transactions/durable-execution
+    checks:
+      - The history is in durable storage, not just in the worker's memory.
+      - We save every step as it happens, not only at the end.
   - point: Gives each run its own sandbox.
     model: Each run executes code in its own isolated sandbox, such as a microVM.
     unheard: where an agent's code runs
@@ -189,6 +192,9 @@ points:
       each/every run … sandbox/container/vm, code … in a sandbox]
     ask: The agent runs some code. Where, and next to whom?
     read: ai/agents
+    checks:
+      - The code runs in an isolated sandbox, such as a microVM.
+      - Each run has its own sandbox, never shared with another run or customer.
   - point: Holds no worker while a run waits for a person.
     model: >-
       While a run waits for approval, we save its state and release the worker and sandbox. The answer puts it back in
@@ -198,6 +204,10 @@ points:
       state/saved/marked … waiting]
     ask: An approval takes three days. What does the run hold meanwhile?
     read: api/long-running-requests
+    checks:
+      - The run is saved as waiting, and gives up its worker.
+      - It gives up its sandbox, too.
+      - The approval makes the run ready again, and any worker can claim it.
   - point: Saves a decision before acting on it.
     model: We save the model's decision before we call the tool, so after a crash we know what was attempted.
     unheard: when a decision gets saved
@@ -262,12 +272,14 @@ flags:
     ask: It had already sent two emails. What does the second try do?
     open: a restart repeats what the run has done
     read: transactions/durable-execution
+    dive: 1
   - flag: "\"The system prompt tells it not to.\""
     heard: [prompt tells/says/forbids … not/never, tell the model not/never, instruct the model not/never]
     unless: [enforce, gateway, sandbox, not enough, permissions, allowlist]
     ask: The page is more convincing than your prompt. What happens?
     open: you relied on the prompt to enforce a rule
     read: ai/agents
+    dive: 2
   - flag: Puts the customer's API keys in the sandbox, where any code that the agent runs can read them.
     heard: [keys/secrets/credentials … environment variables,
       put/inject/mount keys/secrets/credentials … sandbox/container]
@@ -275,20 +287,45 @@ flags:
     ask: The agent runs a script that prints its environment. What does it see?
     open: code in the sandbox can read the secrets
     read: api/service-identity
+    dive: 2
 
 dives:
   - dive: The worker dies at step 150. What happens next?
     ask: The worker dies at step 150. What happens next?
     easier: What would another worker need to know to go on?
     harder: Say it died during a tool call, to a system that can't recognize a repeat. What do you do?
+    checks:
+      - Another worker takes over, and resumes from the saved steps instead of starting over.
+      - Each decision is saved before its tool call, so we know what was attempted.
+      - A call with no saved result is retried with the same idempotency key.
+    easier-answer: Every decision and result so far, and the files as they were at the last saved step.
   - dive: A web page tells the agent to send it the customer's secrets
     ask: A web page tells the agent to send it the customer's secrets. What happens?
     easier: Where are the secrets, and what can reach them?
     harder: The agent may only read web pages. Can data still get out?
+    checks:
+      - The model may obey the page, so we enforce permissions outside the model.
+      - Credentials stay out of both the prompt and the sandbox.
+      - The run gets only the access that its task needs, such as an allowlist of hosts.
+    easier-answer: >-
+      They belong in the tool gateway, which adds them to allowed calls. Neither the model nor the code in the sandbox
+      can read them.
   - dive: A run is at step 900, and it's still going
     ask: A run is at step 900, and it's still going. What worries you?
     easier: What do you send to the model at step 900?
     harder: How do you tell a run that is stuck from one that has a hard task?
+    checks:
+      - Every call resends the history, so each step costs more than the last.
+      - We keep the prompt small, for example with summaries, or with large results in files.
+      - The platform enforces limits on money or time, not just on the number of steps.
+    easier-answer: >-
+      The whole history again, unless we shorten it. At 500 tokens a step, it reached 200,000 tokens at step 400, so we
+      send a summary of the older steps.
+
+api:
+  - Starting a run returns right away, and a separate call streams its steps.
+  - There are calls to approve a step and to cancel a run.
+  - Each run has a record, and its steps are keyed by run ID and step number.
 
 curveballs:
   - curveball: The agent refunds an order, and the worker dies before it saves the result.

@@ -172,6 +172,9 @@ points:
       any node … any request]
     ask: A zone goes down. What happens to the gateway?
     read: load/stateless-services
+    checks:
+      - Nodes are stateless, so the load balancer sends traffic to those in the other zones.
+      - The remaining zones have enough spare capacity to carry the peak.
   - point: Keeps the control plane off the request path.
     model: >-
       The control plane pushes routes to the nodes, which serve from memory and keep the last good config if it's down.
@@ -180,6 +183,9 @@ points:
       push … routes/config … nodes]
     ask: The store with the routes is down. Do requests still get through?
     read: api/gateway
+    checks:
+      - "Yes: each node routes from its own copy, so no request waits for the store."
+      - Nodes keep their last good config, and only route changes have to wait.
   - point: Leaves access to objects to the services.
     model: >-
       The gateway authenticates the caller and passes the identity on. Each service authorizes access to its own
@@ -189,6 +195,10 @@ points:
       pass/forward … identity]
     ask: I'm signed in, and I ask for someone else's order. Who stops me?
     read: api/gateway
+    checks:
+      - The service that owns the order checks whether the caller may see it.
+      - The gateway authenticates the caller, and passes the identity on.
+      - Callers can't forge that identity, because the gateway drops identity headers from outside.
   - point: Verifies tokens locally, and handles revocation.
     model: >-
       Nodes verify the token's signature locally with a cached public key, and we push them a list of revoked tokens.
@@ -240,6 +250,7 @@ flags:
     ask: A POST timed out after the service had done the work. What does your retry do?
     open: your retries repeat writes
     read: resilience/retry-budget
+    dive: 2
   - flag: Puts business logic in the gateway.
     heard: [business logic in … gateway, gateway … calculates/computes … price/total]
     unless: [thin, out of, bff, never]
@@ -252,14 +263,37 @@ dives:
     ask: How do you know that a token is still good?
     easier: You could ask the login service each time. What would that cost?
     harder: A node hasn't heard from the login service for five minutes. Whom does it let in?
+    checks:
+      - Nodes check tokens without calling the login service on every request, for example by signature.
+      - Besides the expiry, we check the token's issuer and audience.
+      - A revoked token stops working within 30 seconds, for example through a pushed list.
+    easier-answer: >-
+      The login service would get 140,000 calls a second at peak, and its outage would take down every service.
   - dive: One service takes 30 seconds to answer. What happens to the other 199?
     ask: One service takes 30 seconds to answer. What happens to the others?
     easier: What does the gateway hold on to while it waits?
     harder: One kind of request crashes the proxy itself. How does checkout survive that?
+    checks:
+      - Without a limit, its requests use up the memory and connections that all services share.
+      - Each service has its own cap on requests in flight, and the excess fails fast.
+      - We pass each request's deadline on, so that services drop abandoned work.
+    easier-answer: >-
+      Memory and connections for every open request. If a service with a tenth of the traffic hangs for 30 seconds,
+      that's 420,000 more requests in flight.
   - dive: A team ships a wrong route. How far does it get?
     ask: A team ships a wrong route. How far does it get?
     easier: All nodes have the same wrong route. Does it help that there are many?
     harder: The wrong route breaks the way to your own control plane. How do you undo it?
+    checks:
+      - Validation catches bad syntax, but not a valid route to the wrong service.
+      - Changes roll out in stages, so a wrong route reaches little traffic at first.
+      - If errors rise, the change is reverted automatically.
+    easier-answer: No. Replicas protect against a failed node, but here they all make the same mistake.
+
+api:
+  - Teams submit route changes through an API or a repository, and each gets a version.
+  - Teams can see a rollout's status and revert it.
+  - Past versions of the routes are kept unchanged, for example as snapshots.
 
 curveballs:
   - curveball: An instance crashes right after its health check.

@@ -127,6 +127,10 @@ points:
       disable/revert … flag/loyalty, flag back]
     ask: Customers are failing right now. What do you do first?
     read: operations/incident
+    checks:
+      - We turn off the loyalty flag now, before we know the root cause.
+      - We suspect the flag because it changed in the same minute that the errors began.
+      - We declare an incident, and keep support informed.
   - point: Sees that connections are held during a remote call.
     model: >-
       Checkout calls the loyalty service inside its transaction, so it holds a database connection for 4 seconds, and
@@ -136,12 +140,18 @@ points:
       transaction … open … while/during]
     ask: The database is idle. So why is there no free connection?
     read: failures/cascading-failure
+    checks:
+      - Checkout calls the loyalty service inside an open transaction.
+      - Each checkout holds its connection through that 4-second call, so the pool runs out.
   - point: Checks the explanation against the share of failures.
     model: 200 connections held for 4 seconds allow 50 checkouts a second out of 200. That matches the 75% that fail.
     unheard: whether the explanation fits the share of failures
     heard: ["800 connections", "50 … second … 200/75%/quarter", little's law … connections, "200 … 4 seconds … 50/800"]
     ask: Why do 75% fail, and not all of them?
     read: operations/capacity
+    checks:
+      - With 200 connections held for 4 seconds each, about 50 checkouts a second finish.
+      - Customers start 200 a second, so the other 150, or 75%, time out.
   - point: Confirms the recovery by completed orders.
     model: I'd confirm the recovery by completed orders, because errors also drop when customers give up.
     unheard: how you'd confirm the recovery
@@ -149,6 +159,10 @@ points:
       success rate … back/recovers]
     ask: How do you know that it's over?
     read: observability/signals
+    checks:
+      - Completed orders are back at their normal rate.
+      - Fewer errors aren't proof, because errors also drop when customers give up.
+      - The connection pools are no longer full.
   - point: Takes the call out of the transaction.
     model: I'd move the loyalty call out of the transaction, and let a background worker send it later.
     unheard: where the loyalty call belongs
@@ -156,6 +170,10 @@ points:
       call … out/outside … transaction, loyalty/points … after … commit]
     ask: We want the points back tomorrow. What has to change first?
     read: messaging/inline-vs-async
+    checks:
+      - The loyalty call moves out of the checkout's transaction.
+      - The points are added later, in the background, so checkout never waits for them.
+      - We send calls only as fast as the loyalty service can take them.
   - point: Sees that a bigger pool only moves the queue.
     model: >-
       A bigger pool only moves the queue. The loyalty service still finishes 50 calls a second, so each just waits
@@ -202,6 +220,7 @@ flags:
     ask: Which number tells you that the database is short of anything?
     open: you scaled a database that was idle
     read: operations/incident
+    dive: 1
   - flag: Restarts everything, and hopes.
     heard: [restart all/everything, restart … servers/pods, reboot]
     unless: [won't help, wouldn't help, flag, fill again]
@@ -220,14 +239,35 @@ dives:
     ask: The pool is empty. Why not make it bigger?
     easier: How many connections would you need at 4 seconds each?
     harder: The loyalty service can finish 50 calls a second. How many orders get through with the bigger pool?
+    checks:
+      - The real problem is the slow loyalty call, not the size of the pool.
+      - At 200 checkouts a second and 4 seconds each, we'd need 800 connections.
+      - More open transactions would burden the database, for example by holding locks during the slow call.
+    easier-answer: >-
+      About 800. By Little's law, that's 200 checkouts a second times 4 seconds, and we have 200 connections.
+    harder-answer: >-
+      Still about 50 a second. The bigger pool only moves the queue to the loyalty service, where 800 waiting calls take
+      16 seconds each.
   - dive: The flag ran at 5% for a week. Why did no one see this coming?
     ask: The flag ran at 5% for a week. Why did no one see this coming?
     easier: How many calls did the loyalty service get at 5%?
     harder: Was it safe at 5%? Say those few calls hang.
+    checks:
+      - At 5%, the loyalty service got only 10 calls a second, which it could handle.
+      - Going to all customers meant 20 times the load in one step.
+      - The rollout needed a load test or smaller steps.
+    easier-answer: It got 10 a second, or 5% of 200 checkouts. It can finish about 50, so it looked healthy.
   - dive: It took 18 minutes to get this far. What do you change?
     ask: It took 18 minutes to get this far. What do you change?
     easier: What would you have wanted on your screen at 18:03?
     harder: How does it end next time without anyone being paged?
+    checks:
+      - "We page on what customers see: the share of checkouts that fail."
+      - Flag changes show up next to deploys on the dashboard.
+      - We hold a blameless postmortem, and give each fix an owner.
+    easier-answer: >-
+      The share of checkouts that fail, with flag changes next to deploys. It would have shown the flag going on at
+      18:02, just as the errors began.
 
 curveballs:
   - curveball: The flag is off, and checkout stays down. The app tries each one three times.

@@ -129,12 +129,18 @@ points:
       key … slots … node]
     ask: An app server has a key. Which node does it ask?
     read: partitioning/consistent-hashing
+    checks:
+      - Every app server hashes the key to the same node, using a shared list of nodes.
+      - Few keys move when a node joins or leaves, as with consistent hashing.
   - point: Loads from the database on a miss.
     model: On a miss, the app reads the database, and stores the value in the cache with a TTL.
     unheard: what happens on a miss
     heard: [miss … read/query/load/fetch … database, miss … database … store/fill/set/populate, use cache aside]
     ask: The node doesn't have the key. What happens next?
     read: load/cache-aside
+    checks:
+      - The app or the cache node reads the value from the database.
+      - That value is stored in the cache, so later reads hit.
   - point: Deletes the key after the commit.
     model: A write commits to the database first, and then deletes the key from the cache.
     unheard: what a write does to the cache
@@ -142,6 +148,9 @@ points:
       after … commit/write/update … delete/invalidate]
     ask: Walk me through a write, step by step.
     read: load/cache-aside
+    checks:
+      - The write commits to the database first.
+      - Then the cached entry is deleted, or replaced only if the new version is higher.
   - point: Explains how eviction works in constant time.
     model: For LRU, a hash map points into a doubly linked list. A hit moves to the front, and we evict from the tail.
     unheard: how a node finds the entry to evict
@@ -190,26 +199,60 @@ flags:
     ask: A reader comes in between those two steps. What does it cache?
     open: a reader can put the old value back before the write commits
     read: load/cache-aside
+    dive: 2
   - flag: Assumes that the database can take over for the cache.
     heard: [cache … down … just … database, database takes over, database can handle everything]
     unless: [cap, limit, shed, throttle, overload, can't]
     ask: How many reads a second would that be?
     open: a cache outage takes the database down, too
     read: failures/cascading-failure
+    dive: 3
 
 dives:
   - dive: A node is full. What do you evict?
     ask: A node's memory is full, and a new entry arrives. What happens?
     easier: Which entry are you least likely to need again?
     harder: A nightly job reads every product once. What does that do to your hit rate?
+    checks:
+      - The node evicts based on past use, such as the least recently used entry.
+      - Eviction takes constant time, for example with a hash map and a doubly linked list.
+      - Even reads update usage data, so we limit lock contention, for example by striping.
+    easier-answer: Usually the one that has gone unread the longest. That's the entry that LRU evicts.
+    harder-answer: >-
+      With plain LRU, the scan pushes out the popular entries, and the hit rate drops. Protect entries that were read
+      twice, or evict by frequency, with counts that decay.
   - dive: A price changes. How does the old one leave the cache?
     ask: A price changes. What could leave the old one in the cache, and how do you prevent that?
     easier: The database has the new price. Who tells the cache?
     harder: We'd like to load misses from a read replica. What changes?
+    checks:
+      - A crash can lose the delete, so we repeat it from a durable log.
+      - A slow reader can restore the old price, so leases or versions reject stale fills.
+      - A TTL limits how long any stale price can survive.
+    easier-answer: >-
+      The app server that wrote it deletes the key after the commit. In case it crashes first, an invalidator repeats
+      the delete from the database's change log.
+    harder-answer: >-
+      A lagging replica could return the old price after the delete, under a valid lease, and we'd cache it. So keep
+      filling from the primary.
   - dive: A node dies. What happens to its keys?
     ask: A cache node dies at peak. Walk me through the next minute.
     easier: Where do that node's reads go now?
     harder: It was only cut off, and comes back with its memory intact. Can it serve?
+    checks:
+      - Failed health checks remove the node, and other nodes take over its keys.
+      - Without replicas, its hits become misses, which nearly doubles the database's load.
+      - We protect the database, for example by capping misses and shedding the excess.
+    easier-answer: >-
+      Once the node is off the ring, they go to the other 19. Those don't have its keys yet, so the reads miss and reach
+      the database.
+    harder-answer: >-
+      Not with those entries: it missed deletes while it was cut off, so some are stale. It has to rejoin empty.
+
+api:
+  - The main calls get, store, and delete one value by key.
+  - Entries live only in memory, each with its value and expiration time.
+  - The node list has a version, so callers can detect and reload an outdated one.
 
 curveballs:
   - curveball: We changed a price and deleted the key, and the old price is back.

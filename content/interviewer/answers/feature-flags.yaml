@@ -161,6 +161,9 @@ points:
       no network call]
     ask: The code checks a flag. What goes over the network?
     read: load/cache-aside
+    checks:
+      - "Nothing: the flag is evaluated locally, for example by a library in the server."
+      - Each server keeps all rules in memory, and gets changes in the background.
   - point: Distributes changes with versions.
     model: >-
       Every change gets a version and is streamed to the servers. After a reconnect, a server asks for everything since
@@ -170,6 +173,9 @@ points:
       sequence number … changes]
     ask: A server was cut off for a minute. How does it know what it missed?
     read: ordering/sequence-numbers
+    checks:
+      - Every change has a version, and the server remembers the last one it applied.
+      - When it reconnects, it compares versions, and fetches the missed changes or a new snapshot.
   - point: Keeps the rules off phones.
     model: Phones and browsers never get the rules. Our backend evaluates them, and returns only that user's results.
     unheard: what phones get to see
@@ -177,6 +183,9 @@ points:
       phone/mobile/browser … ask/call … backend]
     ask: What does a phone download?
     read: fundamentals/security-properties
+    checks:
+      - It downloads only the flag results for its own user.
+      - Our backend evaluates the rules, so they never reach the phone.
   - point: Buckets users by a hash that differs for each flag.
     model: >-
       I hash the user ID with a per-flag salt into a bucket. Users keep the feature as the percentage grows, and each
@@ -228,26 +237,55 @@ flags:
     ask: I reload the page. Do I still have the feature?
     open: features come and go for a user
     read: partitioning/hash
+    dive: 1
   - flag: Turns all flags off when the service is down.
     heard: [down/unreachable … all flags … off/false, default everything … off/false]
     unless: [last known, cached, snapshot, stale]
     ask: A feature launched a year ago is still behind its flag. What do users see?
     open: an outage turns off launched features
     read: resilience/graceful-degradation
+    dive: 2
 
 dives:
   - dive: A feature goes from 1% to 10% of users. Who gets it?
     ask: A feature goes from 1% to 10% of users. Who gets it?
     easier: Two servers get a request from the same user. How do they agree?
     harder: Say a Java server and a Go server disagree about one user. How would you have caught that?
+    checks:
+      - A user gets the same result on every server, for example by hashing their ID.
+      - Growing the rollout only adds users, so the first 1% keep the feature.
+      - The hash differs per flag, so the same users don't get every feature first.
+    easier-answer: >-
+      Both hash the user ID with the flag's salt, so they compute the same bucket without talking to each other.
   - dive: The flag service is down for an hour. What do the servers do?
     ask: The flag service is down for an hour. What do the servers do?
     easier: What does a server already have when the connection breaks?
     harder: During that hour, you have to turn a feature off. How?
+    checks:
+      - Running servers keep using the last known rules, so nothing changes for users.
+      - New servers start from a snapshot that doesn't depend on the flag service.
+      - A new server takes no traffic until it has the rules.
+    easier-answer: All the rules, in memory, as of the last change it received. It can keep answering checks from those.
+    harder-answer: Keep an emergency override that works without the flag database, and practice using it.
   - dive: One wrong click reaches 20,000 servers in seconds. How do you limit the damage?
     ask: One wrong click reaches 20,000 servers in seconds. How do you limit the damage?
     easier: How would you ship a risky code change? What of that fits here?
     harder: The new rule is for 1% of users, but parsing it crashes the library. Who's affected?
+    checks:
+      - A feature turns on in stages, such as employees, 1%, 10%, and everyone.
+      - We watch error rates at each stage, and roll back automatically if they rise.
+      - Turning a feature off skips the stages.
+    easier-answer: >-
+      Get it reviewed, release it to a few users first, watch the errors, and roll back if they rise. All of that works
+      for a flag change, too.
+    harder-answer: >-
+      Everyone, because every server parses the rule. Try it on a few servers first, and have the library keep the old
+      rules if it can't parse the new ones, and still obey "off."
+
+api:
+  - One call updates a flag's rules, and fails if someone else changed them first.
+  - Each flag is stored by key, with its on/off state and its rules.
+  - An audit log records who changed what, when, and why.
 
 curveballs:
   - curveball: All relays restart, and 20,000 servers reconnect at once.
@@ -353,6 +391,7 @@ curveballs:
     slots: { item: flag's version, verb: go backward | goes backward, node: server }
 
   - curveball: We set a flag to 10%, to 50%, and then off. Some servers still have it on.
+    point: 2
     cause: [out of order, overtake/overtook, older/old … arrives/arrived … later/last/after, last arrival wins,
       reordered]
     price: [skip … state/version/update, one place/counter/source, store/keep/carry … version, late … dropped]

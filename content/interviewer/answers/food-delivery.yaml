@@ -167,6 +167,9 @@ points:
     heard: [state machine, placed/created … accepted … delivered, order service owns, states … transitions]
     ask: Three apps show this order. Who says what its state is?
     read: transactions/saga
+    checks:
+      - One service owns the order's state, and all three apps get it from there.
+      - The order is a state machine with explicit states, such as placed, accepted, and delivered.
   - point: Stores a deadline for each wait.
     model: >-
       Every wait has a deadline stored with the order. A sweeper finds overdue ones, and cancels them or asks the next
@@ -176,6 +179,9 @@ points:
       deadline/timeout … database/row/column, delayed message/job]
     ask: The restaurant never answers, and your server has restarted since. Who notices?
     read: transactions/durable-execution
+    checks:
+      - The deadline is stored durably, so it survives the restart.
+      - A sweeper or a durable timer notices the missed deadline, and cancels the order.
   - point: Keeps positions out of the order database.
     model: >-
       Courier locations go to an in-memory store like Redis, and from there to the map. They never touch the order
@@ -185,6 +191,9 @@ points:
       latest position/location]
     ask: Where do the couriers' positions go?
     read: storage/choosing-a-store
+    checks:
+      - Positions stay out of the order database.
+      - They reach the customer's map through something fast, such as a cache or a stream.
   - point: Settles competing changes with a conditional update.
     model: >-
       Accept and cancel are both conditional updates, where the state is still placed. One wins, and the other gets a
@@ -233,6 +242,7 @@ flags:
     ask: The restaurant takes three minutes to answer. What's locked meanwhile?
     open: your transaction waits for people
     read: transactions/saga
+    dive: 2
   - flag: Keeps an order's timer in a server's memory.
     heard: [timer … in memory, in memory timer, settimeout, thread sleeps]
     unless: [database, durable, sweeper, persist]
@@ -245,20 +255,47 @@ flags:
     ask: The courier is there, and the kitchen has barely started. Who pays for the wait?
     open: your couriers wait for the kitchen
     read: messaging/schedulers
+    dive: 3
 
 dives:
   - dive: The customer cancels just as the restaurant accepts
     ask: The customer cancels just as the restaurant accepts. What happens?
     easier: Which states can an order have, and which may follow "placed"?
     harder: The restaurant's 3 minutes to accept run out at that moment, too. Who wins now?
+    checks:
+      - Each change is atomic, and succeeds only if the order is still "placed."
+      - Only one of the two wins, and the loser is told the current state.
+      - The tablet shows "accepted" only after the server confirms it.
+    easier-answer: >-
+      Created, placed, accepted, picked up, delivered, and canceled. A placed order can become accepted or canceled, but
+      only one of the two requests can succeed.
   - dive: When does the money move?
     ask: When does the money move?
     easier: You charge at checkout, and the restaurant says no. What now?
     harder: The card provider is down for an hour at dinner. Which orders go on?
+    checks:
+      - We place a hold on the card at checkout, and capture it at pickup.
+      - If the restaurant rejects the order, we release the hold, with no refund needed.
+      - The hold and the capture each have an idempotency key, so retries can't charge twice.
+    easier-answer: >-
+      You owe a refund, and at 2% of orders, that's 60,000 refunds a day. With a hold, you'd only have to release it.
+    harder-answer: >-
+      Orders that already have a hold go on: the food goes out, and their captures wait for the provider. New orders
+      can't be placed without a hold.
   - dive: When do you send the courier?
     ask: When do you send the courier?
     easier: What goes wrong if the courier is early? And if they're late?
     harder: A kitchen always says 15 minutes, and it's often wrong. How do you find its real time?
+    checks:
+      - We count back from when the food should be ready, so the courier arrives then.
+      - We allow time for the courier's trip and for declined offers.
+      - If the kitchen runs late, the dispatch time moves too.
+    easier-answer: An early courier wastes time waiting at the restaurant. With a late one, the food gets cold.
+
+api:
+  - One call places an order, with an idempotency key so a retry can't create another.
+  - Each action has its own call, such as accept, cancel, pick up, and deliver.
+  - Orders are keyed by order ID, and store the items and prices as ordered.
 
 curveballs:
   - curveball: We save the order, and crash before we tell the restaurant.

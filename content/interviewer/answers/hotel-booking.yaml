@@ -195,6 +195,9 @@ points:
       check again … book/booking]
     ask: Which of your requests reach the main database?
     read: consistency/per-operation
+    checks:
+      - Searches read a copy of the availability, which may be slightly stale.
+      - Bookings always reach the main database, which decides whether a room is left.
   - point: Makes a repeated request find its booking.
     model: >-
       Each reservation request has an idempotency key with a unique constraint, so a retry or double click returns the
@@ -204,6 +207,9 @@ points:
       request id … unique/same, retry … same booking, unique … key/reference … retry]
     ask: The answer gets lost, and the guest presses Book again. How many rooms do they have?
     read: messaging/idempotency-key
+    checks:
+      - One, because the retry carries the same idempotency key.
+      - The server books only once per key, so the retry returns the existing booking.
   - point: Tells the travel sites off the request path.
     model: A queue for each travel site delivers the new counts asynchronously, so a booking never waits for a site.
     unheard: how the travel sites hear about a booking
@@ -211,6 +217,9 @@ points:
       push/send/publish … sites/channels/partners, sites/channels … asynchronously/async/queue]
     ask: A room is sold. How do the travel sites find out, and who waits for that?
     read: transactions/outbox
+    checks:
+      - We send the sites the new count asynchronously, so the guest never waits for them.
+      - A slow site delays only itself, for example because each has its own queue.
   - point: Counts rooms by type and night.
     model: The inventory table has one row per hotel, room type, and date, with the total and the number reserved.
     unheard: how the inventory is counted
@@ -264,32 +273,60 @@ flags:
     ask: It's booked for next Friday. Can I have it tonight?
     open: your inventory has no dates
     read: technique/clarify-first
+    dive: 1
   - flag: Changes a booking by canceling it, and then booking again.
     heard: [cancel … then … rebook, cancel and rebook, cancel the old … then … new]
     unless: [transaction, atomic, not, never]
     ask: The new dates are full. What does the guest have now?
     open: a failed change loses the old booking
     read: concurrency/atomic-op-vs-workflow
+    dive: 1
   - flag: Rejects a booking that a travel site has already confirmed.
     heard: [reject/refuse the site's/partner's/channel's booking, reject/refuse … booking from … site/partner/channel]
     unless: [can't, cannot, never, not, honor]
     ask: The guest has a confirmation, and stands in the lobby. What does your system know?
     open: you turn down bookings that guests have been promised
     read: transactions/saga
+    dive: 3
 
 dives:
   - dive: A guest wants Friday to Monday. What do you check, and what do you change?
     ask: A guest wants Friday to Monday. What do you check, and what do you change?
     easier: How do you know whether a double room is free on Saturday?
     harder: The hotel is full, and that guest wants to shift the stay by a day. What happens?
+    checks:
+      - We check a count for each room type and night, not a particular room.
+      - One transaction takes Friday, Saturday, and Sunday, or rolls back if any night is full.
+      - The check and the update are atomic, so two guests can't take the last room.
+    easier-answer: >-
+      Read the row for that hotel, room type, and night. A room is free if the number sold is below the sell limit.
   - dive: The hotel has 200 rooms. How many do you sell?
     ask: The hotel has 200 rooms. How many do you sell?
     easier: One guest in twenty doesn't come. What does that cost if you sell exactly 200?
     harder: A pipe bursts, and ten rooms are gone on a sold-out night. What does your data do?
+    checks:
+      - We sell a few more, such as 206, because about 5% of guests don't show up.
+      - Each night has an explicit sell limit, based on past no-shows.
+      - We weigh an empty room against paying for a guest's night at another hotel.
+    easier-answer: On an average sold-out night, 10 rooms stay empty that you could have sold.
   - dive: One room is left, and 20 travel sites show it
     ask: One room is left, and 20 travel sites show it. What do you do?
     easier: A site tells you five minutes after it sells. What can happen in that time?
     harder: Say each site has its own rooms, and you take a room away from one. When may you give it to another?
+    checks:
+      - Sites report sales late, so two can sell that room before we hear of either.
+      - We don't offer the last rooms everywhere, for example by selling them only directly.
+      - The trade-off is between rooms that go unsold and oversold guests we have to move.
+    easier-answer: >-
+      You or another site can sell the same room again. You have to honor both bookings, so the night is oversold.
+    harder-answer: >-
+      Only after the first site has confirmed the lower count, and its pending bookings are in. Until then, it may have
+      sold that room.
+
+api:
+  - One call searches by city and dates, and others create, change, and cancel a booking.
+  - A booking stores its hotel, room type, dates, price, and state.
+  - A cancellation changes the state and frees the nights in one transaction.
 
 curveballs:
   - curveball: Two guests want Saturday's last double room. Both see that it's free.

@@ -189,6 +189,10 @@ points:
     heard: [agent/host/collector … batches/buffers, buffer … disk/locally, send … in batches]
     ask: The platform is away for a minute. What does a host do with its data?
     read: messaging/back-pressure
+    checks:
+      - The host buffers its data locally, such as on disk.
+      - The buffer has a size limit, so it can't fill up the host.
+      - The host keeps each batch until the platform acknowledges it.
   - point: Keeps recent samples in memory, and older ones in compressed blocks.
     model: Ingesters keep recent samples in memory, and flush a compressed block to object storage every two hours.
     unheard: where recent and older samples are stored
@@ -196,6 +200,9 @@ points:
       hot … cold]
     ask: Where is a sample after a minute, and where after a week?
     read: storage/choosing-a-store
+    checks:
+      - Recent samples are in fast storage, such as memory, where queries reach them quickly.
+      - Older samples are compressed into blocks, on disk or in object storage.
   - point: Keeps old data at a lower resolution.
     model: "We downsample old data: raw samples stay for 30 days, and hourly rollups for 13 months."
     unheard: what resolution old data has
@@ -203,6 +210,9 @@ points:
       hourly values/rollups/averages/aggregates, roll up … hour/minute, lower/coarser resolution]
     ask: Someone graphs a whole year. How many points do you read?
     read: partitioning/tenant-and-time-keys
+    checks:
+      - A year's graph reads downsampled data, such as hourly values, instead of raw samples.
+      - That's at most thousands of points per series, instead of millions.
   - point: Sees that label values multiply the series.
     model: >-
       Every combination of label values is its own series, so a user ID explodes the cardinality: 200 series can become
@@ -279,14 +289,38 @@ dives:
     ask: A team adds a user ID as a label. What happens?
     easier: A metric has 200 series. How many does it have with a label for each user?
     harder: Say you cap each team's series. This team hits the cap, and then deploys new pods. What do they see?
+    checks:
+      - Every combination of label values is its own series, so a user ID multiplies them.
+      - Memory grows with the number of series, so one label can exhaust it.
+      - Each team has a limit on active series, which protects the other teams.
+    easier-answer: >-
+      Up to 200 for each user. With a million active users, that's 200 million series, four times the whole platform.
+    harder-answer: >-
+      The new pods are missing from their graphs, because a new pod name makes new series, and those are refused. Leave
+      room for deploys, and add a limit per metric, so one bad metric can't use up the team's quota.
   - dive: Find one request in two weeks of logs
     ask: An engineer looks for one request in two weeks of logs. How does that work?
     easier: Say you index every word. How much do you index in a day, and how much of it is ever read?
     harder: They know the request's ID, but not the service or the day. What now?
+    checks:
+      - Indexing every word makes searches fast, but is expensive at 43 TB a day.
+      - Indexing less is cheaper, but each search has to scan more.
+      - Narrowing the search by service and time leaves only a small part to read.
+    easier-answer: You index 43 TB a day, and most of those lines are never read.
   - dive: It's 3 a.m., and no alert is firing. Is everything fine?
     ask: It's 3 a.m., and no alert is firing. How do you know that everything is fine?
     easier: A rule fires when errors are above 1%. What does it do when no data arrives?
     harder: Ingestion is ten minutes behind. Who gets paged?
+    checks:
+      - "Silence proves nothing: a rule is also quiet when no data arrives."
+      - A constant test signal runs through the whole pipeline.
+      - A watchdog outside the platform pages us when that signal stops.
+    easier-answer: Nothing. It stays quiet, exactly as it does when the service is healthy.
+
+api:
+  - The calls that accept samples and logs can push back, such as with a 429.
+  - Metric queries and log searches both take a time range.
+  - Series can be looked up by label, through an inverted index, for example.
 
 curveballs:
   - curveball: An incident begins, and services log five times as much.

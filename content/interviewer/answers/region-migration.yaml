@@ -158,6 +158,9 @@ points:
       directory … customer/tenant … region]
     ask: A request arrives. Which region may write its data?
     read: replication/multi-region
+    checks:
+      - Each customer has one home region, which takes all their writes.
+      - Requests are routed to that home region, using a directory, for example.
   - point: Moves customers in waves.
     model: >-
       We migrate gradually, in waves: our own account as a canary, then 1% of the European customers, 10%, and the rest.
@@ -166,6 +169,9 @@ points:
       internal/own account/customers first, small group/percentage … first/then]
     ask: Who moves first, and who's next?
     read: operations/safe-deploys
+    checks:
+      - A low-risk customer moves first, such as our own account.
+      - The European customers follow in growing waves, such as 1%, 10%, and the rest.
   - point: Keeps a way back after the first write.
     model: >-
       After the cutover, we reverse the replication, so Virginia stays current, and we can roll back without losing
@@ -174,6 +180,9 @@ points:
     heard: [reverse replication, replicate/replication … back, flow … other way, reverse … direction/stream]
     ask: A customer has worked in Frankfurt for an hour, and you find a bug. How do they get back?
     read: operations/safe-deploys
+    checks:
+      - From the first write in Frankfurt, changes replicate back to Virginia.
+      - Moving back is the same procedure in reverse, and loses no writes.
   - point: Copies a snapshot, and then follows the log.
     model: >-
       Load a snapshot of each shard, and then stream the changes from that snapshot's log position until Frankfurt has
@@ -219,12 +228,14 @@ points:
 
 flags:
   - flag: Has the app write to both databases.
+    dive: 1
     heard: [app/application writes to both, dual write, write to both databases]
     unless: [log, cdc, instead, avoid, diverge]
     ask: One of the two writes fails. Which region is right?
     open: your two copies can drift apart
     read: transactions/dual-write
   - flag: Switches writes by changing DNS.
+    dive: 2
     heard: [switch/flip/change/update … dns]
     unless: [freeze, fence, directory, refuse, reject, forward]
     ask: Some clients keep the old address for an hour. Where do their writes go?
@@ -242,16 +253,45 @@ dives:
     ask: The data keeps changing while you copy it. How do you make sure that no change is missed or applied twice?
     easier: You restore Monday's backup on Friday. What's missing, and where can you find it?
     harder: Say Frankfurt follows Virginia's log, and the copy stalls over a weekend. What happens in Virginia?
+    checks:
+      - Load a snapshot, and then apply the change log from its position, leaving no gap.
+      - No change counts twice, because the copy tracks its log position or applies changes idempotently.
+      - Verify the copy before trusting it, such as with checksums at the same log position.
+    easier-answer: >-
+      Every change since Monday is missing. They're all in the database's log, in order, as long as Virginia has kept
+      it.
   - dive: Walk me through the moment that a customer switches
     ask: Walk me through the moment that a customer switches.
     easier: What has to be true before Frankfurt takes the first write?
     harder: The process that switches a customer crashes halfway through. Who may write, and who finishes the job?
+    checks:
+      - The customer's writes pause, and their home switches only after Frankfurt has caught up.
+      - Virginia's database refuses late writes, even from a router with the old entry.
+      - Writes that arrive during the pause are held or retried, so users barely notice.
+    easier-answer: >-
+      Virginia has stopped taking that customer's writes, and Frankfurt has applied all the earlier ones. Only then does
+      the directory change.
+    harder-answer: >-
+      Once the customer is frozen, no one may write until Frankfurt is activated or the move is aborted, so there are
+      never two writers. Every step is recorded and can be repeated, so another mover takes over within seconds.
   - dive: Frankfurt stops answering. Who decides what happens next?
     ask: Frankfurt stops answering. Who decides what happens next?
     easier: From Virginia, how would you know that Frankfurt is really down?
     harder: >-
       Say only the link was cut, and Frankfurt kept writing for ten minutes before the failover. Do you lose just 5
       seconds?
+    checks:
+      - A dead region and a cut link look the same, so Virginia can't just take over.
+      - With 30 minutes to recover, a person can make the decision.
+      - Frankfurt must be unable to write before Virginia starts, because its lease expired, for example.
+    easier-answer: >-
+      You wouldn't, because a dead region and a cut link look the same. You can only make sure that it has stopped
+      writing, by waiting for its lease to run out.
+
+api:
+  - Operators have calls to start a move, check its status, and abort it.
+  - The directory is strongly consistent, and survives the loss of either region.
+  - New IDs never collide across regions, thanks to separate ranges, for example.
 
 curveballs:
   - curveball: To get a quick win, Frankfurt serves reads from its copy. A saved task disappears.
@@ -303,6 +343,7 @@ curveballs:
       carry … token/position]
     slots: { client: browser, request: reload, stale: a board without your task }
   - curveball: Skip the pause. Let both regions take writes during the move.
+    point: 1
     cause: [last write/writer wins, both … same row/task/record, concurrent writes … conflict/overwrite,
       later timestamp, neither … knows/sees]
     model:

@@ -183,6 +183,9 @@ points:
       server … orders/numbers/sequences, next revision, route … sheet id]
     ask: Two edits reach two servers. Who decides which came first?
     read: concurrency/single-writer
+    checks:
+      - All of a sheet's edits go through one place, such as a server that owns it.
+      - Edits are numbered there, so every browser applies them in the same order.
   - point: Logs an edit before confirming it.
     model: The server appends each edit to a durable, replicated log before it acknowledges and broadcasts it.
     unheard: when an edit counts as saved
@@ -191,6 +194,9 @@ points:
       after/once … logged/persisted/durable]
     ask: It says "saved", and the server crashes. Where is the edit?
     read: observability/durable-log-replay
+    checks:
+      - The edit is in durable, replicated storage before we confirm it.
+      - The next server rebuilds the sheet from storage, such as a snapshot plus the log.
   - point: Stores inputs, and treats results as derived.
     model: >-
       We store the values and formulas that people typed. Computed results are only a cache, which we can recalculate.
@@ -198,6 +204,9 @@ points:
     heard: [results/values … cache/derived/recomputed, store/save/log … inputs/formula, inputs … truth]
     ask: What do you store for a cell with a formula?
     read: streams/event-sourcing
+    checks:
+      - We store the formula that was typed, as the source of truth.
+      - Its result is only a cache, which we can recompute.
   - point: Keeps edits and references on the right cell when rows move.
     model: >-
       Rows and columns have stable IDs. Edits and formulas refer to those instead of positions, so inserting a row
@@ -263,6 +272,7 @@ flags:
     ask: 100 people are in the sheet, and one goes to lunch. Who can type?
     open: only one person can edit at a time
     read: concurrency/pessimistic-locking
+    dive: 1
   - flag: Merges a cell character by character.
     heard: [merge … character by character, text crdt … cell, merge the characters]
     unless: [not, never, don't, whole, wins]
@@ -275,10 +285,22 @@ dives:
     ask: Ana inserts a row above row 5, while Ben types into B7. What happens?
     easier: Ana's insert arrives first. What is in row 7 now?
     harder: Now Ana deletes Ben's row, and a sum ends on it. What happens to his edit, and to the sum?
+    checks:
+      - Ben's edit has to land on the row he meant, which is now row 8.
+      - Edits name rows by permanent IDs, or we shift their addresses past the insert.
+      - References in formulas keep pointing at the same data, too.
+    easier-answer: What used to be row 6. Ben's row is now row 8, so an edit addressed to B7 overwrites the wrong cell.
+    harder-answer: >-
+      Ben is told that his row is gone. The sum's range shrinks, and a direct reference to that row shows #REF!.
   - dive: A1 changes. Which formulas run, and in what order?
     ask: A1 changes. Which formulas run, and in what order?
     easier: B1 reads A1, and C1 reads both. Which do you compute first?
     harder: 10,000 formulas each sum a column of 100,000 cells. How do you track all of those dependencies?
+    checks:
+      - A dependency graph tells us which formulas A1 affects, and only those run.
+      - "Each formula runs once, after its inputs: in topological order."
+      - The server detects cycles, and shows an error.
+    easier-answer: B1, because C1 depends on it. Otherwise C1 runs twice, the first time with the new A1 and the old B1.
   - dive: One edit takes 5 seconds to compute, and people keep typing
     ask: >-
       One edit takes 5 seconds to compute, and people keep typing. What happens to their edits, and to the running
@@ -287,6 +309,19 @@ dives:
     harder: >-
       Someone exports the sheet during that calculation. What do they get? And what about the other sheets on that
       server?
+    checks:
+      - Edits are confirmed right away, while the calculation runs in the background.
+      - The running calculation finishes on its own revision, and the next covers all newer edits.
+      - Results are marked as out of date until they've caught up.
+    easier-answer: No. Confirm it once it's logged, and send the results when they're ready.
+    harder-answer: >-
+      The export waits for the results of its revision. Limit each sheet's CPU time, and move heavy sheets away, so they
+      can't slow their 10,000 neighbors.
+
+api:
+  - One call reads a range of cells, so a browser loads only what it shows.
+  - Cell edits, inserts, and deletes go over a persistent connection, such as a WebSocket.
+  - Edits are stored by sheet ID and revision, and partitioned by sheet.
 
 curveballs:
   - curveball: One person inserts a row while another deletes one. Suppose both edits name rows by number.
@@ -341,6 +376,7 @@ curveballs:
       more memory]
     slots: { item: sheet }
   - curveball: Suppose the newest timestamp wins a cell, and one laptop's clock is five minutes fast.
+    point: 1
     needs: [timestamp, clock, lww, last write/writer/edit wins]
     cause: [clock … fast/ahead/skew/wrong/off, clocks … differ/disagree/drift, older/earlier/lower timestamp,
       can't trust … clock]

@@ -188,6 +188,9 @@ points:
       store/save/write/commit/insert … then … confirm/answer/return/ack/201, after/once … stored/saved/committed]
     ask: You confirm a timer, and crash. Where is it?
     read: replication/sync-async
+    checks:
+      - The timer is in durable, replicated storage, so it survives the crash.
+      - We confirm it only after that write commits.
   - point: Separates finding due timers from calling back.
     model: >-
       Pollers only find due timers and put them on a queue. Separate workers make the callbacks, so a slow endpoint
@@ -197,6 +200,9 @@ points:
       separate … workers/senders]
     ask: One endpoint takes 30 seconds to answer. What happens to the other timers?
     read: messaging/inline-vs-async
+    checks:
+      - Finding due timers is separate from calling back, with a queue in between.
+      - One slow endpoint can't tie up every sender, thanks to concurrency limits or separate queues.
   - point: Gives each firing an ID that survives a retry.
     model: Each firing gets an ID, and keeps the same ID on every retry.
     unheard: how a receiver recognizes a repeated firing
@@ -204,6 +210,9 @@ points:
       callback/receiver/firing … idempotency key, same id … retry/attempt]
     ask: How does a receiver tell a repeat from tomorrow's firing?
     read: messaging/idempotency-key
+    checks:
+      - Each firing has an ID that stays the same on every retry.
+      - Tomorrow's firing gets a different ID, such as one that includes the due time.
   - point: Finds due timers without reading all of them.
     model: Each shard has an index on the due time, so the poller queries only the timers that are due now.
     unheard: how due timers are found
@@ -264,6 +273,7 @@ flags:
     ask: You deploy a new version. Where are the timers?
     open: a restart loses timers
     read: messaging/schedulers
+    dive: 1
   - flag: Adds 24 hours to get the next daily run.
     heard: [add/plus 24 hours, add/plus 86400]
     unless: [zone, daylight, local, dst]
@@ -276,14 +286,43 @@ dives:
     ask: 500 million timers are waiting. How do you find the ones that are due?
     easier: Say they are rows in a table. What query do you run, and how often?
     harder: Now a few timers need millisecond precision. What changes, and what about a cancel?
+    checks:
+      - An index or time buckets let us read only the due and overdue timers.
+      - Pollers claim timers or whole shards, so two don't pick up the same timer.
+      - A poller's claim is a lease, so another takes over if it dies.
+    easier-answer: >-
+      Select the unfinished timers that are due or overdue, using an index on the due time. Run that twice a second.
+    harder-answer: >-
+      Load the next minute's timers into a heap or a timing wheel in memory. Still claim each timer's row before it
+      fires, so a cancel that came first wins.
   - dive: 3 million timers are due at 9:00
     ask: 3 million timers are due at 9:00. Walk me through that minute.
     easier: Say you partition by due time. Which machines are busy at 9:00?
     harder: A hold expires one second after 9:00. When does it fire?
+    checks:
+      - All shards share the spike, because we partition by something like the timer's ID.
+      - Timers that tolerate a delay are spread across the minute.
+      - We limit the calls to a rate that the receiver can handle.
+    easier-answer: >-
+      Only the shard that holds 9:00, while the others sit idle. At 2,500 firings a second, it needs 20 minutes.
   - dive: You were down for an hour. What fires now?
     ask: You were down for an hour. What fires now?
     easier: One timer renews a subscription, and one announces a meeting that is over. Do you treat them alike?
     harder: One shard stops firing, with no errors at all. How do you find out?
+    checks:
+      - "Each timer has a policy: fire late, fire only the latest, or skip."
+      - We limit the catch-up rate, because receivers may be recovering, too.
+      - We record every firing that we skip.
+    easier-answer: >-
+      No. The renewal must still happen, and the reminder is now wrong, so each timer has to say whether to fire late or
+      skip.
+    harder-answer: >-
+      Alert on the age of the oldest overdue timer. A dead poller causes no errors, but that age keeps growing.
+
+api:
+  - One call sets a timer's due time, endpoint, and payload, and another cancels it.
+  - Retrying can't create a second timer, because the caller supplies an ID or idempotency key.
+  - Each timer's row has a state, and a cancel succeeds only before it's claimed.
 
 curveballs:
   - curveball: Suppose a poller marks a timer as fired, and crashes before it queues it.
@@ -333,6 +372,7 @@ curveballs:
       run/operate … relay]
     slots: { producer: poller, item: status, consumer: sender, effect: callback }
   - curveball: A sender calls the endpoint, and dies before it tells the queue.
+    point: 3
     needs: [queue, kafka, sqs, broker]
     cause: [crash/crashed/dies/died … before/between/after, doesn't/can't/not know … went/happened/succeeded/ran,
       delivered/sent/called … again/twice, at least once, never … saved/recorded/acknowledged]

@@ -10,7 +10,9 @@ internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList fau
 {
     /// <summary>Older scripts have <c>words</c>, which is accepted and ignored.</summary>
     public static readonly string[] Keys =
-        ["needs", "cause", "model", "prediction", "variants", "fixes", "price", "way", "slots", "words", "dive"];
+    [
+        "needs", "cause", "model", "prediction", "variants", "fixes", "price", "way", "slots", "words", "dive", "point",
+    ];
 
     private const int MinWrongOptions = 2;
 

@@ -11,6 +11,9 @@ internal sealed record MockDrill
     /// <summary>The index of the deep dive that asks about the same failure, if any.</summary>
     public int? Dive { get; init; }
 
+    /// <summary>The index, among the design's points, of one whose answer gives this drill away, if any.</summary>
+    public int? Point { get; init; }
+
     /// <summary>The components of which a design must mention one, or none if it always applies.</summary>
     public Phrases Needs { get; init; } = Phrases.None;
 

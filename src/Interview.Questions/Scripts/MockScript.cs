@@ -28,6 +28,9 @@ internal sealed class MockScript
     /// <summary>Which estimate matters most, and why, if the file says.</summary>
     public string? Takeaway { get; init; }
 
+    /// <summary>What a good answer about the API and the data says, one thing each.</summary>
+    public ImmutableArray<string> ApiChecks { get; init; } = [];
+
     /// <summary>All points of the rubric, in its order.</summary>
     public ImmutableArray<RubricPoint> Points { get; init; }
 

@@ -29,6 +29,9 @@ internal sealed record RubricPoint(int Stage, int Number, string Text)
     /// <summary>How a strong candidate makes the point, if the file says.</summary>
     public string? Model { get; init; }
 
+    /// <summary>What a good answer to <see cref="Ask"/> says, one thing each.</summary>
+    public ImmutableArray<string> Checks { get; init; } = [];
+
     /// <summary>What follows "I didn't hear" in the verdict, if the file says.</summary>
     public string? Unheard { get; init; }
 
@@ -46,13 +49,26 @@ internal sealed record RubricPoint(int Stage, int Number, string Text)
 /// <param name="Ask">The objection, as a question.</param>
 /// <param name="Open">What the verdict says after "because" if they stick to it.</param>
 /// <param name="Read">The topic to recommend.</param>
-internal sealed record RedFlag(string Text, Phrases Heard, Phrases Unless, string Ask, string Open, string Read);
+internal sealed record RedFlag(string Text, Phrases Heard, Phrases Unless, string Ask, string Open, string Read)
+{
+    /// <summary>The index of the deep dive that it fits, if any.</summary>
+    public int? Dive { get; init; }
+}
 
 /// <summary>The questions of a deep dive.</summary>
 /// <param name="Ask">The first one, which doesn't give the answer away.</param>
 /// <param name="Easier">One for a candidate who is stuck; may be null.</param>
 /// <param name="Harder">One after a full answer; may be null.</param>
-internal sealed record DeepDive(string Ask, string? Easier, string? Harder);
+internal sealed record DeepDive(string Ask, string? Easier, string? Harder)
+{
+    /// <summary>What a good answer to the first question says, one thing each.</summary>
+    public ImmutableArray<string> Checks { get; init; } = [];
+
+    public string? EasierAnswer { get; init; }
+
+    /// <summary>The answer to the harder question, or null if the dive's Staff line is.</summary>
+    public string? HarderAnswer { get; init; }
+}
 
 /// <summary>The accepted range for a candidate's estimate.</summary>
 /// <param name="Of">What is estimated.</param>

@@ -26,10 +26,15 @@ internal sealed class ScriptReader
         _fields = new Fields(
             _map,
             _faults,
-            ["same", "answers", "questions", "given", "numbers", "takeaway", "points", "flags", "dives", "curveballs"]);
+            [
+                "same", "answers", "questions", "given", "numbers", "takeaway", "points", "flags", "dives", "api",
+                "curveballs",
+            ]);
     }
 
     private ImmutableArray<MockPrompt> ClarifyingQuestions => _mock.Stages[0].Prompts;
+
+    private MockStage DesignStage => _mock.Stages[^3];
 
     private MockStage DiveStage => _mock.Stages[^2];
 
@@ -43,6 +48,8 @@ internal sealed class ScriptReader
     {
         var same = common.Same.AddRange(CommonIntents.ReadSynonyms(_map, _faults));
         string[] numberKeys = ["of", "label", "unit", "from", "to", "near", "exact", "working"];
+        string[] flagKeys = ["flag", "heard", "unless", "ask", "open", "read", "dive"];
+        string[] diveKeys = ["ask", "checks", "easier", "easier-answer", "harder", "harder-answer"];
         var numbers = ReadEntries("numbers", numberKeys).Select(ReadNumber).ToList();
         return new MockScript(script => matcher(script, same))
         {
@@ -51,8 +58,9 @@ internal sealed class ScriptReader
             Numbers = [.. numbers],
             Takeaway = ReadOptionalFact(_fields, "takeaway"),
             Points = ReadPoints(numbers),
-            Flags = [.. ReadEntries("flags", ["flag", "heard", "unless", "ask", "open", "read"]).Select(ReadFlag)],
-            Dives = ReadPrompts(DiveStage, "dive", ["ask", "easier", "harder"], ReadDive),
+            Flags = [.. ReadEntries("flags", flagKeys).Select(ReadFlag)],
+            Dives = ReadPrompts(DiveStage, "dive", diveKeys, ReadDive),
+            ApiChecks = [.. CommonIntents.ReadValues(_fields, "api")],
             Drills = ReadPrompts(DrillStage, "curveball", DrillReader.Keys, ReadDrill),
             UnknownReplies = common.UnknownReplies,
             StatedNumbers = _statedNumbers,
@@ -154,7 +162,8 @@ internal sealed class ScriptReader
                 Intents = ListIntentsMeeting(point),
             })
             .ToArray();
-        string[] keys = ["point", "model", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
+        string[] keys =
+            ["point", "model", "checks", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
         foreach (var entry in ReadEntries("points", keys))
         {
             if (ReadRequired(entry, "point", points.Select(point => point.Text), "point of the rubric") is { } index)
@@ -186,6 +195,7 @@ internal sealed class ScriptReader
             Dive = ReadDiveIndex(entry),
             Ask = entry.OptionalText("ask"),
             Model = entry.OptionalText("model"),
+            Checks = [.. CommonIntents.ReadValues(entry, "checks")],
             Unheard = entry.OptionalText("unheard"),
             Open = entry.OptionalText("open"),
             Read = entry.Has("read") ? ReadTopic(entry) : null,
@@ -198,10 +208,18 @@ internal sealed class ScriptReader
         ReadPhrases(flag, "unless"),
         flag.Text("ask"),
         flag.Text("open"),
-        ReadTopic(flag));
+        ReadTopic(flag))
+    {
+        Dive = ReadDiveIndex(flag),
+    };
 
     private static DeepDive ReadDive(MockPrompt prompt, Fields? dive) => new(
-        dive?.Text("ask") ?? prompt.Question.Trim('"'), dive?.OptionalText("easier"), dive?.OptionalText("harder"));
+        dive?.Text("ask") ?? prompt.Question.Trim('"'), dive?.OptionalText("easier"), dive?.OptionalText("harder"))
+    {
+        Checks = dive is null ? [] : [.. CommonIntents.ReadValues(dive, "checks")],
+        EasierAnswer = dive?.OptionalText("easier-answer"),
+        HarderAnswer = dive?.OptionalText("harder-answer"),
+    };
 
     private MockDrill ReadDrill(MockPrompt prompt, Fields? entry)
     {
@@ -213,6 +231,7 @@ internal sealed class ScriptReader
         return new DrillReader(prompt, entry, _faults).Read() with
         {
             Dive = ReadDiveIndex(entry),
+            Point = entry.Has("point") ? entry.Integer("point", 1, DesignStage.Rubric.Length) - 1 : null,
         };
     }
 
