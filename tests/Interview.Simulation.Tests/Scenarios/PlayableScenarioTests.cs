@@ -108,20 +108,25 @@ public sealed class PlayableScenarioTests
         }
     }
 
-    /// <summary>The default settings, and those before and after each fix.</summary>
-    /// <summary>Two searches have a fault that the run lacks: a crash that needs a stand-in, or a late write.</summary>
+    /// <summary>
+    /// Three searches have a fault that the run lacks: a crash that needs a stand-in, a late write, or a database that
+    /// votes yes before another says no.
+    /// </summary>
     private static bool IsSafe(ScenarioRun run, Settings settings, string invariant) => run.Id.Scenario switch
     {
         "quorum" when settings.IsOn("sloppy") => false,
         "lease-and-fence" when !settings.IsOn("fencing") => false,
         "lease-and-fence" when invariant == "no-lost-write" && !settings.IsOn("announce") =>
             run.Verdict(invariant).Holds && !CanWriteBeforeB(run, settings),
+        "two-phase-commit" when invariant == "nobody-waits" && settings.Whole("no") > 0 =>
+            settings.IsOn("replicated") || settings.IsOn("peers") || settings.Text("crash") is "p0" or "p5" or "none",
         _ => run.Verdict(invariant).Holds,
     };
 
     private static bool CanWriteBeforeB(ScenarioRun run, Settings settings) =>
         settings.Whole("pause-start") < double.Parse(run.Find("lease-ends")!.Value.Text, CultureInfo.InvariantCulture);
 
+    /// <summary>The default settings, and those before and after each fix.</summary>
     private static IEnumerable<Settings> ListFeaturedSettings(IPlayableScenario scenario)
     {
         yield return Read(scenario, string.Empty);

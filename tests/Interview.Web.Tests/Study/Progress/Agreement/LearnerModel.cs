@@ -36,7 +36,7 @@ internal sealed class LearnerModel
         .Where(lesson => !WasAnsweredToday(lesson.Question!) || StillNeedsQuestion(lesson))
         .Select(lesson => lesson.Question!);
 
-    /// <summary>The guides that are read and the scenarios that are done, such as <c>scenario/quorum</c>.</summary>
+    /// <summary>The guides that are read and the scenarios that were seen, such as <c>scenario/quorum</c>.</summary>
     public IEnumerable<string> Marks => _markedOn.Keys;
 
     /// <summary>Whether answers are being crammed, which leaves reviews alone.</summary>

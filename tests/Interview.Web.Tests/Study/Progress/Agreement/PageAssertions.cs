@@ -89,11 +89,11 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
     private async Task CheckGuidesAndScenarios()
     {
         var marked = model.Marks.Select(item => LearnerModel.GetPageItem(bank, item)).ToHashSet(StringComparer.Ordinal);
-        foreach (var kind in new[] { "guide", "scenario" })
-        {
-            var marks = marked.Count(item => item.StartsWith(kind, StringComparison.Ordinal));
-            Assert.Equal(marks, ReadCount(await browser.Page($"/{kind}s"), ".chip[href$='kept=done']"));
-        }
+        var readGuides = marked.Count(item => item.StartsWith("guide", StringComparison.Ordinal));
+        Assert.Equal(readGuides, ReadCount(await browser.Page("/guides"), ".chip[href$='kept=done']"));
+
+        // Only a solved challenge makes a scenario done, and this learner solves none.
+        Assert.Equal("0 scenarios you've done", (await browser.Page("/scenarios?kept=done")).Read(".count"));
 
         foreach (var item in marked.Where(item => item.StartsWith("guide", StringComparison.Ordinal)).TakeLast(1))
         {
