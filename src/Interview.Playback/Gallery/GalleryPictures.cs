@@ -57,8 +57,14 @@ internal static class GalleryPictures
         Outline("read", replica => replica.ReadAt is not null, GetHue(2), side: 1);
         foreach (var (replica, x) in replicas)
         {
-            var isNew = replica.WrittenAt is not null;
-            sketch.AddBox(new(x, 75), new(48), isNew ? GetHue(1) : Gray, isNew ? "new" : "old", isSolid: isNew);
+            if (replica.WrittenAt is null)
+            {
+                sketch.AddBox(new(x, 75), new(48), Gray, "old");
+            }
+            else
+            {
+                sketch.AddBox(new(x, 75), new(48), GetHue(1), "new", isSolid: true);
+            }
         }
 
         void Outline(string verb, Func<QuorumScene.Replica, bool> isMember, string color, int side)

@@ -19,9 +19,6 @@ public sealed class WidgetFitTests(Chromium chromium, AppProcess app) : BrowserT
         }).map(second => `"${first.textContent}" overlaps "${second.textContent}"`))
         """;
 
-    /// <summary>On a phone, these pictures need the whole screen, and a tap on them causes the fault.</summary>
-    private static readonly string[] TallPictures = ["two-phase-commit", "raft-election", "circuit-breaker"];
-
     [Theory]
     [InlineData(1366, 650)]
     [InlineData(1280, 800)]
@@ -38,8 +35,7 @@ public sealed class WidgetFitTests(Chromium chromium, AppProcess app) : BrowserT
             await Page.GotoAsync($"/scenarios/{slug}");
             await Expect(Page.Locator(".widget-picture svg text, .race-card").First).ToBeAttachedAsync();
             await Page.EvaluateAsync("document.fonts.ready");
-            var phoneParts = TallPictures.Contains(slug) ? ".widget-stage" : ".widget-stage, .widget-control";
-            var bottom = await GetBottom(isPhone ? phoneParts : ".widget-stage, .widget-panel");
+            var bottom = await GetBottom(isPhone ? ".widget-stage, .widget-control" : ".widget-stage, .widget-panel");
             if (bottom > height - (isPhone ? PhoneNavigationHeight : 0))
             {
                 faults.Add($"{slug} ends at {bottom}");

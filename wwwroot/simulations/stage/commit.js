@@ -33,7 +33,13 @@ const spanStyles = {
 };
 
 /** @param {Picture} picture @param {number} width */
-export const getMinHeight = ({ databases }, width) => (width < minHorizontalWidth ? 460 : 200 + 24 * databases.length);
+export function getMinHeight({ databases }, width) {
+  if (width >= minHorizontalWidth) {
+    return 200 + 24 * databases.length;
+  }
+
+  return databases.length > 2 ? 460 : 412; // More than two names stand upright.
+}
 
 /** @param {Picture} picture @param {number} w @param {number} h */
 function createLayout({ databases, end }, w, h) {
