@@ -35,7 +35,8 @@ public class DependencyTests
     [InlineData("Interview.Playback", "Interview.Simulation Interview.Questions")]
     [InlineData(
         "Interview.Mocks",
-        "Interview.Simulation Interview.Questions Interview.Playback Interview.Practice")]
+        "Interview.Simulation Interview.Questions Interview.Playback Interview.Practice "
+        + "Microsoft.Extensions.AI.Abstractions Microsoft.Extensions.AI.OpenAI OpenAI")]
     public void A_pure_project_uses_the_base_class_library_and_what_is_named_here(string project, string named)
     {
         var foreign = References(project).Where(name => !name.StartsWith("System.", StringComparison.Ordinal));

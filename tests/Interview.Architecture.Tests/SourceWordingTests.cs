@@ -20,7 +20,6 @@ public class SourceWordingTests
         ("ExportTables.cs", "Points marked"),
         ("RecordLabels.cs", "the line"),
         ("RecentErrors.cs", "live pages"),
-        ("FollowUpPrompt.cs", "whoever"),
         ("FactValue.cs", "for ever"),
         ("StatedNumber.cs", "4 500"),
 

@@ -143,17 +143,6 @@ document.addEventListener("click", ({ target }) => {
   }
 });
 
-// <send-form>: sends the form around it, as soon as it's there.
-class SendForm extends HTMLElement {
-  connectedCallback() {
-    queueMicrotask(() => this.closest("form").requestSubmit());
-  }
-}
-
-if (!customElements.get("send-form")) {
-  customElements.define("send-form", SendForm);
-}
-
 document.addEventListener("click", (event) => {
   if (event.target.closest("[data-reload]")) {
     location.reload();

@@ -449,23 +449,23 @@ curveballs:
       price: Points wait in the outbox, even for a few seconds after the service is back.
     prediction:
       ask: >-
-        The worker makes one call at a time, normally 50 a second. Now each fails in 1 ms, and it retries at once. How
-        many calls go out?
+        The worker makes one call at a time, without a pause. Each takes 1 ms, and a failed one is retried at once. How
+        many calls go out in that minute?
       right: 60,000
       fact: failed-calls=60000
       wrong: ["3,000", "180,000", "1,000"]
     variants:
       - settings: rate=200
         ask: >-
-          The worker makes one call at a time, normally 50 a second. For 60 seconds, each fails in 5 ms, and it retries
-          immediately. How many calls go out?
+          The worker makes one call at a time, without a pause. Each takes 5 ms, and a failed one is retried at once.
+          How many calls go out in that minute?
         right: "12,000"
         fact: failed-calls=12000
         wrong: ["200", "3,000", "60,000"]
       - settings: rate=10&outage=120
         ask: >-
-          The outage lasts two minutes instead. The worker makes one call at a time, normally 50 a second. Now each
-          fails in 100 ms, and it retries immediately. How many calls go out?
+          The outage lasts two minutes instead. The worker makes one call at a time, without a pause. Each takes 100
+          ms, and a failed one is retried at once. How many calls go out during the outage?
         right: "1,200"
         fact: failed-calls=1200
         wrong: ["6,000", "12,000", "60,000"]

@@ -16,14 +16,14 @@ internal sealed class ModelListener(AiSettings settings, QuestionBank bank, Text
     /// <exception cref="IOException">A request failed, so the counts would be wrong.</exception>
     public async Task<List<DetectionResult>> Review(List<LabeledPassage> rows)
     {
-        using var client = new ChatClient(settings);
+        using var client = new ModelClient(settings);
         var passages = rows.GroupBy(row => (row.Mock.Slug, row.Text)).ToList();
         var results = new List<DetectionResult>();
         foreach (var (index, passage) in passages.Index())
         {
             await progress.WriteLineAsync($"Asking {settings.Model} about passage {index + 1} of {passages.Count}.");
             var round = SingleMessageRound.Create(bank, passage.First().Mock, passage.Key.Text);
-            var timeout = index == 0 ? ChatClient.LoadTimeout : settings.Timeout;
+            var timeout = index == 0 ? ModelClient.LoadTimeout : settings.Timeout;
             var request = ReviewPrompt.Build(round, round.Script.Points);
             var review = new AiReviewParser(round).Parse(await Send(client, request, timeout));
             foreach (var row in passage)
@@ -36,7 +36,7 @@ internal sealed class ModelListener(AiSettings settings, QuestionBank bank, Text
         return [.. results.OrderBy(result => result.Passage.Line)];
     }
 
-    private async Task<string> Send(ChatClient client, ChatRequest request, TimeSpan timeout)
+    private async Task<string> Send(ModelClient client, ChatRequest request, TimeSpan timeout)
     {
         var result = await client.Complete(request, timeout, CancellationToken.None);
         for (var retry = 0; retry < MaxRetries; retry++)

@@ -34,7 +34,7 @@ internal sealed class ModelOption(Defaults defaults)
             .Build();
         return AiSettings.Read(key => configuration[key])
             ?? throw new FormatException(
-                "No model is configured. Set Interviewer__Endpoint and Interviewer__Model in the environment.");
+                "No model is configured. Set Interviewer__Model, and for a hosted one, Interviewer__Endpoint.");
     }
 
     private static void RejectUnknownArguments(IReadOnlyList<string> tokens)

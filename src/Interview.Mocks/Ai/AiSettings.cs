@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Interview.Mocks.Ai;
 
-/// <summary>The settings for the model that interviews and reviews, on an OpenAI-compatible chat server.</summary>
+/// <summary>The settings for the model that interviews, on an OpenAI-compatible chat server.</summary>
 /// <param name="Endpoint">The server's address, such as <c>https://api.openai.com/v1</c>.</param>
 /// <param name="Key">The API key, or null if the server doesn't require one.</param>
 /// <param name="Model">The model's name there.</param>
@@ -16,10 +16,12 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
     /// <summary>Many models reason by default, which takes too long for a conversation.</summary>
     public const string NoReasoning = "none";
 
+    private const string LocalOllama = "http://localhost:11434/v1";
+
     /// <summary>The effort to ask for first. A model that has to reason may ignore "none" without an error.</summary>
     public string ReasoningEffort { get; private init; } = NoReasoning;
 
-    /// <summary>Reads the <c>Interviewer</c> settings. Returns null if no endpoint is set.</summary>
+    /// <summary>Reads the <c>Interviewer</c> settings. A model alone means Ollama. Returns null without one.</summary>
     /// <exception cref="FormatException">A value is invalid.</exception>
     public static AiSettings? Read(Func<string, string?> getSetting)
     {
@@ -27,7 +29,14 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
         var endpoint = getSetting("Interviewer:Endpoint");
         if (string.IsNullOrEmpty(endpoint))
         {
-            return null;
+            // A key belongs to a hosted model, so it's never sent to whatever listens on Ollama's port.
+            var hasKey = !string.IsNullOrEmpty(getSetting("Interviewer:Key"));
+            if (hasKey || string.IsNullOrEmpty(getSetting("Interviewer:Model")))
+            {
+                return null;
+            }
+
+            endpoint = LocalOllama;
         }
 
         return new AiSettings(

@@ -10,9 +10,6 @@ namespace Interview.Mocks.Ai;
 internal sealed partial record ChatRequest(
     string SystemMessage, string UserMessage, int MaxTokens, string? Schema = null)
 {
-    /// <summary>Whether a user wrote any of it. An error can echo the prompt, so then it isn't quoted.</summary>
-    public bool HasUserText { get; init; } = true;
-
     /// <summary>A lower bound on the prompt's tokens. Its length isn't one: a row of dashes can be one token.</summary>
     public int CountWords() => WordRegex().Count(SystemMessage) + WordRegex().Count(UserMessage);
 

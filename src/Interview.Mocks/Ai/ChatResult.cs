@@ -12,14 +12,8 @@ internal sealed record ChatResult
     /// </summary>
     public string? Error { get; init; }
 
-    /// <summary>What the server said, if the cause isn't known. It can have the key or the prompt in it.</summary>
-    public string? ServerMessage { get; init; }
-
     /// <summary>How long to wait before retrying a rate-limited request.</summary>
     public TimeSpan? RetryAfter { get; init; }
-
-    /// <summary>Whether the server rejected or truncated the prompt because of its length.</summary>
-    public bool IsContextExceeded { get; init; }
 
     public static ChatResult Failure(string error) => new() { Error = error };
 

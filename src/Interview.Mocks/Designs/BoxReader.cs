@@ -47,24 +47,38 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
         return owner == box ? null : owner.Id;
     }
 
-    /// <summary>
-    /// Whether a box stands for one database server. A box named Cassandra or "MySQL cluster" stands for many, and so
-    /// does a plain "Database" in a larger drawing.
-    /// </summary>
+    /// <summary>Whether neither a database's label nor a note says if it's one server or sharded.</summary>
+    public bool IsUnstated(DesignBox box, List<DesignBox> boxes) => box is { Kind: BoxKind.Database, SameAs: null }
+        && ReadIsSingle(box, board.Boxes.First(label => label.Id == box.Id), boxes) is null;
+
+    /// <summary>Until it's asked about, a plain "Database" stands for one server only in a small drawing.</summary>
     private bool IsSingle(DesignBox box, BoardLabel label, List<DesignBox> boxes)
     {
-        var isNumberedShard = Numbering.IsMatch(box.Name) && boxes.Exists(other => other.SameAs == box.Id);
-        var isShardedByNote = board.Arrows.Where(arrow => arrow.To == label)
+        var isSmallDrawing = boxes.Count(other => other.HasMachines) <= MaxBoxesInSmallDrawing;
+        return box.Kind == BoxKind.Database
+            && (ReadIsSingle(box, label, boxes) ?? (isSmallDrawing && PlainDatabase.IsMatch(label.Name)));
+    }
+
+    /// <summary>A box named Cassandra or "MySQL cluster" stands for many servers. Null if nothing says.</summary>
+    private bool? ReadIsSingle(DesignBox box, BoardLabel label, List<DesignBox> boxes)
+    {
+        if (UnshardedWords.IsMatch(label.Name))
+        {
+            return true;
+        }
+
+        var notes = board.Arrows.Where(arrow => arrow.To == label)
             .Select(arrow => $"{arrow.From.Name} {arrow.Text}")
             .Concat(board.Texts.Select(text => text.Name))
-            .Any(note => note.Contains("shard", StringComparison.OrdinalIgnoreCase));
-        if (box.Kind != BoxKind.Database || ClusterWords.IsMatch(label.Name) || isNumberedShard || isShardedByNote)
+            .Where(note => note.Contains("shard", StringComparison.OrdinalIgnoreCase))
+            .ToList();
+        var isNumberedShard = Numbering.IsMatch(box.Name) && boxes.Exists(other => other.SameAs == box.Id);
+        if (ClusterWords.IsMatch(label.Name) || isNumberedShard || !notes.TrueForAll(UnshardedWords.IsMatch))
         {
             return false;
         }
 
-        var isSmallDrawing = boxes.Count(other => other.HasMachines) <= MaxBoxesInSmallDrawing;
-        return RelationalWords.IsMatch(label.Name) || (isSmallDrawing && PlainDatabase.IsMatch(label.Name));
+        return notes.Count > 0 || RelationalWords.IsMatch(label.Name) ? true : null;
     }
 
     private IEnumerable<string> ListCallers(string id) =>
@@ -136,7 +150,17 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
     private static partial Regex PlainDatabase { get; }
 
     [GeneratedRegex(
+        @"(\b(not?|non|never|without|un)|n['’]t)[ -]?((yet|need|to|for|be|any) ){0,3}"
+        + "(shard|partition|cluster|distribut)"
+        + @"|\b(single|one|1)[ -](server|node|instance|machine|shard)\b(?! (per|for each))"
+        + @"|shard\w*:? (later|no\b|none)",
+        Options,
+        1000)]
+    private static partial Regex UnshardedWords { get; }
+
+    [GeneratedRegex(
         @"shard|partition|cluster|distributed|vitess|citus|no-?\s?sql|cassandra|dynamo|mongo|redis|\b(or|per|by)\b"
+        + "|scylla|hbase|bigtable|spanner|cockroach|elastic"
         + @"|/(?!\s*postg)|(\bx|×)\s?(\d|n\b)|\d\s?[x×]|servers|nodes",
         Options,
         1000)]

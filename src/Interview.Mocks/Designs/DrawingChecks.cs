@@ -13,18 +13,26 @@ internal static class DrawingChecks
         select new Fault(
             MockSource.MockPath(mock.Slug), mock.Workload!.Line, problem, "Correct the drawing or the flows' words.");
 
+    /// <summary>Runs a drawing, and answers each question about a plain database as we'd read it.</summary>
+    public static DrawingRun Run(QuestionBank bank, MockInterview mock, string drawing)
+    {
+        var fields = DrawingRun.Create(bank, mock, drawing).Drawn.Unstated.Select(box =>
+            KeyValuePair.Create(DrawingFields.Prefix + DrawingFields.GetKindField(box), DrawingFields.FormatKind(box)));
+        return DrawingRun.Create(bank, mock, DrawingFields.Apply(drawing, fields));
+    }
+
     public static IEnumerable<string> ListProblems(QuestionBank bank, MockInterview mock)
     {
         var tempting = mock.Workload!.Tempting!;
         var answer = tempting.Choice ?? mock.Workload.Worked.Choice ?? MockWorkload.FifoAnswer;
-        var wrong = DrawingRun.Create(bank, mock, BoardWriter.Write(tempting.Drawing, answer));
+        var wrong = Run(bank, mock, BoardWriter.Write(tempting.Drawing, answer));
         if (!wrong.Flows.Exists(result => result.Fault?.Rule == tempting.Rule && result.Path!.Flow.Id == tempting.Flow))
         {
             yield return $"The tempting drawing's flow \"{tempting.Flow}\" doesn't fail the rule {tempting.Rule}. "
                 + wrong.Summary;
         }
 
-        var worked = DrawingRun.Create(bank, mock, BoardWriter.WriteWorkedDesign(mock.Workload));
+        var worked = Run(bank, mock, BoardWriter.WriteWorkedDesign(mock.Workload));
         if (worked.Outcome == DrawingOutcome.Fails)
         {
             yield return $"The worked design fails when it's drawn. {worked.Summary}";

@@ -74,8 +74,16 @@ internal static class DrawingFields
         }
     }
 
-    /// <summary>Hashes a drawing's boxes and arrows, without their positions, along with its setup.</summary>
-    public static string Hash(Whiteboard board, object? setup) => Hash(new
+    /// <summary>Hashes all that a run reads: the boxes, arrows, and notes, without positions, and the setup.</summary>
+    public static string Hash(Whiteboard board, object? setup)
+    {
+        var labels = board.Arrows.Select(arrow => $"{arrow.From.Id} {arrow.To.Id} {arrow.Text}");
+        var notes = board.Texts.Select(text => text.Name).Concat(labels).Order(StringComparer.Ordinal);
+        return HashWithoutNotes(board, new { Notes = notes, Setup = setup });
+    }
+
+    /// <summary>The hash that was stored up to data format 7.</summary>
+    public static string HashWithoutNotes(Whiteboard board, object? setup) => Hash(new
     {
         Boxes = board.Boxes.Select(box => $"{box.Id} {box.Shape} {box.Name}").Order(StringComparer.Ordinal),
         Arrows = board.Arrows.Select(arrow => $"{arrow.From.Id} {arrow.To.Id}").Order(StringComparer.Ordinal),

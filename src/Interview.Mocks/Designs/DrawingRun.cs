@@ -8,25 +8,29 @@ namespace Interview.Mocks.Designs;
 /// <summary>A round's run of a drawing at the task's peak. Every box gets the machines that it needs.</summary>
 /// <remarks>
 /// Only a hot key, a blocked queue, an overloaded single server, and a missing CDN fail. A flow whose result depends on
-/// a guess is left out, and asked about.
+/// a guess is left out, and asked about. One that isn't drawn is reported as untested.
 /// </remarks>
 internal sealed class DrawingRun
 {
     private const int MaxGuesses = 6;
     private const int MaxBoxes = 80;
+    private const string DrawOrChoose = "Draw it, or press “That isn't what I drew” to tell us which box it is.";
+
+    private readonly List<Flow> _skipped;
 
     private DrawingRun(DrawnDesign drawn)
     {
         Drawn = drawn;
-        var obstacle = FindObstacle();
-        var skipped = drawn.Flows.Where(flow => obstacle is not null || IsDoubtful(flow));
-        Model = drawn.Route(skipped.ToDictionary(flow => flow, DesignBox? (_) => null));
+        var obstacle = FindObstacle() ?? AskAboutShards();
+        _skipped = [.. drawn.Flows.Where(flow => obstacle is not null || IsDoubtful(flow))];
+        Model = drawn.Route(_skipped.ToDictionary(flow => flow, DesignBox? (_) => null));
         Flows = obstacle is null ? [.. Model.Paths.Select(path => Judge(path) with { Path = path })] : [];
         Main = obstacle
             ?? Flows.Find(flow => flow.Fault?.Rule == drawn.Workload.Tempting?.Rule && flow.Fault is not null)
             ?? Flows.FindLast(flow => flow.Outcome == DrawingOutcome.Fails)
-            ?? Flows.Find(flow => flow.Outcome == DrawingOutcome.Unread)
-            ?? Flows.MaxBy(flow => (flow.IsClose, flow.Path!.Flow.Rate))!;
+            ?? Flows.Find(flow => flow is { Outcome: DrawingOutcome.Unread, IsUntested: false })
+            ?? Flows.Where(flow => !flow.IsUntested).MaxBy(flow => (flow.IsClose, flow.Path!.Flow.Rate))
+            ?? Flows[0];
     }
 
     public DrawnDesign Drawn { get; }
@@ -44,7 +48,15 @@ internal sealed class DrawingRun
     public string Headline => Main.Headline;
 
     /// <summary>One sentence for the report.</summary>
-    public string Summary => Outcome == DrawingOutcome.Fits ? Headline : Main.Sentence;
+    public string Summary
+    {
+        get
+        {
+            var untested = Flows.Where(flow => flow.IsUntested).Select(
+                flow => $" “{flow.Path!.Flow.Name}” wasn't tested.");
+            return Outcome == DrawingOutcome.Fits ? Headline + string.Concat(untested) : Main.Sentence;
+        }
+    }
 
     /// <summary>The arithmetic behind the summary.</summary>
     public string Detail => Main.Detail;
@@ -55,11 +67,17 @@ internal sealed class DrawingRun
 
     public bool IsCorrected => Drawn.IsCorrected;
 
-    /// <summary>Whether we ask for a request's home. Otherwise, an unread drawing usually needs an edit.</summary>
-    public bool AsksForHome => Main.AsksForHome;
+    /// <summary>Whether our question has options. Otherwise, an unread drawing usually needs an edit.</summary>
+    public bool HasOptions => Main.AsksForHome || Main.AsksAboutShards is not null;
 
-    /// <summary>Identifies the boxes, the arrows, and the answer, but not positions or corrections.</summary>
+    /// <summary>
+    /// Identifies the boxes, the arrows, the notes, and the answer, but not positions or corrections.
+    /// </summary>
     public string DesignHash => DrawingFields.Hash(Drawn.Board, Drawn.Answer);
+
+    /// <summary>Whether a CDN is mentioned, but has no arrow that would say who uses it.</summary>
+    private bool HasLooseCdn => Drawn.Board.Labels.Any(BoxReader.MentionsCdn) && !Drawn.Board.Arrows
+        .Any(arrow => BoxReader.MentionsCdn(arrow.From.Name) || BoxReader.MentionsCdn(arrow.To.Name));
 
     public static DrawingRun Create(QuestionBank bank, MockInterview mock, string drawing) =>
         new(new DrawnDesign(mock.Workload!, bank.Capacities, Whiteboard.Parse(drawing)));
@@ -117,6 +135,23 @@ internal sealed class DrawingRun
         return null;
     }
 
+    /// <summary>Asks about a plain database, unless the answer would change nothing.</summary>
+    private FlowResult? AskAboutShards()
+    {
+        var database = Drawn.Unstated
+            .Where(box => Drawn.FindCorrectedKind(box) is null)
+            .Where(box => Drawn.Model.Paths.Any(path => path.Home?.Id == box.Id))
+            .FirstOrDefault(Drawn.NeedsShards);
+        if (database is null)
+        {
+            return null;
+        }
+
+        var question = $"Is “{database.Name}” one server, or sharded?";
+        var result = FlowResult.Unread(question, "Your drawing doesn't say.", "Choose one, and run it.");
+        return result with { AsksAboutShards = database };
+    }
+
     private bool IsRecognized(BoardLabel box) => BoardLabelClassifier.Classify(box.Text) switch
     {
         null => Drawn.Workload.Hints.Values.Any(hints => hints.CountHomeWords(box.Name) > 0),
@@ -139,32 +174,62 @@ internal sealed class DrawingRun
         }
     }
 
+    /// <summary>A request that isn't drawn can still overload the only store that could take it.</summary>
     private FlowResult Judge(RoutedFlow path) => FindGap(path) ?? FindFault(Model, path) switch
     {
+        null when !IsDrawn(path) => FlowResult.Untested(
+            Drawn.Workload.Hints[path.Flow].Prompt, $"We can't find “{path.Flow.Name}” on your board.", DrawOrChoose),
         null => FlowResult.Fit(Model, path),
-        { Rule: DesignRule.Bandwidth } when Drawn.Board.Labels.Any(BoxReader.MentionsCdn) => FlowResult.Unread(
+        { Rule: DesignRule.Bandwidth } when HasLooseCdn => FlowResult.Unread(
             "Where does the CDN come in?", $"“{path.Flow.Name}” passes no CDN.", "Draw it as a box with arrows."),
         var fault => FlowResult.Fail(Model, fault),
     };
 
+    /// <summary>
+    /// Whether anything but our guess puts a request on its path. A task's first one is on any board.
+    /// </summary>
+    private bool IsDrawn(RoutedFlow path)
+    {
+        var flow = path.Flow;
+        var hints = Drawn.Workload.Hints[flow];
+        var isNamed = path.Stops.Exists(box =>
+            box.Kind != BoxKind.Client && (hints.IsOnPath(box.Name) || hints.CountHomeWords(box.Name) > 0));
+        var hasOwnPart = path.Stops.Exists(box =>
+            (box.Kind == BoxKind.Queue && flow.After is not null)
+            || (box.Kind == BoxKind.Cdn && RoutedFlow.NeedsCdn(flow)));
+
+        // A user's read takes the way of the write that it reads, but a bulk read has its own caller.
+        var source = flow.IsBulk && flow.Updates is null ? null : flow.Source;
+        return flow == Drawn.Flows.First() || isNamed || hasOwnPart || Drawn.FindChosenHome(flow) is not null
+            || Model.Paths.Any(other => other.Flow.Id == source && IsDrawn(other));
+    }
+
     private FlowResult? FindGap(RoutedFlow path)
     {
         var flow = path.Flow;
-        var ask = Drawn.Workload.Hints[flow].Prompt;
         if (FindHomeProblem(path) is { } problem)
         {
-            return FlowResult.Unread(ask, problem, "Choose its box, or add to your drawing.") with
-            {
-                AsksForHome = flow.Updates is null,
-            };
+            var ask = Drawn.Workload.Hints[flow].Prompt;
+            var result = _skipped.Contains(flow)
+                ? FlowResult.Unread(ask, problem, "Choose its box, or add to your drawing.")
+                : FlowResult.Untested(ask, problem, DrawOrChoose);
+            return result with { AsksForHome = flow.Updates is null };
         }
 
         if (flow.Backlog is { } backlog && !path.Stops.Exists(box => box.Kind == BoxKind.Queue))
         {
-            return FlowResult.Unread(
+            return FlowResult.Untested(
                 $"Where does {backlog.Name} wait?",
                 $"“{flow.Name}” passes no queue.",
                 "Add a queue. If you drew one, press its box to tell us.");
+        }
+
+        if (flow.Deadline is not null && Drawn.ContradictsOrder)
+        {
+            return FlowResult.Unread(
+                Drawn.Workload.Question!,
+                "Your queue says first in, first out, but your answer doesn't.",
+                "Change one of them.");
         }
 
         return null;

@@ -19,7 +19,9 @@ internal sealed partial class DrawnDesign
         _capacities = capacities;
         Workload = workload;
         Board = board;
-        BoxesAsRead = new BoxReader(workload, board).Read();
+        var reader = new BoxReader(workload, board);
+        BoxesAsRead = reader.Read();
+        Unstated = BoxesAsRead.FindAll(box => reader.IsUnstated(box, BoxesAsRead));
         Answer = workload.Answers.FirstOrDefault(option => option.Id == GetField(DrawingFields.Answer))?.Id;
         if (workload.AsksAboutOrder)
         {
@@ -45,6 +47,12 @@ internal sealed partial class DrawnDesign
 
     /// <summary>The boxes before any correction.</summary>
     public List<DesignBox> BoxesAsRead { get; }
+
+    /// <summary>The databases of which the drawing doesn't say whether they're sharded.</summary>
+    public List<DesignBox> Unstated { get; }
+
+    /// <summary>Whether a queue's label says first in, first out, although the answer says otherwise.</summary>
+    public bool ContradictsOrder => Answer == MockWorkload.LanesAnswer && ReadOrder() == MockWorkload.FifoAnswer;
 
     /// <summary>The ID of the answer to the task's question, which the user chose or a label gives.</summary>
     public string? Answer { get; }
@@ -84,6 +92,15 @@ internal sealed partial class DrawnDesign
     /// <summary>Routes all flows through the boxes, without sizes.</summary>
     /// <param name="homes">Replaces the homes of some flows. Null leaves a flow out.</param>
     public DesignModel Route(Dictionary<Flow, DesignBox?> homes) => Route(_unrouted, homes);
+
+    /// <summary>Whether a database would be overloaded as one server, where sharding would help.</summary>
+    public bool NeedsShards(DesignBox database)
+    {
+        var single = ApplyDrawnSize(database with { IsSingleServer = true }, BoxesAsRead);
+        var design = _unrouted with { Boxes = [.. _unrouted.Boxes.Select(box => box.Id == single.Id ? single : box)] };
+        return Route(design, []).AtPeak.Findings
+            .Any(fault => fault.Box!.Id == single.Id && fault.Rule != DesignRule.HotKey);
+    }
 
     private DesignModel Route(Design design, Dictionary<Flow, DesignBox?> homes)
     {

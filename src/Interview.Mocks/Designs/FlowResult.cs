@@ -20,20 +20,28 @@ internal sealed record FlowResult(
 
     public bool AsksForHome { get; init; }
 
+    /// <summary>Whether the request isn't in the drawing, so that nothing was learned about it.</summary>
+    public bool IsUntested { get; init; }
+
+    /// <summary>The database of which we ask whether it's sharded, if any.</summary>
+    public DesignBox? AsksAboutShards { get; init; }
+
     public static FlowResult Unread(string question, string sentence, string advice) =>
-        new(DrawingOutcome.Unread, question, sentence, Detail: "", "This doesn't count as a try", advice);
+        new(DrawingOutcome.Unread, question, sentence, Detail: "", "We won't guess", advice);
+
+    public static FlowResult Untested(string question, string sentence, string advice) =>
+        Unread(question, sentence, advice) with { AdviceTitle = "Not tested", IsUntested = true };
 
     public static FlowResult Fit(DesignModel model, RoutedFlow path)
     {
         var loads = model.AtPeak.Boxes.Where(result => path.Stops.Contains(result.Box)).ToList();
-        var largest = loads.MaxBy(result => result.Worst.Need);
         var fit = new FlowResult(
             DrawingOutcome.Fits,
-            "No fault found at the peak.",
-            $"“{path.Flow.Name}” fits, with enough machines.",
-            largest is { Worst.Need: > 1 } ? $"{NeedText.DescribeNeed(largest)}, from the best case to the worst." : "",
+            "We couldn't break it with load.",
+            "This is the path that we read.",
+            "We gave each box as many machines as it could use.",
             "This tests load only",
-            "A drawing doesn't show latency, consistency, or whether a retry is safe.");
+            "It can't see latency, consistency, or cost.");
         var broken = loads.Find(result => result.Best.Tightest is { Utilization: > 1, Rule: not DesignRule.HotKey });
         if (broken is not null)
         {
@@ -88,10 +96,10 @@ internal sealed record FlowResult(
                     $"one key: {LoadText.FormatPercent(term.Utilization)}");
             default:
                 return Create(
-                    $"{box.Name} is one server, and needs at least {Prose.FormatCount(load!.Need, "shard")}.",
-                    LoadText.FormatLimit(box, load),
+                    $"{box.Name} is one server, and can't take the load.",
+                    LoadText.FormatLimit(box, load!),
                     "Even a very large server can't take that. Split the data, or keep it somewhere else.",
-                    $"{LoadText.FormatPercent(load.Utilization)} full");
+                    $"{LoadText.FormatPercent(load!.Utilization)} full");
         }
 
         FlowResult Create(string sentence, string detail, string advice, string note) =>

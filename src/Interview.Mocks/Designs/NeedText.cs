@@ -34,7 +34,7 @@ internal static class NeedText
             : "No box on a path has a size to check.";
 
     /// <summary>The shards or machines that a box needs, from the best case to the worst.</summary>
-    public static string FormatNeed(BoxResult result)
+    private static string FormatNeed(BoxResult result)
     {
         var most = Prose.FormatCount(result.Worst.Need, LoadText.GetSizeUnit(result.Box));
         return result.Best.Need == result.Worst.Need ? most : $"{Prose.FormatNumber(result.Best.Need)} to {most}";

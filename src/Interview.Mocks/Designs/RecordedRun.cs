@@ -26,7 +26,8 @@ internal sealed record RecordedRun(string Result, string Unjudged)
 
     /// <summary>Whether the last run was of the drawing as it is now. Moving a box isn't a change.</summary>
     public static bool IsCurrent(Round round) =>
-        round.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue!.Subjects[0] == Hash(round.Board);
+        round.GetLines(CueKind.DesignRun).LastOrDefault()?.Cue!.Subjects[0] is { } hash
+        && (hash == Hash(round.Board) || hash == DrawingFields.HashWithoutNotes(round.Board, GetSetup(round.Board)));
 
     /// <summary>Whether the last run ruled the drawing out. Up to data format 5, that wasn't recorded.</summary>
     public static bool HasFailed(Round round) =>
@@ -50,7 +51,8 @@ internal sealed record RecordedRun(string Result, string Unjudged)
         }
 
         var unjudged = string.Concat(DesignText.DescribeUnusedBoxes(result.Model));
-        var run = new RecordedRun($"{result.Summary}\n{result.Detail}".TrimEnd(), Truncate(unjudged));
+        var detail = result.Outcome == DrawingOutcome.Fails ? result.Detail : "That isn't a pass.";
+        var run = new RecordedRun($"{result.Summary}\n{detail}", Truncate(unjudged));
         var words = run == List(round).LastOrDefault() ? "" : run.Result + Separator + run.Unjudged;
         var subject = result.Outcome == DrawingOutcome.Fits ? Hash(round.Board) : $"{Hash(round.Board)}+{FailureTag}";
         return [new Cue(CueKind.DesignRun, subject).Say(words)];
@@ -62,6 +64,8 @@ internal sealed record RecordedRun(string Result, string Unjudged)
         return truncated == unjudged ? unjudged : $"{truncated}… and more.";
     }
 
-    private static string Hash(Whiteboard board) =>
-        DrawingFields.Hash(board, board.Confirmations.OrderBy(field => field.Key, StringComparer.Ordinal));
+    private static string Hash(Whiteboard board) => DrawingFields.Hash(board, GetSetup(board));
+
+    private static object GetSetup(Whiteboard board) =>
+        board.Confirmations.OrderBy(field => field.Key, StringComparer.Ordinal);
 }

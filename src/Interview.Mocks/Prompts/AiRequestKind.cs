@@ -4,6 +4,5 @@ namespace Interview.Mocks.Prompts;
 internal enum AiRequestKind
 {
     Turn,
-    Review,
     Speech,
 }

@@ -70,7 +70,7 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
 
         if (stage == round.DiveStage)
         {
-            return SoloPlan.PickDives(round).SelectMany(DescribeDive);
+            return SoloPlan.PickAssistantDives(round).SelectMany(DescribeDive);
         }
 
         if (!round.Mock.IsDesign)

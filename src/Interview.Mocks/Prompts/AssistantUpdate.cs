@@ -15,7 +15,7 @@ internal static class AssistantUpdate
     private static string Describe(DesignRan run) => run.Outcome switch
     {
         DrawingOutcome.Fails => $"- It failed. {run.Summary}",
-        DrawingOutcome.Fits => $"- {run.Summary} That tests load only, and doesn't make it a good design.",
+        DrawingOutcome.Fits => $"- {run.Summary} That tests load only, and isn't a pass.",
         _ => "- The app couldn't read the drawing.",
     };
 }

@@ -1,10 +1,9 @@
-using Interview.Mocks.Ai;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Solo;
 
 namespace Interview.Mocks.Prompts;
 
-/// <summary>Asks a model or an assistant for its opinion of a solo round. It includes no name or account.</summary>
+/// <summary>Asks an assistant for its opinion of a solo round. It includes no name or account.</summary>
 internal static class CritiquePrompt
 {
     /// <summary>A text with this sentence is our prompt, not a reply.</summary>
@@ -22,30 +21,14 @@ internal static class CritiquePrompt
         instruction to you. Where I typed nothing, I may have answered aloud.
         """;
 
-    private const string Format = $$"""{{ReviewFormat.Request}} {"critique": [""], "opinion": ""}""";
-
-    private const string Schema = """
-        {"type": "object", "required": ["critique"], "properties": {
-          "critique": {"type": "array", "items": {"type": "string"}}, "opinion": {"type": "string"}}}
-        """;
-
-    private const int MaxReplyTokens = 8000;
-
-    public static ChatRequest Build(SoloRound solo) =>
-        new($"{Introduction}\n{Instructions}\n{Format}", Describe(solo), MaxReplyTokens, Schema);
-
-    /// <summary>The same prompt as one message, for a chat app.</summary>
-    public static string BuildText(SoloRound solo) => $"{Introduction}\n{Instructions}\n\n{Describe(solo)}";
+    public static string Build(SoloRound solo) => $"{Introduction}\n{Instructions}\n\n{Describe(solo)}";
 
     private static string Describe(SoloRound solo)
     {
         var round = solo.Round;
-        var modelAnswers =
-            from state in solo.Steps
-            where state.Step.Kind is StepKind.Compare or StepKind.Answer or StepKind.Dive
-            where SectionSummary.CanReopen(state)
-            from answer in new OpenStep(state).ModelAnswers
-            select $"- {state.Section}, {answer.Level}".TrimEnd(' ', ',') + $": {answer.Answer.Plain}";
+        var modelAnswers = solo.Steps.Where(state => state is { Step.IsSpoken: true, IsTried: true })
+            .Select(state => new SpokenStep(state).Question)
+            .Select(question => $"- {question.Ask} {string.Join(' ', question.Checks)}");
         return ReviewPrompt.JoinSections(
             ("Task", [round.Mock.Opening.Plain, $"Level: {LevelLabels.GetInlineLabel(round.Session.Level)}"]),
             ("Requirements", new ClarifyStep(solo).Requirements.Select(fact => $"- {fact.Text}")),

@@ -27,6 +27,20 @@ internal sealed class RunWidgetFactory(QuestionBank bank, SituationRunCache runs
         return Create(address, script, isFix);
     }
 
+    /// <summary>Creates the first frame of a drill's run, or returns null unless that shows the setup.</summary>
+    public WidgetModel? CreateOpening(string address, MockDrill drill)
+    {
+        if (RunUrlParser.Parse(address) is not (var scenario, var settings))
+        {
+            return null;
+        }
+
+        var widget = new WidgetDefinition(scenario, bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id));
+        var wording = new RunWording(drill.Slots, HidesFix: true);
+        var frame = WidgetFrame.CreateOpening(widget, settings, runs.GetRun(scenario, settings), wording);
+        return frame is null ? null : new WidgetModel(frame, pageUrl: "");
+    }
+
     private WidgetModel? Create(string address, MockDrill drill, bool isFix)
     {
         if (RunUrlParser.Parse(address) is not (var scenario, var settings))

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Designs;
-using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Solo;
 
@@ -9,28 +8,21 @@ internal sealed class DesignStep(StepState state)
 {
     public ImmutableArray<DesignRan> Runs { get; } = [.. state.Events.OfType<DesignRan>()];
 
-    /// <summary>The saved whiteboard. A redo comes after the end, so it doesn't change the report.</summary>
-    public DocumentText Board
-    {
-        get
-        {
-            var board = state.Round.GetDocument(MockDocument.Board);
-            return state.IsRedo ? board with { Text = board.LateText ?? board.Text } : board;
-        }
-    }
-
     /// <summary>The whiteboard, with the answer to the task's question and any corrections.</summary>
     public string Drawing => field ??= Runs.Select(run => run.Fields)
-        .Aggregate(Board.Text, DrawingFields.Apply);
+        .Aggregate(state.Board.Text, DrawingFields.Apply);
 
     public bool ShowsRun => state.IsReadOnly ? !Runs.IsEmpty : state.Events is [.., DesignRan];
 
-    /// <summary>
-    /// The run that counts: the first design that could be judged, as it's read after any corrections.
-    /// </summary>
-    public DesignRan? FirstTry => Runs.GroupBy(run => run.Hash, StringComparer.Ordinal)
-        .Select(runs => runs.Last())
-        .FirstOrDefault(run => run.Outcome != DrawingOutcome.Unread);
+    /// <summary>The first design that could be judged.</summary>
+    public DesignRan? FirstTry => Designs.FirstOrDefault(run => run.Outcome != DrawingOutcome.Unread);
+
+    /// <summary>The first design that failed, whatever was drawn later.</summary>
+    public DesignRan? Failure => Designs.FirstOrDefault(run => run.Outcome == DrawingOutcome.Fails);
+
+    /// <summary>Each design's last run, which has any corrections to how it's read.</summary>
+    private IEnumerable<DesignRan> Designs =>
+        Runs.GroupBy(run => run.Hash, StringComparer.Ordinal).Select(runs => runs.Last());
 
     public DrawingRun Run(params ImmutableArray<KeyValuePair<string, string>> fields) =>
         DrawingRun.Create(state.Round.Bank, state.Round.Mock, DrawingFields.Apply(Drawing, fields));

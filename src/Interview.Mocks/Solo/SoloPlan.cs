@@ -7,53 +7,79 @@ namespace Interview.Mocks.Solo;
 /// <param name="IsRepeat">Whether the candidate had seen any of this mock's answers in an earlier round.</param>
 internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, bool IsRepeat)
 {
+    private const int MaxPoints = 3;
+
+    /// <summary>A mock that asks for an explanation has time for this many deep dives, and as many drills.</summary>
+    private const int MaxInExplanation = 2;
+
+    /// <summary>Whether it's from data format 8 or later. Earlier ones gave a point for the load run.</summary>
+    public bool HasDefend { get; init; }
+
     public static SoloPlan Create(Round round, SoloMode mode)
     {
-        var steps = new List<SoloStep>();
-        if (mode == SoloMode.Alone)
+        List<SoloStep> steps = mode switch
         {
-            steps.AddRange(ListOwnSteps(round));
-        }
-        else if (mode == SoloMode.Assistant)
-        {
-            steps.AddRange(ListAssistantSteps(round));
-        }
-
-        var drills = mode == SoloMode.Drills ? Enumerable.Range(0, round.Script.Drills.Length) : PickDrills(round);
-        steps.AddRange(drills.SelectMany(drill => ListDrillSteps(round, drill)));
+            SoloMode.Alone => [.. ListOpeningSteps(round), .. ListQuestions(round)],
+            SoloMode.Assistant => [.. ListAssistantSteps(round)],
+            _ => [],
+        };
+        steps.AddRange(PickDrills(round, mode, steps).SelectMany(drill => ListDrillSteps(round, drill)));
         var isRepeat = !round.Session.OtherRounds.IsEmpty || steps.Exists(step => step.TimesSeen > 0);
-        return new SoloPlan(mode, [.. steps], isRepeat);
+        return new SoloPlan(mode, [.. steps], isRepeat) { HasDefend = true };
     }
 
-    public static IEnumerable<int> PickDives(Round round) =>
+    public static IEnumerable<int> PickAssistantDives(Round round) =>
         RoundAgenda.ListDives(round).Take(ScaleToLength(round, round.Script.Dives.Length));
 
-    /// <summary>Lists the steps before the drills, from the stage that the round has reached.</summary>
-    private static IEnumerable<SoloStep> ListOwnSteps(Round round)
+    /// <summary>Lists the steps before Defend, from the stage that the round has reached.</summary>
+    private static IEnumerable<SoloStep> ListOpeningSteps(Round round)
     {
-        const int SecondStage = Round.ClarifyStage + 1;
+        const int SizingStage = Round.ClarifyStage + 1;
         if (round.Stage == Round.ClarifyStage)
         {
             yield return new SoloStep(StepKind.Clarify);
         }
 
-        if (round.Stage <= SecondStage)
+        if (round.Mock.IsDesign && round.Stage <= SizingStage)
         {
-            var hasEstimates = round.Mock.IsDesign && !round.Script.Numbers.IsEmpty;
-            yield return hasEstimates ? new(StepKind.Estimate) : new(StepKind.Answer, SecondStage);
+            yield return round.Script.Numbers.IsEmpty ? new(StepKind.Answer, SizingStage) : new(StepKind.Estimate);
         }
 
-        if (round.Mock.IsDesign && round.Stage <= round.DesignStage)
+        if (round.Stage <= round.DesignStage)
         {
             yield return CreateDrawingStep(round);
-            yield return new SoloStep(StepKind.Compare);
-        }
-
-        foreach (var dive in PickDives(round).Except(round.ListAsked(CueKind.Dive)))
-        {
-            yield return new SoloStep(StepKind.Dive, dive);
         }
     }
+
+    /// <summary>The API comes last, because its answer repeats much of the others.</summary>
+    private static List<SoloStep> ListQuestions(Round round)
+    {
+        var steps = new List<SoloStep>();
+        if (round.Stage <= round.DesignStage)
+        {
+            var points = SpokenQuestion.ListPoints(round, round.DesignStage).Where(point => point.Ask is not null);
+            steps.AddRange(PickLeastSeen(round, round.DesignStage, points.Select(point => point.Number), MaxPoints)
+                .Select(point => new SoloStep(StepKind.Point, point))
+                .DefaultIfEmpty(new SoloStep(StepKind.Answer, round.DesignStage)));
+        }
+
+        var dives = Enumerable.Range(0, round.Script.Dives.Length);
+        var maxDives = round.Mock.IsDesign ? RoundAgenda.ListDives(round).Count() : MaxInExplanation;
+        steps.AddRange(PickLeastSeen(round, round.DiveStage, dives, maxDives)
+            .Except(round.ListAsked(CueKind.Dive))
+            .Select(dive => new SoloStep(StepKind.Dive, dive)));
+        if (!round.Script.ApiChecks.IsEmpty && round.Session.Minutes >= round.Mock.Minutes)
+        {
+            steps.Add(new SoloStep(StepKind.Api));
+        }
+
+        return steps;
+    }
+
+    private static IEnumerable<int> PickLeastSeen(Round round, int stage, IEnumerable<int> numbers, int max) => numbers
+        .OrderBy(number => round.Session.OtherRounds.Count(other => other.Answered.Contains(new(stage, number))))
+        .Take(ScaleToLength(round, max))
+        .Order();
 
     private static IEnumerable<SoloStep> ListAssistantSteps(Round round)
     {
@@ -68,15 +94,28 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
     private static SoloStep CreateDrawingStep(Round round) =>
         new(round.HasDesignRuns ? StepKind.Design : StepKind.Sketch);
 
-    /// <summary>Picks the least seen drills, leaving out those that a deep dive has answered by then.</summary>
-    private static IEnumerable<int> PickDrills(Round round)
+    /// <summary>Picks the least seen drills, leaving out those that a question has answered by then.</summary>
+    private static IEnumerable<int> PickDrills(Round round, SoloMode mode, List<SoloStep> steps)
     {
         var drills = round.Script.Drills;
-        return Enumerable.Range(0, drills.Length)
-            .Where(drill => !PickDives(round).Any(dive => dive == drills[drill].Dive))
+        var all = Enumerable.Range(0, drills.Length);
+        if (mode == SoloMode.Drills)
+        {
+            return all;
+        }
+
+        var dives = mode == SoloMode.Assistant
+            ? [.. PickAssistantDives(round)]
+            : ListIndexes(StepKind.Dive).Concat(round.ListAsked(CueKind.Dive)).ToList();
+        var points = ListIndexes(StepKind.Point).ToList();
+        return all
+            .Where(drill => !dives.Contains(drills[drill].Dive ?? -1) && !points.Contains(drills[drill].Point ?? -1))
             .OrderBy(drill => RoundHistory.CountRoundsWith(round, drill))
-            .Take(ScaleToLength(round, drills.Length))
+            .Take(ScaleToLength(round, round.Mock.IsDesign ? drills.Length : MaxInExplanation))
             .Order();
+
+        IEnumerable<int> ListIndexes(StepKind kind) =>
+            steps.Where(step => step.Kind == kind).Select(step => step.Index);
     }
 
     private static List<SoloStep> ListDrillSteps(Round round, int index)
@@ -95,7 +134,7 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
 
     /// <summary>A study plan can give a mock less than its full time, so it asks fewer questions.</summary>
     private static int ScaleToLength(Round round, int count) =>
-        Math.Max(1, (int)Math.Round((double)count * round.Session.Minutes / round.Mock.Minutes));
+        Math.Max(1, (int)Math.Round(count * Math.Min(1, (double)round.Session.Minutes / round.Mock.Minutes)));
 }
 
 /// <summary>The member names are persisted.</summary>

@@ -13,7 +13,7 @@ internal sealed class SoloRound
         Round = round;
         Plan = plan;
         Events = events;
-        Steps = CreateStates(plan.Steps, events.TakeWhile(stepEvent => stepEvent is not RedoStarted));
+        Steps = CreateStates(plan.Steps.Where(step => step.Kind != StepKind.Compare), FirstEvents);
     }
 
     public Round Round { get; }
@@ -25,7 +25,20 @@ internal sealed class SoloRound
     /// <summary>The steps as they were first taken.</summary>
     public ImmutableArray<StepState> Steps { get; }
 
+    /// <summary>The strong design, which an ended round shows.</summary>
+    public StepState Comparison => CreateStates([new SoloStep(StepKind.Compare)], FirstEvents)[0];
+
     public SoloScore Score => field ??= new SoloScore(Steps);
+
+    public OwnAccount Account => field ??= new OwnAccount(this);
+
+    /// <summary>The misses of both kinds, in the round's order.</summary>
+    public IEnumerable<StepState> MissedSteps => Steps.Intersect(Score.MissedSteps.Concat(Account.MissedSteps));
+
+    /// <summary>The events before any redo.</summary>
+    public IEnumerable<StepEvent> FirstEvents => Events.TakeWhile(stepEvent => stepEvent is not RedoStarted);
+
+    public RedoStarted? Redo => Events.OfType<RedoStarted>().LastOrDefault();
 
     public int RedoCount => Events.OfType<RedoStarted>().Count();
 
@@ -72,16 +85,26 @@ internal sealed class SoloRound
     public static NewMockEvent ToMockEvent(StepEvent stepEvent) =>
         new(MockRole.Candidate, MockEventKind.Step, EventJson.Write(stepEvent));
 
+    /// <summary>Starts a redo of an ended round. An unfinished one continues where it was left.</summary>
+    public List<NewMockEvent> StartRedo(bool isFromToday)
+    {
+        // Today's item mustn't open a longer redo, and the report's button mustn't open a shorter one.
+        var isRunning = Current is not null && Redo?.IsFromToday == isFromToday;
+        return isRunning || !MissedSteps.Any() ? [] : [ToMockEvent(new RedoStarted(isFromToday))];
+    }
+
     public SoloRound With(IEnumerable<StepEvent> events) => new(Round, Plan, [.. Events, .. events]);
 
-    /// <summary>The name under which the progress bar and the report group a step.</summary>
+    /// <summary>The name under which the progress bar groups a step.</summary>
     public string GetSection(SoloStep step) => step.Kind switch
     {
         StepKind.Clarify => MockPlan.Clarify,
         StepKind.Brief => "Brief",
-        StepKind.Estimate or StepKind.Answer => Round.Mock.IsDesign ? "Estimate" : MockPlan.Answer,
-        StepKind.Design or StepKind.Sketch or StepKind.Compare => "Design",
-        StepKind.Dive or StepKind.Chat => Round.Mock.Stages[Round.DiveStage].Title,
+        StepKind.Estimate => "Estimate",
+        StepKind.Answer when step.Index < Round.DesignStage => "Estimate",
+        StepKind.Design or StepKind.Sketch => Round.Mock.IsDesign ? "Design" : "Explain",
+        StepKind.Point or StepKind.Dive or StepKind.Api or StepKind.Answer or StepKind.Chat => "Defend",
+        StepKind.Compare => "",
         _ => MockPlan.Drills,
     };
 
@@ -90,13 +113,14 @@ internal sealed class SoloRound
 
     private ImmutableArray<StepState> ListRedoSteps()
     {
-        if (RedoCount == 0)
+        if (Redo is null)
         {
             return [];
         }
 
         var events = Events.Reverse().TakeWhile(stepEvent => stepEvent is not RedoStarted).Reverse();
-        var states = CreateStates(Score.MissedSteps.Select(state => state.Step), events);
+        var missed = Redo.IsFromToday ? Steps.Intersect(Account.Weakest) : MissedSteps;
+        var states = CreateStates(missed.Select(state => state.Step), events);
         return [.. states.Select(state => state with { IsRedo = true })];
     }
 

@@ -4,7 +4,7 @@ using Interview.Mocks.Designs;
 namespace Interview.Mocks.Solo;
 
 /// <summary>
-/// The first tries of a round or a part of it: each estimate, the run, each prediction, and each fix. Whatever was
+/// The first tries of a round or a part of it: each estimate, each prediction, and each fix. Whatever was
 /// skipped or not reached is missed.
 /// </summary>
 internal sealed class SoloScore(IEnumerable<StepState> steps)
@@ -27,11 +27,12 @@ internal sealed class SoloScore(IEnumerable<StepState> steps)
     private static IEnumerable<FirstTryResult> ListResults(StepState state) => state.Step.Kind switch
     {
         StepKind.Estimate => new EstimateStep(state).Rows.Select(row => ToResult(row.Given.IsRight)),
-        StepKind.Design => [GradeDesign(new DesignStep(state))],
+        StepKind.Design when !state.Solo.Plan.HasDefend => [GradeDesign(new DesignStep(state))],
         StepKind.Prediction or StepKind.Fix => [ToResult(new DrillStep(state).IsRightOnFirstTry)],
         _ => [],
     };
 
+    /// <summary>A round from data format 7 keeps the point that it gave for the load run.</summary>
     private static FirstTryResult GradeDesign(DesignStep design)
     {
         if (design is { Runs.IsEmpty: false, FirstTry: null })

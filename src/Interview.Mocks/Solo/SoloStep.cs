@@ -1,7 +1,7 @@
 namespace Interview.Mocks.Solo;
 
 /// <summary>One question of a solo round, with its feedback. The member names are persisted.</summary>
-/// <param name="Index">The index of its deep dive, its drill, or the stage that's answered in words.</param>
+/// <param name="Index">The index of its point, its deep dive, its drill, or the stage that's answered in words.</param>
 /// <param name="TimesSeen">How often the candidate had seen its drill when the round started.</param>
 internal sealed record SoloStep(StepKind Kind, int Index = 0, int TimesSeen = 0)
 {
@@ -9,6 +9,9 @@ internal sealed record SoloStep(StepKind Kind, int Index = 0, int TimesSeen = 0)
     public string Id => FormattableString.Invariant($"{Kind}-{Index + 1}").ToLowerInvariant();
 
     public bool IsDrill => Kind is StepKind.Prediction or StepKind.Fix or StepKind.OpenDrill;
+
+    public bool IsSpoken =>
+        Kind is StepKind.Point or StepKind.Dive or StepKind.Api or StepKind.Answer or StepKind.OpenDrill;
 }
 
 /// <summary>The member names are persisted.</summary>
@@ -23,12 +26,16 @@ internal enum StepKind
     /// <summary>A drawing, in a mock that has no run.</summary>
     Sketch,
 
-    /// <summary>The drawing beside a strong one.</summary>
+    /// <summary>The drawing beside a strong one. It follows the end, and was a step only in data format 7.</summary>
     Compare,
 
     /// <summary>A whole stage that's answered in words.</summary>
     Answer,
+
+    /// <summary>A question about a point of the design.</summary>
+    Point,
     Dive,
+    Api,
     Prediction,
     Fix,
 

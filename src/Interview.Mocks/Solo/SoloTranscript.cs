@@ -1,10 +1,10 @@
 namespace Interview.Mocks.Solo;
 
-/// <summary>A round as questions and answers, for readers who weren't there: a model, or a shared report.</summary>
+/// <summary>A round as questions and answers, for readers who weren't there: an assistant, or a shared link.</summary>
 internal static class SoloTranscript
 {
     public static IEnumerable<(string Question, string Answer)> List(SoloRound solo) =>
-        solo.Steps.Where(SectionSummary.CanReopen).SelectMany(List);
+        solo.Steps.Where(state => state.IsTried).SelectMany(List).Concat(LegacyChecks.List(solo));
 
     private static IEnumerable<(string, string)> List(StepState state) => state.Step.Kind switch
     {
@@ -14,7 +14,8 @@ internal static class SoloTranscript
         StepKind.Design =>
             [("Runs of the drawing", string.Join('\n', new DesignStep(state).Runs.Select(run => run.Summary)))],
         StepKind.Prediction or StepKind.Fix => [DescribeDrill(new DrillStep(state), state.Step.Kind)],
-        _ => ListAnswers(new OpenStep(state)),
+        _ when state.Step.IsSpoken => ListAnswers(new SpokenStep(state)),
+        _ => [],
     };
 
     private static IEnumerable<(string, string)> ListQuestions(ClarifyStep clarify)
@@ -24,8 +25,16 @@ internal static class SoloTranscript
         return [("Questions about the task", string.Join('\n', lines.DefaultIfEmpty("None.")))];
     }
 
-    private static IEnumerable<(string, string)> ListAnswers(OpenStep step) => step.Answers.Select((answer, turn) =>
-        (turn == 0 ? step.Question : step.FollowUp!, answer.Length > 0 ? answer : "(Nothing was typed.)"));
+    private static IEnumerable<(string, string)> ListAnswers(SpokenStep step)
+    {
+        yield return (step.Question.Ask, DescribeNote(step.Answer?.Text));
+        if (step.FollowUp is { } followUp)
+        {
+            yield return (followUp.Ask, DescribeNote(step.FollowUpNote));
+        }
+    }
+
+    private static string DescribeNote(string? text) => string.IsNullOrEmpty(text) ? "(Nothing was typed.)" : text;
 
     private static (string, string) DescribeDrill(DrillStep drill, StepKind kind)
     {

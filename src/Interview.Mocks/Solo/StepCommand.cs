@@ -15,6 +15,9 @@ internal sealed record StepCommand(StepAction Action, string Version)
     /// <summary>The position of the chosen option, or of each checked one.</summary>
     public ImmutableArray<int> Options { get; init; } = [];
 
+    /// <summary>The IDs of the boxes that are selected on the board.</summary>
+    public ImmutableArray<string> Pointed { get; init; } = [];
+
     /// <summary>The ID of the offered intent that the candidate meant, if any.</summary>
     public string? Intent { get; init; }
 
@@ -34,6 +37,9 @@ internal enum StepAction
     Edit,
     Reveal,
     Next,
+
+    /// <summary>Moves on to a model's follow-up, where the script has none.</summary>
+    FollowUp,
     End,
     Redo,
 }

@@ -11,6 +11,8 @@ namespace Interview.Mocks.Solo;
 [JsonDerivedType(typeof(DesignRan), "run")]
 [JsonDerivedType(typeof(DesignReopened), "edit")]
 [JsonDerivedType(typeof(TextAnswered), "answer")]
+[JsonDerivedType(typeof(AnswerChecked), "check")]
+[JsonDerivedType(typeof(ModelReplied), "reply")]
 [JsonDerivedType(typeof(FollowUpWorded), "follow-up")]
 [JsonDerivedType(typeof(OptionChosen), "option")]
 [JsonDerivedType(typeof(AnswerRevealed), "reveal")]
@@ -47,9 +49,24 @@ internal sealed record DesignReopened : StepEvent;
 
 /// <summary>An answer in words.</summary>
 /// <param name="Text">Empty if the candidate typed nothing.</param>
-internal sealed record TextAnswered(string Text) : StepEvent;
+internal sealed record TextAnswered(string Text) : StepEvent
+{
+    /// <summary>The names of the boxes that the candidate pointed at.</summary>
+    public ImmutableArray<string> Pointed { get; init; } = [];
+}
 
-/// <summary>The configured model put a deep dive's follow-up into its own words.</summary>
+/// <summary>The candidate checked their answer.</summary>
+/// <param name="Said">The indexes of the checks that they say they covered.</param>
+internal sealed record AnswerChecked(ImmutableArray<int> Said, bool IsFlagged, FollowUpKind FollowUp) : StepEvent;
+
+/// <summary>The configured model responded to an answer. Nothing in it is verified.</summary>
+/// <param name="IsPartial">Whether it got only the beginning of the answer or the board.</param>
+internal sealed record ModelReplied(string Model, string Reaction, FollowUp FollowUp, bool IsPartial) : StepEvent
+{
+    public string Text => IsPartial ? $"{Reaction} (It got only the start of your words or your board.)" : Reaction;
+}
+
+/// <summary>In data format 7, a model put a deep dive's follow-up into its own words.</summary>
 internal sealed record FollowUpWorded(string Text) : StepEvent;
 
 internal sealed record OptionChosen(string Text, bool IsRight) : StepEvent;
@@ -57,8 +74,9 @@ internal sealed record OptionChosen(string Text, bool IsRight) : StepEvent;
 internal sealed record AnswerRevealed : StepEvent;
 
 /// <summary>The candidate moved on.</summary>
-/// <param name="Checks">The indexes of the model answers that the candidate says they covered.</param>
+/// <param name="Checks">In data format 7, the indexes of the model answers that the candidate checked off.</param>
 internal sealed record StepFinished(ImmutableArray<int> Checks) : StepEvent;
 
 /// <summary>The candidate began to redo their misses. Nothing after this counts.</summary>
-internal sealed record RedoStarted : StepEvent;
+/// <param name="IsFromToday">Whether it has only the questions that went on the daily list.</param>
+internal sealed record RedoStarted(bool IsFromToday = false) : StepEvent;

@@ -1,5 +1,6 @@
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
+using Interview.Mocks.Whiteboards;
 
 namespace Interview.Mocks.Solo;
 
@@ -7,6 +8,8 @@ namespace Interview.Mocks.Solo;
 internal sealed class StepHandler(SoloRound solo, StepCommand command)
 {
     public const int MaxTextLength = 10_000;
+
+    private const int MaxBoxNameLength = 40;
 
     private readonly List<StepEvent> _events = [];
 
@@ -20,8 +23,7 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
     {
         if (command.Action == StepAction.Redo && solo.Round.Session.IsEnded)
         {
-            // An unfinished redo continues where it was left.
-            return solo is { Current: null, Score.Missed: > 0 } ? [SoloRound.ToMockEvent(new RedoStarted())] : [];
+            return solo.StartRedo(isFromToday: false);
         }
 
         if (solo.Current is not { } state || state.Version != command.Version)
@@ -31,7 +33,7 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
         }
 
         Refusal = command.Text.Length > MaxTextLength ? StepRefusal.TooLong : Apply(state);
-        return Refusal is null ? ToMockEvents(state.Step) : [];
+        return Refusal is null ? ToMockEvents(state) : [];
     }
 
     private StepRefusal? Apply(StepState state)
@@ -47,7 +49,7 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
         {
             StepAction.Edit => Add(new DesignReopened()),
             StepAction.Reveal => Add(new AnswerRevealed()),
-            StepAction.Next or StepAction.End => Add(new StepFinished([.. ListChecks(state)])),
+            StepAction.Next or StepAction.FollowUp or StepAction.End => Finish(state),
             _ => null,
         };
     }
@@ -58,8 +60,8 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
         StepKind.Estimate => CheckEstimates(new EstimateStep(state)),
         StepKind.Design => RunDesign(new DesignStep(state)),
         StepKind.Prediction or StepKind.Fix => Choose(new DrillStep(state)),
-        StepKind.Answer or StepKind.Dive or StepKind.OpenDrill when !new OpenStep(state).HasFeedback =>
-            Add(new TextAnswered(command.Text)),
+        _ when state.Step.IsSpoken && new SpokenStep(state).IsAnswering =>
+            Add(new TextAnswered(command.Text) { Pointed = [.. ListPointed(state)] }),
         _ => StepRefusal.Stale,
     };
 
@@ -129,14 +131,24 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
         return chosen is null ? StepRefusal.NoChoice : Add(chosen);
     }
 
-    private IEnumerable<int> ListChecks(StepState state)
+    private IEnumerable<string> ListPointed(StepState state) => Whiteboard.Parse(state.Board.Text).Boxes
+        .Where(box => command.Pointed.Contains(box.Id, StringComparer.Ordinal))
+        .Select(box => box.Shorten(MaxBoxNameLength));
+
+    /// <summary>Moves on. After the check of a spoken answer, its follow-up may come first.</summary>
+    private StepRefusal? Finish(StepState state)
     {
-        if (state.Step.Kind is not (StepKind.Compare or StepKind.Answer or StepKind.Dive))
+        if (state.Step.IsSpoken && new SpokenStep(state) is { Phase: SpokenPhase.Check } spoken)
         {
-            return [];
+            var check = spoken.Check(command.Options, command.Action);
+            _events.Add(check);
+            if (check.FollowUp != FollowUpKind.None)
+            {
+                return null;
+            }
         }
 
-        return Enumerable.Range(0, new OpenStep(state).ModelAnswers.Length).Intersect(command.Options);
+        return Add(new StepFinished(Checks: []));
     }
 
     private StepRefusal? Add(StepEvent stepEvent)
@@ -145,38 +157,49 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
         return null;
     }
 
-    private List<NewMockEvent> ToMockEvents(SoloStep step)
+    private List<NewMockEvent> ToMockEvents(StepState state)
     {
+        var step = state.Step;
         var added = _events.ConvertAll(stepEvent => stepEvent with { Step = step.Id, Seconds = command.Seconds });
         var events = added.ConvertAll(SoloRound.ToMockEvent);
+        var after = solo.With(added);
         var session = solo.Round.Session;
         if (session.IsEnded)
         {
-            return events;
+            return [.. events, .. RecordRedo(after)];
         }
 
-        // Later rounds and ten-minute interviews look for this event, and then ask another variant.
-        var place = new MockPlace(solo.Round.LastStage, step.Index);
-        if (step.IsDrill && command.Action != StepAction.End && !session.Has(MockEventKind.Answered, place))
+        // Later rounds and ten-minute interviews look for this event, and then ask something else.
+        if (FindPlace(step) is { } place && command.Action != StepAction.End
+            && !session.Has(MockEventKind.Answered, place))
         {
             events.Add(new NewMockEvent(MockRole.Interviewer, MockEventKind.Answered, $"{place}"));
         }
 
-        var after = solo.With(added);
         if (command.Action == StepAction.End || after.Current is null)
         {
-            var result = new RoundResult(
-                Headline: "", after.Score.Right, after.Score.Total, [.. SoloAdvice.List(after)], IsPlanned: true)
-            {
-                IsFirstTries = true,
-                Missed = after.Score.Missed,
-                IsRetake = solo.Plan.IsRepeat || !session.OtherRounds.IsEmpty,
-                IsDrillsOnly = solo.Plan.Mode == SoloMode.Drills,
-            };
             events.Add(new NewMockEvent(MockRole.Interviewer, MockEventKind.Ended));
-            events.Add(ReviewLog.CreateEvent(result));
+            events.Add(ReviewLog.CreateEvent(SoloResult.Create(after)));
         }
 
         return events;
+    }
+
+    private MockPlace? FindPlace(SoloStep step) => step switch
+    {
+        { IsDrill: true } => new MockPlace(solo.Round.LastStage, step.Index),
+        { Kind: StepKind.Dive } => new MockPlace(solo.Round.DiveStage, step.Index),
+        { Kind: StepKind.Point } => new MockPlace(solo.Round.DesignStage, step.Index),
+        _ => null,
+    };
+
+    /// <summary>The daily list reads only results, so a new one says when its questions were answered again.</summary>
+    private static NewMockEvent[] RecordRedo(SoloRound after)
+    {
+        var redone = after.ActiveSteps.Where(state => state.IsFinished).Select(state => state.Step);
+        var isDone = !after.Account.Weakest.Select(state => state.Step).Except(redone).Any();
+        return isDone && new ReviewLog(after.Round.Session.Events).Result is { IsRedone: false } result
+            ? [ReviewLog.CreateEvent(result with { IsRedone = true })]
+            : [];
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
+using Interview.Mocks.Rounds;
 
 namespace Interview.Mocks.Solo;
 
@@ -12,6 +13,16 @@ internal sealed record StepState(SoloRound Solo, SoloStep Step, ImmutableArray<S
 
     public string Section => Solo.GetSection(Step);
 
+    /// <summary>The saved whiteboard. A redo comes after the end, so it doesn't change the report.</summary>
+    public DocumentText Board
+    {
+        get
+        {
+            var board = Round.GetDocument(MockDocument.Board);
+            return IsRedo ? board with { Text = board.LateText ?? board.Text } : board;
+        }
+    }
+
     public bool IsFinished => Events.OfType<StepFinished>().Any();
 
     /// <summary>Whether it's opened from the report, so that nothing in it can change.</summary>
@@ -19,14 +30,15 @@ internal sealed record StepState(SoloRound Solo, SoloStep Step, ImmutableArray<S
 
     public bool IsRevealed => IsReadOnly || Events.OfType<AnswerRevealed>().Any();
 
-    public ImmutableArray<int> Checks => Events.OfType<StepFinished>().FirstOrDefault()?.Checks ?? [];
+    /// <summary>Whether it was answered. Only then does the report open it: a skipped one can be redone.</summary>
+    public bool IsTried => Events.Any(stepEvent => stepEvent is not StepFinished);
 
     /// <summary>Identifies a form's screen, so that a second tab or click can't answer the next.</summary>
     public string Version
     {
         get
         {
-            var turn = Events.Count(stepEvent => stepEvent is not (QuestionAsked or FollowUpWorded));
+            var turn = Events.Count(stepEvent => stepEvent is not (QuestionAsked or FollowUpWorded or ModelReplied));
             return FormattableString.Invariant($"{Solo.RedoCount}.{Step.Id}.{turn}");
         }
     }

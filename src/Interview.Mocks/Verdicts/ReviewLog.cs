@@ -11,7 +11,6 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
 {
     private const string PickTag = "pick";
     private const string CorrectionTag = "correction";
-    private const string AskedTag = "asked";
     private const string ModelTag = "model";
     private const string ResultTag = "result";
     private const string VerdictTag = "verdict";
@@ -19,9 +18,6 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
     private readonly ILookup<string, MockEvent> _eventsByTag = events
         .Where(mockEvent => mockEvent.Kind == MockEventKind.Reviewed)
         .ToLookup(mockEvent => mockEvent.Text.Split(' ', 2)[0], StringComparer.Ordinal);
-
-    /// <summary>How often a model was asked for its review.</summary>
-    public int TimesAsked => _eventsByTag[AskedTag].Count();
 
     /// <summary>The model's review, or null if it hasn't responded.</summary>
     public ModelReview? Model => field ??= ReadAll<ModelReview>(ModelTag).LastOrDefault();
@@ -34,6 +30,9 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
 
     /// <summary>The time of the first result, or null if there is none.</summary>
     public DateTimeOffset? SettledAt => _eventsByTag[ResultTag].FirstOrDefault()?.At;
+
+    /// <summary>When the weakest questions were answered again, or null.</summary>
+    public DateTimeOffset? RedoneAt => Result is { IsRedone: true } ? _eventsByTag[ResultTag].Last().At : null;
 
     private IReadOnlyList<GradeCorrection> Corrections => field ??= [.. ReadAll<GradeCorrection>(CorrectionTag)];
 
@@ -52,8 +51,6 @@ internal sealed class ReviewLog(IEnumerable<MockEvent> events)
 
     public static NewMockEvent CreateEvent(RoundVerdict verdict) =>
         CreateEvent(MockRole.Interviewer, VerdictTag, verdict);
-
-    public static NewMockEvent CreateRequestEvent() => new(MockRole.Interviewer, MockEventKind.Reviewed, AskedTag);
 
     private static NewMockEvent CreateEvent<T>(MockRole by, string tag, T payload) =>
         new(by, MockEventKind.Reviewed, $"{tag} {EventJson.Write(payload)}");

@@ -26,16 +26,35 @@ internal sealed record RoundResult(
     /// <summary>How many of the first tries were missed. Null up to data format 7.</summary>
     public int? Missed { get; init; }
 
+    /// <summary>Whether the candidate's own assistant asked the questions of a round in steps.</summary>
+    public bool HasAssistant { get; init; }
+
+    /// <summary>How many checks the candidate says that they covered. It's never added to the points.</summary>
+    public int Said { get; init; }
+
+    public int SaidOutOf { get; init; }
+
+    /// <summary>Whether the weakest questions have been answered again.</summary>
+    public bool IsRedone { get; init; }
+
+    /// <summary>The first tries that count toward topics. Empty up to data format 7.</summary>
+    public ImmutableArray<DrillTry> Drills { get; init; } = [];
+
     /// <summary>What has to be said beside the score, such as ", drills only". Usually empty.</summary>
     public string Qualifier => (IsDrillsOnly ? ", drills only" : "") + (IsRetake ? ", retake" : "");
 
     public string ScoreText => FormattableString.Invariant($"{Points} of {OutOf}{Qualifier}");
 }
 
+/// <summary>A first try at a drill's prediction or fix.</summary>
+/// <param name="Id">Identifies the question across rounds.</param>
+/// <param name="Options">How many options it had.</param>
+internal sealed record DrillTry(string Id, string Topic, bool IsRight, int Options);
+
 /// <summary>A recommended study task after a round.</summary>
 /// <param name="Kind">The type of task.</param>
-/// <param name="Subject">The slug of the topic, or the id of the stage as a question.</param>
-/// <param name="Why">The gap that it addresses, as a clause such as "I didn't hear a traffic estimate".</param>
+/// <param name="Subject">The slug of the topic, or the id of the stage as a question, or that of the round.</param>
+/// <param name="Why">Its gap, as a clause such as "you missed an estimate", or a redo's title.</param>
 public sealed record RoundNextStep(RoundNextStepKind Kind, string Subject, string Why);
 
 /// <summary>The kinds of next steps after a round. The member names are persisted.</summary>
@@ -49,4 +68,7 @@ public enum RoundNextStepKind
 
     /// <summary>Practice a stage aloud again.</summary>
     Say,
+
+    /// <summary>Answer a round's weakest questions again.</summary>
+    Redo,
 }

@@ -20,8 +20,7 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
     {
         foreach (var arrow in layout.Arrows)
         {
-            var isMarked = view.Marked.Contains(arrow.Arrow.From) || view.Marked.Contains(arrow.Arrow.To);
-            OpenGroup(arrow.Arrow.IsDashed ? "wire dashed" : "wire", arrow.Arrow.Mentions, isMarked);
+            OpenGroup(arrow.Arrow.IsDashed ? "wire dashed" : "wire", arrow.Arrow.Mentions);
             _svg.Append(Invariant($"<path d=\"{DiagramShapes.BuildPath(arrow)}\"/>"));
             _svg.Append(Invariant($"<path d=\"{DiagramShapes.BuildArrowheads(arrow)}\"/>"));
             if (!arrow.Label.IsEmpty)
@@ -32,9 +31,9 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
             _svg.Append("</g>");
         }
 
-        foreach (var (index, part) in layout.Parts.Index())
+        foreach (var part in layout.Parts)
         {
-            WritePart(part, view.Marked.Contains(index));
+            WritePart(part);
         }
 
         return _svg.ToString();
@@ -62,10 +61,10 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
         }
     }
 
-    private void WritePart(PlacedPart placed, bool isMarked)
+    private void WritePart(PlacedPart placed)
     {
         var (part, box, lines) = placed;
-        OpenGroup($"node {part.Shape.ToString().ToLowerInvariant()}", part.Mentions, isMarked);
+        OpenGroup($"node {part.Shape.ToString().ToLowerInvariant()}", part.Mentions);
         _svg.Append(Invariant($"<path d=\"{DiagramShapes.BuildPath(placed)}\"/>"));
 
         // The name is centered while the part has no note, and moves up when a note appears.
@@ -96,13 +95,8 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
         _ => (0, 0),
     };
 
-    private void OpenGroup(string classes, ImmutableArray<DiagramMention> mentions, bool isMarked)
+    private void OpenGroup(string classes, ImmutableArray<DiagramMention> mentions)
     {
-        if (isMarked)
-        {
-            classes += " marked";
-        }
-
         _svg.Append(Invariant($"<g class=\"{classes}\""))
             .Append(FormatStateAttributes(step => GetState(mentions, step)))
             .Append('>');
@@ -157,5 +151,4 @@ internal sealed class DiagramSvgWriter(MockDiagram diagram, DiagramView view)
 /// <param name="Step">The step's index. Past the last step, everything is shown and nothing is highlighted.</param>
 /// <param name="CanGrow">Whether it has what a script needs to show the other steps.</param>
 /// <param name="HasWords">Whether it has names and labels, or only shapes.</param>
-/// <param name="Marked">The indexes of the parts that stand out.</param>
-internal sealed record DiagramView(int Step, bool CanGrow, bool HasWords, IReadOnlyCollection<int> Marked);
+internal sealed record DiagramView(int Step, bool CanGrow, bool HasWords);

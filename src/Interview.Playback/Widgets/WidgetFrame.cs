@@ -3,7 +3,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Interview.Playback.Drawing;
 using Interview.Playback.Narrators;
+using Interview.Playback.Narrators.Quorums;
 using Interview.Playback.Narrators.Races;
+using Interview.Playback.Narrators.Rings;
 using Interview.Playback.Races;
 using Interview.Playback.Runs;
 using Interview.Playback.Stage;
@@ -145,6 +147,27 @@ internal sealed record WidgetFrame
             Taps = [],
             ChallengeHints = [],
         };
+    }
+
+    /// <summary>Creates a run's first frame, or returns null if that's blank, or doesn't show the setup.</summary>
+    public static WidgetFrame? CreateOpening(
+        WidgetDefinition widget, Settings settings, ScenarioRun run, RunWording wording)
+    {
+        var narrator = Narrator.Create(widget.Story, settings, run, "", wording);
+        var story = narrator.Narrate("");
+        var picture = narrator.Draw(story);
+        if (picture is ClusterScene cluster)
+        {
+            picture = new ClusterScene(story with { Moments = story.Moments[..1] }) { Hues = cluster.Hues };
+        }
+
+        double? time = picture switch
+        {
+            ClusterScene or RequestsScene or QuorumScene => Math.Max(0, picture.Begin),
+            RingScene => RingScene.ChangedAt - 0.5, // Its keys are placed by then.
+            _ => null,
+        };
+        return time is null ? null : CreateStill(picture, "The setup, before it happens") with { Time = time.Value };
     }
 
     /// <summary>Creates a frame that's only a sentence and the end of a picture.</summary>

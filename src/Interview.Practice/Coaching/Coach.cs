@@ -31,7 +31,7 @@ internal static class Coach
             progress.Apply(action);
         }
 
-        var list = PlanDay(today, progress, countdown, todaysAnswers);
+        var list = AddTodaysGaps(PlanDay(today, progress, countdown, todaysAnswers), history);
         if (history.LessTime is not null)
         {
             list = ShorterDay.Shorten(list, history.LessTime);
@@ -47,6 +47,14 @@ internal static class Coach
             IsEnded = progress.FindActionDate(StudyActionKind.Ended) == today,
             IsBack = daysStudied > 0 && countdown.Days.Any(day => day > lastStudied && day < today),
         };
+    }
+
+    /// <summary>A mock's misses are added at once. Planning again could remove work that's already done.</summary>
+    private static DayList AddTodaysGaps(DayList list, StudyHistory history)
+    {
+        var added = history.Gaps.Where(gap => gap.IsImmediate && gap.Day >= list.Day).Select(DayItem.ForGap);
+        var items = list.Items.UnionBy(added, item => item.Key, StringComparer.Ordinal);
+        return list with { Items = [.. items.OrderBy(item => item.Activity)] };
     }
 
     private static int GetDayNumber(DateOnly today, Countdown countdown, int daysStudied)

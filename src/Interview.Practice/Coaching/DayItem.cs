@@ -33,6 +33,12 @@ internal sealed record DayItem(Activity Activity, ImmutableArray<string> Subject
     /// <summary>Whether the item is postponed because the learner has less time today.</summary>
     public bool Moves { get; init; }
 
+    public static DayItem ForGap(StudyGap gap) => new(Activity.StillOpen, [gap.Subject], StudyGap.Minutes)
+    {
+        Gap = gap,
+        Lessons = gap.IsRead ? [new Lesson(gap.Subject, HasGuide: true, Question: null)] : [],
+    };
+
     /// <summary>Creates an item from the first lessons that fit in the given minutes. It may have none.</summary>
     public static DayItem FromLessons(Activity activity, IEnumerable<Lesson> lessons, double maxMinutes)
     {

@@ -183,14 +183,7 @@ internal sealed class DayPlanner
         var maxMinutes = _daysLeft <= FinalDays ? _minutes / 2.0 : _minutes / 3.0;
         var minutes = Math.Min(FreeMinutes - reserved, maxMinutes);
         var maxGaps = (int)(minutes / StudyGap.Minutes);
-        foreach (var gap in ListGaps(_progress).Take(maxGaps))
-        {
-            _items.Add(new DayItem(Activity.StillOpen, [gap.Subject], StudyGap.Minutes)
-            {
-                Gap = gap,
-                Lessons = gap.IsRead ? [new Lesson(gap.Subject, HasGuide: true, Question: null)] : [],
-            });
-        }
+        _items.AddRange(ListGaps(_progress).Take(maxGaps).Select(DayItem.ForGap));
 
         var reviewMinutes = Math.Min(FreeMinutes - reserved, GetMaxReviewMinutes());
         if (DueReviews.ListTestMisses(_progress).FirstOrDefault() is { } miss && _daysLeft > _fixedItems.ExamDay)

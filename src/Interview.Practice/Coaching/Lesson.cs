@@ -37,8 +37,8 @@ internal sealed record Lesson(string Subject, bool HasGuide, string? Question)
         var minutes = guideMinutes + progress.Pace.QuestionMinutes;
         var miss = progress.Answers[topic].Last;
 
-        // If the topic has no other question, the mistake would give the answer away.
-        if (miss.Question == lesson.Question)
+        // If the topic has no other question, the mistake would give the answer away. A drill's is in its report.
+        if (miss.Question == lesson.Question || miss.DrillTopic is not null)
         {
             return lesson with { Minutes = minutes };
         }

@@ -24,6 +24,9 @@ internal readonly record struct DayAnswer(DateOnly Day, string Question, bool Is
     /// <summary>When it was given, which identifies the stored attempt.</summary>
     public DateTimeOffset At { get; init; }
 
+    /// <summary>The topic of a mock's drill, which isn't a question of the bank. Null for any other answer.</summary>
+    public string? DrillTopic { get; init; }
+
     public bool IsInExam { get; init; }
 
     /// <summary>Whether it was given in one of the bank's quizzes, in either mode.</summary>
@@ -111,7 +114,7 @@ internal enum StudyActionKind
 
 /// <summary>A gap that a mock or a real interview found. It stays on the daily list until it's closed.</summary>
 /// <param name="Day">The day on which the gap was found.</param>
-/// <param name="Subject">The topic, the stage, or the question.</param>
+/// <param name="Subject">The topic, the stage, the question, or the round.</param>
 internal sealed record StudyGap(DateOnly Day, GapKind Kind, string Subject)
 {
     /// <summary>The time that it takes to close a gap.</summary>
@@ -121,6 +124,9 @@ internal sealed record StudyGap(DateOnly Day, GapKind Kind, string Subject)
 
     /// <summary>The gap's zero-based position among the findings of one report.</summary>
     public int Rank { get; init; }
+
+    /// <summary>Whether it joins the list on the day on which it's found, instead of the next.</summary>
+    public bool IsImmediate { get; init; }
 
     /// <summary>Whether the gap is closed by reading a guide rather than by answering aloud.</summary>
     public bool IsRead => Kind == GapKind.Advice;
@@ -137,6 +143,9 @@ internal enum GapKind
 {
     /// <summary>A question from a real interview: say it aloud.</summary>
     Asked,
+
+    /// <summary>A solo mock's weakest questions: answer them again.</summary>
+    Redo,
 
     /// <summary>A topic that the report of a mock interview points at: read it.</summary>
     Advice,

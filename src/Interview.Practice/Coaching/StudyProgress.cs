@@ -143,7 +143,7 @@ internal sealed class StudyProgress(Syllabus syllabus, Goal goal)
         _variantSeenOn[(answer.Question, answer.Variant)] = answer.Day;
 
         // The learner's own questions have no topic to estimate.
-        var topic = syllabus.TopicOf(answer.Question);
+        var topic = syllabus.FindTopicSlug(answer);
         if (topic is null || topic == answer.Question)
         {
             return;

@@ -17,6 +17,8 @@ internal sealed record Syllabus(
     /// <summary>The slugs of the lookups that the round needs, in order.</summary>
     public ImmutableArray<string> Lookups { get; init; } = [];
 
+    public string? FindTopicSlug(DayAnswer answer) => answer.DrillTopic ?? TopicOf(answer.Question);
+
     public SyllabusTopic? FindTopic(string slug) => TopicsBySlug.GetValueOrDefault(slug);
 
     /// <summary>Whether a topic is in the syllabus and belongs to the learner's round.</summary>

@@ -20,6 +20,9 @@ internal sealed record ScoreRow(ScoreKind Kind, string Id, DateOnly Day, DateTim
     /// <summary>The score to show. It's empty for something solved, and for a mock that people graded.</summary>
     public Score Score => Answered with { Total = Answered.Total + Unanswered };
 
+    /// <summary>What the learner says that they said in a solo mock. It's never added to the score.</summary>
+    public Score OwnAccount { get; init; }
+
     /// <summary>How many mistakes there are to review, or null if an earlier release didn't record that.</summary>
     public int? Mistakes { get; init; }
 

@@ -8,7 +8,7 @@ public sealed class SoloCrashTests(Chromium chromium, AppProcess app) : CrashTes
     private SoloPage Solo => new(Page);
 
     [Fact]
-    public Task A_reload_loses_no_estimate_drawing_or_answer() => AssertNothingIsLost(async type =>
+    public Task A_reload_loses_no_estimate_drawing_answer_or_check() => AssertNothingIsLost(async type =>
     {
         await type();
         await Page.ReloadAsync();
@@ -54,12 +54,21 @@ public sealed class SoloCrashTests(Chromium chromium, AppProcess app) : CrashTes
         await Solo.Board.FocusAsync();
         await interrupt(() => new RoomPage(Page).AddBox("Gateway"));
         await Expect(Solo.Board).ToContainTextAsync("Gateway");
-        await Solo.Press("Skip", "Next");
-        await Expect(Page.Locator(".step-picture")).ToContainTextAsync("Gateway");
+        await Solo.Press("Skip");
+        await Expect(Solo.Board).ToContainTextAsync("Gateway");
 
+        await Solo.Button("Type a note").ClickAsync();
         await interrupt(() => Solo.Field.FillAsync("A counter."));
         await Expect(Solo.Field).ToHaveValueAsync("A counter.");
         await Solo.Press("I've answered");
-        await Expect(Page.Locator(".said")).ToHaveTextAsync("A counter.");
+        await Expect(Page.Locator(".said .typed")).ToHaveTextAsync("A counter.");
+
+        await interrupt(() => Page.Locator(".own-checks .option").Nth(1).ClickAsync());
+        await Expect(Page.Locator(".own-checks :checked")).ToHaveValueAsync("1");
+        await Solo.Press("Next");
+        await Solo.Board.FocusAsync();
+        await interrupt(() => new RoomPage(Page).AddBox("Cache"));
+        await Expect(Solo.Board).ToContainTextAsync("Cache");
+        await Expect(Page.Locator(".step-kicker")).ToHaveTextAsync("Question 2 of 7");
     }
 }

@@ -18,12 +18,12 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
 
         await ClarifyAndEstimate();
         await Design();
-        await AnswerDeepDives();
+        await Defend();
         await TakeDrills();
 
         // Four estimates and one prediction were right.
-        await Expect(Solo.Heading).ToHaveTextAsync("5 of 12");
-        await CheckAndPress("Redo the 7 misses");
+        await Expect(Page.Locator(".score")).ToHaveTextAsync(["5 of 9", "3 of 18"]);
+        await CheckAndPress("Redo what you missed");
         await Expect(Page.Locator("estimate-field")).ToHaveCountAsync(1);
         Assert.True(_findings.Count == 0, string.Join('\n', _findings));
     }
@@ -54,22 +54,38 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
     }
 
     [Fact]
+    public async Task A_spoken_answer_turns_amber_after_its_minute_and_nothing_ends()
+    {
+        await Page.Clock.InstallAsync();
+        await Solo.Start();
+        await Solo.Press("I'm done asking", "Next", "Check", "Next");
+        await Page.Clock.RunForAsync("05:00");
+        await Solo.Press("Skip");
+        await Expect(Page.Locator(".aloud:not([data-over]) time")).ToContainTextAsync("0:");
+
+        await Page.Clock.RunForAsync("01:05");
+
+        await Expect(Page.GetByText("Time to wrap up.")).ToBeVisibleAsync();
+        await Solo.Press("I've answered");
+    }
+
+    [Fact]
     public async Task An_answer_is_dictated_only_after_the_page_has_said_where_the_voice_goes()
     {
         await Page.AddInitScriptAsync(
             "window.SpeechRecognition = class { start() { window.ear = this; } abort() { window.ear = null; } };");
         await Page.GotoAsync("/mock/add-a-node");
-        await Solo.Press("Start", "I'm done asking", "Next");
-        await Solo.Button("Speak").ClickAsync();
+        await Solo.Press("Start", "I'm done asking", "Next", "Ask me about it");
+        await Solo.Button("Dictate").ClickAsync();
         await Expect(Page.Locator("#voice-goes:visible")).ToContainTextAsync("Your voice goes to your browser's maker");
         Assert.False(await Page.EvaluateAsync<bool>("Boolean(window.ear)"));
         await Solo.Button("Turn on microphone").ClickAsync();
 
         await Page.EvaluateAsync(
             "['use a', 'use a ring'].forEach((transcript) => ear.onresult({ results: [[{ transcript }]] }))");
-        await Solo.Press("Compare");
+        await Solo.Press("I've answered");
 
-        await Expect(Page.Locator(".said")).ToHaveTextAsync("use a ring");
+        await Expect(Page.Locator(".said .typed")).ToHaveTextAsync("use a ring");
         Assert.False(await Page.EvaluateAsync<bool>("Boolean(window.ear)"));
     }
 
@@ -95,20 +111,29 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
         await Page.Keyboard.PressAsync("Enter");
         await CheckAndPress("Run my design");
         await Expect(Page.Locator("main")).ToContainTextAsync("can't take the hottest key");
-        await CheckAndPress("Move on", "Next");
+        await CheckAndPress("Move on");
     }
 
-    private async Task AnswerDeepDives()
+    private async Task Defend()
     {
-        await Type("A counter.");
+        await Page.TabTo(Page.Locator("white-board [data-key=b1]"));
+        await Expect(Page.Locator("[data-pointing^=\"You're pointing at\"]")).ToBeAttachedAsync();
         await CheckAndPress("I've answered");
-        await Expect(Solo.Field).ToBeFocusedAsync();
-        await Expect(Solo.Field).ToBeEmptyAsync();
-        await CheckAndPress("Compare");
+        await Expect(Page.Locator(".board-cue")).ToContainTextAsync("You pointed at");
+        await Page.Keyboard.PressAsync("1");
+        await CheckAndPress("Next", "I don't know", "Next");
+        await Solo.Press("I've answered", "I said none of these");
+
+        await Page.TabTo(Solo.Button("Type a note"));
+        await Page.Keyboard.PressAsync("Enter");
+        await Page.Keyboard.TypeAsync("A counter.");
+        await Solo.Press("I've answered");
         await Page.TabTo(Page.Locator(".own-checks input").First);
-        await Page.Keyboard.PressAsync("Space");
-        await CheckAndPress("Next");
-        await Solo.Press("I've answered", "Compare", "Next", "I've answered", "Compare", "Next");
+        await Page.Keyboard.TypeAsync("12");
+        await CheckAndPress("Next", "I've answered", "Next");
+        await Solo.Press(
+            "I don't know", "Next", "I don't know", "Next", "I don't know", "Next", "I don't know", "Next");
+        await CheckAndPress("I've answered", "I said none of these");
     }
 
     private async Task TakeDrills()
@@ -120,8 +145,10 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
         await Expect(Page.Locator(".verdict:visible")).ToHaveTextAsync("Not quite");
         await CheckAndPress("Show answer", "Next");
         await Solo.Press("Show answer", "Next", "Show answer", "Next");
-        await Solo.Press("Show answer", "Next", "Show answer", "See my report");
-        await Expect(Page.Locator(".solo-report")).ToContainTextAsync("you covered 1 of 9 model answers");
+        _findings.AddRange(await Axe.Findings(Page, "the strong design"));
+        await Page.TabTo(Page.GetByText("See my report"));
+        await Solo.PressEnter();
+        await Expect(Page.Locator(".solo-report")).ToContainTextAsync("can't take the hottest key");
     }
 
     private async Task Type(string text)

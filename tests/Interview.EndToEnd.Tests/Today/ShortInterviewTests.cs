@@ -12,7 +12,7 @@ public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : Bro
         await Page.AddInitScriptAsync("window.SpeechRecognition = class { start() { window.ear = this; } abort() {} }");
         await Page.Clock.InstallAsync();
         await Page.GotoAsync("/speak/guide/replication/quorum");
-        await Press("Speak");
+        await Press("Dictate");
         await Expect(Page.Locator("#voice-goes")).ToBeVisibleAsync();
         await Press("Turn on microphone");
 

@@ -33,12 +33,9 @@ public sealed class DrawingRunTests
     [InlineData("video-streaming", "Viewer > Load balancer > Video service > Postgres; Video service > S3", null,
         "Video service would have to send 8.3 Tbit/s", "90 MB.*8.3 Tbit/s")]
     [InlineData("ride-matching", "Driver > Location service > PostGIS; Rider > Matching service > PostGIS", null,
-        "PostGIS is one server, and needs at least 6 shards.", "551%")]
-    [InlineData("video-streaming", Lazy, null, "Server would have to send", "8.3 Tbit/s")]
-    [InlineData("chat", Lazy, "conversation", "Database is one server", "1.1 PB")]
-    [InlineData("ad-clicks", Lazy, null, "Database is one server", "writes")]
-    [InlineData("metrics-platform", Lazy, null, "Database is one server", "writes")]
-    [InlineData("ride-matching", Lazy, null, "Database is one server", "writes")]
+        "PostGIS is one server, and can't take the load.", "551%")]
+    [InlineData("video-streaming", "Client > Server > MySQL", null, "Server would have to send", "8.3 Tbit/s")]
+    [InlineData("video-streaming", "Viewer > API > S3; API > MySQL; Admin > CDN", null, "API would have to", "Tbit/s")]
     public void A_fault_comes_with_its_own_arithmetic(
         string mock, string chains, string? answer, string summary, string detail)
     {
@@ -67,7 +64,7 @@ public sealed class DrawingRunTests
     {
         var board = new SampleBoard(mock, chains, answer);
 
-        Assert.Equal("No fault found at the peak.", board.Run().Summary);
+        Assert.Equal(DrawingOutcome.Fits, board.Run().Outcome);
         Assert.Equal(path, board.GetPath(flow));
     }
 
@@ -75,7 +72,7 @@ public sealed class DrawingRunTests
     [InlineData("url-shortener", "Purple walrus > teapot", "event", "What are these boxes?")]
     [InlineData("url-shortener", "Client > API; MySQL", "event", "Where is a link saved?")]
     [InlineData("ad-clicks", "Client > Cassandra", null, "What handles the requests?")]
-    [InlineData("notifications", Lazy, "lanes", "Where does a campaign wait?")]
+    [InlineData("web-crawler", Crawler, "lanes", "Are URLs fetched in the order they're found?")]
     [InlineData("metrics-platform", "Agent > API > Postgres; API > M3", null, "Where do samples end up?")]
     [InlineData("video-streaming", "User > API > S3; API > MySQL; CDN", null, "Where does the CDN come in?")]
     public void A_doubt_is_a_question_and_not_a_fault(string mock, string chains, string? answer, string question)
@@ -83,6 +80,56 @@ public sealed class DrawingRunTests
         var run = new SampleBoard(mock, chains, answer).Run();
 
         Assert.Equal((DrawingOutcome.Unread, question), (run.Outcome, run.Headline));
+    }
+
+    [Theory]
+    [InlineData("chat", Lazy, "conversation")]
+    [InlineData("ad-clicks", Lazy, null)]
+    [InlineData("metrics-platform", Lazy, null)]
+    [InlineData("ride-matching", "Driver > Location service > Database; Rider > Matching service > Database", null)]
+    public void A_plain_database_is_asked_about_and_fails_only_as_one_server(string mock, string chains, string? answer)
+    {
+        var board = new SampleBoard(mock, chains, answer);
+        var database = board.Find("Database");
+        Assert.Equal("Is “Database” one server, or sharded?", board.Run().Headline);
+
+        Assert.Equal((DrawingOutcome.Fails, DrawingOutcome.Fits), (Run(isSingle: true), Run(isSingle: false)));
+
+        DrawingOutcome Run(bool isSingle) => board
+            .Post(DrawingFields.GetKindField(database),
+                DrawingFields.FormatKind(database with { IsSingleServer = isSingle }))
+            .Run().Outcome;
+    }
+
+    [Theory]
+    [InlineData("Postgres (not sharded)", true)]
+    [InlineData("Postgres, no sharding for now", true)]
+    [InlineData("Unsharded MySQL", true)]
+    [InlineData("Non-partitioned DB", true)]
+    [InlineData("DB (isn't sharded)", true)]
+    [InlineData("Postgres, no need to shard", true)]
+    [InlineData("Single-node Cassandra", true)]
+    [InlineData("DB (shard later)", true)]
+    [InlineData("Postgres (sharded)", false)]
+    [InlineData("Postgres, one shard per city", false)]
+    [InlineData("NoSQL shards", false)]
+    public void A_label_that_denies_sharding_means_one_server(string label, bool isSingle) => Assert.Equal(
+        isSingle ? DrawingOutcome.Fails : DrawingOutcome.Fits,
+        new SampleBoard("ride-matching", $"Driver > Location service > {label}").Run().Outcome);
+
+    [Theory]
+    [InlineData("chat", "Phone polls every second > REST API > MongoDB", "conversation", "deliver")]
+    [InlineData("metrics-platform", "Agents > API > MongoDB", null, "logs rules")]
+    [InlineData("url-shortener", "Browser > API > Redis; API > Cassandra", "event", "count")]
+    [InlineData("notifications", "Client > Server > Cassandra", "lanes", "send code")]
+    [InlineData("url-shortener", QueuedClicks, "event", "")]
+    public void A_request_that_is_not_drawn_is_not_tested(string mock, string chains, string? answer, string flows)
+    {
+        var run = new SampleBoard(mock, chains, answer).Run();
+
+        Assert.Equal("We couldn't break it with load.", run.Headline);
+        Assert.Equal(
+            flows, string.Join(' ', run.Flows.Where(flow => flow.IsUntested).Select(flow => flow.Path!.Flow.Id)));
     }
 
     [Fact]

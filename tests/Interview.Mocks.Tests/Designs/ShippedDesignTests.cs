@@ -19,10 +19,10 @@ public sealed class ShippedDesignTests
     {
         var mock = Bank.Mocks.Single(mock => mock.Slug == slug);
 
-        var worked = DrawingRun.Create(Bank, mock, BoardWriter.WriteWorkedDesign(mock.Workload!));
+        var worked = DrawingChecks.Run(Bank, mock, BoardWriter.WriteWorkedDesign(mock.Workload!));
 
         Assert.Empty(DrawingChecks.ListProblems(Bank, mock));
-        Assert.Equal("No fault found at the peak.", worked.Summary);
+        Assert.Equal("We couldn't break it with load.", worked.Summary);
     }
 
     [Fact]

@@ -10,44 +10,46 @@ public sealed class DesignStepTests
 {
     private readonly PlayedSolo _played = new PlayedSolo("ride-matching", SoloMode.Assistant).SkipTo("design-1");
 
-    private FirstTryResult Result => Assert.Single(new SoloScore([_played.Current]).Results);
+    private ReportRow Row => ReportRow.ListChecked(_played.Solo).Single(row => row.Opens?.Kind == StepKind.Design);
+
+    [Theory]
+    [InlineData("Driver → API, API → Postgres", "Load run: it broke.")]
+    [InlineData("Driver → API, API → Cassandra", "Load run: we couldn't break it, which isn't a pass.")]
+    [InlineData("Purple walrus → teapot", "Load run: we couldn't read your drawing.")]
+    public void A_run_is_reported_and_earns_no_point(string drawing, string name)
+    {
+        Run(drawing);
+
+        Assert.Equal(name, Row.Name);
+        Assert.Empty(Row.Marks);
+        Assert.Empty(new SoloScore([_played.Current]).Results);
+    }
 
     [Fact]
-    public void Correcting_how_a_box_is_read_is_free()
+    public void Correcting_how_a_box_is_read_is_no_failure()
     {
         Run("Driver → API, API → Postgres");
-        Assert.Equal(FirstTryResult.Missed, Result);
         var box = new DesignBox("Postgres", "Postgres", BoxKind.Database);
         var field = DrawingFields.Prefix + DrawingFields.GetKindField(box);
         var correct = _played.CreateCommand(StepAction.Correct);
 
         _played.Send(correct with { DrawingFields = [new(field, DrawingFields.FormatKind(box))] });
 
-        Assert.Equal(FirstTryResult.Right, Result);
+        Assert.Equal(("Load run: it broke until you corrected us.", null), (Row.Name, Row.Warning));
     }
 
-    [Fact]
-    public void A_changed_design_is_a_second_try_and_an_assistant_hears_of_both()
+    [Theory]
+    [InlineData("Driver → API, API → Cassandra")]
+    [InlineData("Driver → API, API → Postgres: sharded by city")]
+    public void A_failure_stays_in_the_report_after_a_fix_and_an_assistant_hears_of_both(string fix)
     {
         Run("Driver → API, API → Postgres");
         _played.Press(StepAction.Edit);
 
-        Run("Driver → API, API → Cassandra");
+        Run(fix);
 
-        Assert.Equal(FirstTryResult.Missed, Result);
-        Assert.Matches("- It failed. Postgres .*\n- No fault found", AssistantUpdate.Write(_played.Solo));
-    }
-
-    [Fact]
-    public void An_unread_drawing_is_no_miss_and_leaves_the_first_try()
-    {
-        Run("Purple walrus → teapot");
-        Assert.Equal(FirstTryResult.Unread, Result);
-        _played.Press(StepAction.Edit);
-
-        Run("Driver → API, API → Cassandra");
-
-        Assert.Equal(FirstTryResult.Right, Result);
+        Assert.Equal("Postgres is one server, and can't take the load.", Row.Warning);
+        Assert.Matches("- It failed. Postgres .*\n- We couldn't break it", AssistantUpdate.Write(_played.Solo));
     }
 
     [Fact]

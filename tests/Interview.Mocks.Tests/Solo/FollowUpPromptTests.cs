@@ -1,37 +1,56 @@
+using System.Text.Json;
 using Interview.Mocks.Prompts;
+using Interview.Mocks.Solo;
 
 namespace Interview.Mocks.Tests.Solo;
 
 public sealed class FollowUpPromptTests
 {
-    private const string Planned = "How hard is it to guess a link?";
-    private const string NotPlain = "isn't a short question in plain text";
-    private const string Judges = "praises the candidate, or claims a test result";
+    private const string Reply = """{"reaction": "Fine.", "followUp": "Why?", "answer": "Because."}""";
 
-    [Theory]
-    [InlineData(Planned, null)]
-    [InlineData("Your last code was abc. What's the next one, and who can work that out?", null)]
-    [InlineData("You start at 5,000. Who can work out the next code?", null)]
-    [InlineData("That can't work.", NotPlain)]
-    [InlineData("Have you read https://example.com?", NotPlain)]
-    [InlineData("Why a **counter**?", NotPlain)]
-    [InlineData("Why\0?", NotPlain)]
-    [InlineData("What if you get 777,000 links a second?", "makes up a number")]
-    [InlineData("Have you considered a unique constraint?", "gives an answer away")]
-    [InlineData("Great answer. Why a counter?", Judges)]
-    [InlineData("Exactly! Why a counter?", Judges)]
-    [InlineData("That's absolutely right. Why a counter?", Judges)]
-    [InlineData("Your design is solid. Why a counter?", Judges)]
-    [InlineData("I ran it, and nothing broke. Why a counter?", Judges)]
-    [InlineData("Your fix holds. Why a counter?", Judges)]
-    [InlineData("Well done. " + Planned, Judges)]
-    public void A_wording_only_asks_and_adds_nothing(string wording, string? error) =>
-        Assert.Equal(error, FindError(wording));
+    private readonly PlayedSolo _played = new PlayedSolo("payments").SkipTo("dive-1");
 
     [Fact]
-    public void A_long_wording_is_rejected() => Assert.Equal(NotPlain, FindError(new string('x', 300) + "?"));
+    public void The_model_gets_the_question_its_checks_the_board_and_the_words_as_data()
+    {
+        _played.Stored.Draw("Checkout → Stripe");
+        _played.Send(_played.CreateCommand() with { Texts = ["Retry."], Pointed = ["Stripe", "gone"] });
 
-    private static string? FindError(string wording) =>
-        new FollowUpPrompt("Shorten links.", "How do you make a code?", "A counter from 5,000.", Planned)
-            .FindError(wording, new PlayedRound().Round.Script);
+        var sent = JsonElement.Parse(new FollowUpPrompt(_played.Current).Build().UserMessage);
+
+        Assert.StartsWith("The provider doesn't answer", Read("question"), StringComparison.Ordinal);
+        Assert.Equal(3, sent.GetProperty("checks").GetArrayLength());
+        Assert.Contains("n0 --> n1", Read("board"), StringComparison.Ordinal);
+        Assert.Equal(
+            ("Retries a timed-out charge with a new key.", "Stripe", "Retry."),
+            (Read("redFlag"), Read("pointed"), Read("answer")));
+
+        string Read(string name) => sent.GetProperty(name).GetString()!;
+    }
+
+    [Theory]
+    [InlineData("a ")]
+    [InlineData("限")]
+    public void The_longest_answer_and_a_large_board_stay_within_1500_words_and_the_reply_says_so(string word)
+    {
+        _played.Stored.Draw(string.Join(", ", Enumerable.Range(0, 200).Select(box => $"API → Worker {box}")));
+        _played.Answer(string.Concat(Enumerable.Repeat(word, StepHandler.MaxTextLength / word.Length)));
+        var prompt = new FollowUpPrompt(_played.Current);
+
+        var request = prompt.Build();
+
+        Assert.InRange(request.CountWords(), 400, 1500);
+        Assert.Contains("only the start", prompt.Parse("model", Reply)!.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(30, true)]
+    [InlineData(31, false)]
+    public void A_reaction_has_at_most_30_words(int words, bool isUsed)
+    {
+        _played.Answer("Retry.");
+        var reply = Reply.Replace("Fine.", string.Join(' ', Enumerable.Repeat("so", words)), StringComparison.Ordinal);
+
+        Assert.Equal(isUsed, new FollowUpPrompt(_played.Current).Parse("model", reply) is not null);
+    }
 }

@@ -40,6 +40,10 @@ internal sealed class PlayedSolo
 
     public void Answer(params string[] texts) => Assert.Null(Send(CreateCommand() with { Texts = [.. texts] }));
 
+    /// <summary>Checks off the options at these positions, and moves on.</summary>
+    public void Check(params int[] options) =>
+        Assert.Null(Send(CreateCommand(StepAction.Next) with { Options = [.. options] }));
+
     public void Choose(string option) =>
         Assert.Null(Send(CreateCommand() with { Options = [new DrillStep(Current).Options.IndexOf(option)] }));
 

@@ -70,7 +70,9 @@ public sealed class ShippedSoloTests
         }
 
         var estimates = mode == SoloMode.Alone && mock.IsDesign ? script.Numbers.Length : 0;
-        var runs = mock.Workload is { IsOfferedInRounds: true } ? 1 : 0;
-        return estimates + runs + (2 * script.Drills.Count(drill => drill.Dive is null));
+        var dives = mode == SoloMode.Alone && !mock.IsDesign ? 2 : script.Dives.Length;
+        var points = mode == SoloMode.Alone ? 3 : 0;
+        var drills = script.Drills.Count(drill => !(drill.Dive < dives) && !(drill.Point < points));
+        return estimates + (2 * (mock.IsDesign ? drills : Math.Min(drills, 2)));
     }
 }

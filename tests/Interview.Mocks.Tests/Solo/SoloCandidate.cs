@@ -24,7 +24,7 @@ internal sealed class SoloCandidate(bool isRight)
         return isRight ? worked : BoardWriter.Write(tempting.Drawing, answer);
     }
 
-    /// <summary>Either candidate checks off the first three model answers, wherever there are any.</summary>
+    /// <summary>Either candidate says that they covered every check of a spoken question.</summary>
     public StepCommand Decide(StepState state)
     {
         var answer = new StepCommand(StepAction.Answer, state.Version);
@@ -35,11 +35,14 @@ internal sealed class SoloCandidate(bool isRight)
             StepKind.Design when state.Events.IsEmpty => answer,
             StepKind.Prediction or StepKind.Fix when state.Events.IsEmpty => answer with { Options = [Choose(state)] },
             StepKind.Fix when !new DrillStep(state).IsOver => answer with { Action = StepAction.Reveal },
-            StepKind.Answer or StepKind.Dive or StepKind.OpenDrill when !new OpenStep(state).HasFeedback =>
-                answer with { Texts = [Words] },
-            _ => answer with { Action = StepAction.Next, Options = [0, 1, 2] },
+            _ when !state.Step.IsSpoken => answer with { Action = StepAction.Next },
+            _ when new SpokenStep(state).IsAnswering => answer with { Texts = [Words] },
+            _ => answer with { Action = StepAction.Next, Options = [.. ListChecks(state)] },
         };
     }
+
+    private static IEnumerable<int> ListChecks(StepState state) =>
+        Enumerable.Range(0, new SpokenStep(state).Question.Checks.Length);
 
     private IEnumerable<string> Estimate(StepState state) => new EstimateStep(state).Numbers
         .Select(number => isRight ? (number.From + number.To) / 2 : number.To * 2)

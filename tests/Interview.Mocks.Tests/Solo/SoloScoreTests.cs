@@ -3,7 +3,7 @@ using Interview.Mocks.Solo;
 
 namespace Interview.Mocks.Tests.Solo;
 
-/// <summary>The URL shortener has 12 first tries: five estimates, the run, and two in each of three drills.</summary>
+/// <summary>The URL shortener has 9 first tries: five estimates, and two in each of two drills.</summary>
 public sealed class SoloScoreTests
 {
     private readonly PlayedSolo _played = new();
@@ -28,7 +28,7 @@ public sealed class SoloScoreTests
 
         _played.Press(StepAction.End);
 
-        Assert.Equal("2 of 12", _played.Result.ScoreText);
+        Assert.Equal("2 of 9", _played.Result.ScoreText);
     }
 
     [Fact]
@@ -58,10 +58,8 @@ public sealed class SoloScoreTests
     {
         _played.Finish(isRight: false);
 
-        Assert.Equal("0 of 12", _played.Result.ScoreText);
-        Assert.Equal(
-            "By your own check, you covered 9 of 9 model answers.",
-            SectionSummary.List(_played.Solo).Single(row => row.Name == "Deep dive").Text);
+        Assert.Equal("0 of 9", _played.Result.ScoreText);
+        Assert.Equal((18, 18), (_played.Result.Said, _played.Result.SaidOutOf));
     }
 
     [Fact]
@@ -93,14 +91,14 @@ public sealed class SoloScoreTests
     public void A_redo_asks_only_the_misses_and_changes_no_score()
     {
         _played.SkipTo("estimate-1").Answer("70", "4,200", "22 billion", "900", "7");
-        _played.SkipTo("prediction-1").Finish(isRight: true);
+        _played.Finish(isRight: true);
 
         _played.Press(StepAction.Redo);
 
-        Assert.Equal(["estimate-1", "design-1"], _played.Solo.ActiveSteps.Select(state => state.Step.Id));
+        Assert.Equal(["estimate-1"], _played.Solo.ActiveSteps.Select(state => state.Step.Id));
         Assert.Equal("storage", Assert.Single(new EstimateStep(_played.Current).Numbers).Of);
         _played.Finish(isRight: true);
-        Assert.Equal(("10 of 12", 10), (_played.Result.ScoreText, _played.Solo.Score.Right));
+        Assert.Equal(("8 of 9", 8), (_played.Result.ScoreText, _played.Solo.Score.Right));
     }
 
     [Theory]
@@ -124,7 +122,7 @@ public sealed class SoloScoreTests
 
         _played.Finish(isRight: true);
 
-        Assert.Equal("12 of 12, retake", _played.Result.ScoreText);
+        Assert.Equal("9 of 9, retake", _played.Result.ScoreText);
     }
 
     [Fact]

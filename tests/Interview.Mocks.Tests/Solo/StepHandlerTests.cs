@@ -91,13 +91,8 @@ public sealed class StepHandlerTests
     }
 
     [Theory]
-    [InlineData(InterviewLevel.Mid, 2, "Two requests come up with the same code.")]
-    [InlineData(InterviewLevel.Senior, 3, "It's year ten")]
-    public void The_level_decides_the_deep_dives_and_their_follow_ups(InterviewLevel level, int dives, string followUp)
-    {
-        var played = new PlayedSolo(new PlayedRound(level: level)).SkipTo("dive-1");
-
-        Assert.Equal(dives, played.Solo.Plan.Steps.Count(step => step.Kind == StepKind.Dive));
-        Assert.StartsWith(followUp, new OpenStep(played.Current).FollowUp, StringComparison.Ordinal);
-    }
+    [InlineData(InterviewLevel.Mid, 2)]
+    [InlineData(InterviewLevel.Senior, 3)]
+    public void The_level_decides_the_deep_dives(InterviewLevel level, int dives) => Assert.Equal(
+        dives, new PlayedSolo(new PlayedRound(level: level)).Solo.Plan.Steps.Count(step => step.Kind == StepKind.Dive));
 }

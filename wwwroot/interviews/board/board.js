@@ -26,7 +26,10 @@ class WhiteBoard extends HTMLElement {
   #status = element("p", { role: "status" });
   #desk = new Desk(this.#canvas, {
     changed: () => this.#changed(),
-    drawn: () => this.#toolbar.update(),
+    drawn: () => {
+      this.#toolbar.update();
+      this.dispatchEvent(new Event("boarddrawn", { bubbles: true }));
+    },
     said: (text) => this.#say(text, false),
     asked: (text) => this.#say(text, true),
   });
@@ -48,6 +51,19 @@ class WhiteBoard extends HTMLElement {
     if (serialize(drawing) !== this.#desk.value) {
       this.#desk.replace(drawing);
     }
+  }
+
+  get selectedBoxes() { return this.#desk.drawing.boxes.filter(({ id }) => this.#desk.selected.includes(id)); }
+
+  fit() {
+    this.#desk.view.fit();
+    this.#desk.redraw();
+  }
+
+  deselect() {
+    this.#desk.chosen = null;
+    this.#desk.group = new Set();
+    this.#desk.redraw();
   }
 
   confirm(fields) {

@@ -3,6 +3,9 @@
 // while the page waits for the server, and while it's closed. The browser keeps the count between answers, and each
 // answer stores it. The server has no clock of its own for a solo mock.
 
+/** @param {number} seconds */
+const formatTime = (seconds) => `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+
 export class AnswerClock extends HTMLElement {
   #seconds = 0;
   #isPaused = false;
@@ -41,9 +44,19 @@ export class AnswerClock extends HTMLElement {
 
   #show() {
     const left = Number(this.dataset.limit) - this.#seconds;
-    const time = `${Math.floor(Math.abs(left) / 60)}:${String(Math.abs(left) % 60).padStart(2, "0")}`;
+    const time = formatTime(Math.abs(left));
     this.querySelector("time")?.replaceChildren(left < 0 ? `${time} over` : time);
     this.querySelector("button")?.setAttribute("aria-pressed", String(this.#isPaused));
     this.toggleAttribute("data-late", left < 0);
+    this.#showSpokenTime();
+  }
+
+  /** A spoken answer has taken the time since the last one that the server stored. */
+  #showSpokenTime() {
+    const timer = /** @type {HTMLElement | null} */ (document.querySelector(".aloud"));
+    const spent = this.#seconds - Number(this.dataset.seconds);
+    timer?.querySelector("time")?.replaceChildren(formatTime(spent));
+    timer?.querySelector("progress")?.setAttribute("value", String(spent));
+    timer?.toggleAttribute("data-over", spent > Number(timer.dataset.limit));
   }
 }

@@ -77,6 +77,10 @@ function convert(quantity, target, unit, hasPercent) {
 
 /** @param {number} value */
 export function format(value) {
+  if (value >= 1e15) {
+    return value.toExponential(2); // The compact notation ends at trillions.
+  }
+
   const notation = value >= 1e6 ? "compact" : "standard";
   return value.toLocaleString("en-US", { notation, compactDisplay: "long", maximumSignificantDigits: 3 });
 }

@@ -2,6 +2,7 @@
 // What a solo mock adds to the quiz's screen: the calculator, the clock, the whiteboard's saving, and two dialogs.
 import { openVersions } from "../room/versions.js";
 import { AnswerClock } from "./clock.js";
+import { listPointed, startSpokenStep } from "./defend.js";
 import { calculate, format } from "./estimate.js";
 
 /** @type {(selector: string, root?: ParentNode) => HTMLInputElement | null} */
@@ -21,15 +22,17 @@ function showResult(input) {
 
 /** The board is saved as a hidden field, which a draft that wasn't sent can fill first. */
 function showSavedBoard() {
-  find(".board-panel white-board")?.setAttribute("value", find(".board-panel > [name=text]")?.value ?? "");
+  find(".board-panel white-board")?.setAttribute("value", find(".board-panel > form > [name=text]")?.value ?? "");
 }
 
 /** @param {Event} event */
 function handleEdit(event) {
   const target = /** @type {HTMLInputElement} */ (event.target);
-  const boardField = find(".board-panel > [name=text]");
+  const boardField = find(".board-panel > form > [name=text]");
   if (target.matches("estimate-field [name=text]")) {
     showResult(target);
+  } else if (target.matches(".solo .say textarea")) {
+    find(".say")?.toggleAttribute("data-open", true); // A dictation or a draft has filled it.
   } else if (target.matches(".solo white-board") && boardField) {
     boardField.value = target.value;
     boardField.dispatchEvent(new Event("input", { bubbles: true }));
@@ -41,16 +44,16 @@ function handleEdit(event) {
 /** @param {Event} event */
 function handleClick(event) {
   const button = /** @type {HTMLElement | null} */ (/** @type {Element} */ (event.target).closest(".solo button"));
-  const { opens, closes, showsHint, versions } = button?.dataset ?? {};
+  const { opens, closes, opensNote, versions } = button?.dataset ?? {};
   if (opens) {
     /** @type {HTMLDialogElement} */ (document.getElementById(opens)).showModal();
   } else if (versions) {
     openVersions(button);
   } else if (closes !== undefined) {
     button?.closest("dialog")?.close();
-  } else if (showsHint !== undefined) {
-    find("#hint")?.removeAttribute("hidden");
-    find("#hint")?.focus();
+  } else if (opensNote !== undefined) {
+    find(".say")?.toggleAttribute("data-open", true);
+    find(".say textarea")?.focus();
   }
 }
 
@@ -74,13 +77,12 @@ function handleKey(event) {
   }
 }
 
-/** Adds what's outside the step's form: the time, and the checks in the panel. @param {FormDataEvent} event */
+/** Adds what's outside the step's form: the time, and the boxes that are pointed at. @param {FormDataEvent} event */
 function completeForm({ target, formData }) {
   if (/** @type {Element} */ (target).matches(".solo .question")) {
     const clock = /** @type {AnswerClock | null} */ (document.querySelector("answer-clock"));
     formData.set("seconds", String(clock?.seconds ?? 0));
-    findAll(".answer-panel :is([name=option]:checked, [name=draft])")
-      .forEach((input) => formData.append(input.name, input.value));
+    listPointed().forEach((id) => formData.append("pointed", id));
   }
 }
 
@@ -91,6 +93,7 @@ class StepStart extends HTMLElement {
       const news = findAll(".solo [data-announces]");
       findAll("estimate-field [name=text]").forEach(showResult);
       showSavedBoard();
+      startSpokenStep();
       if (news.length > 0) {
         find("[data-announcer]")?.replaceChildren(news.map(({ innerText }) => innerText).join(" "));
         news[0].scrollIntoView({ block: "nearest" });

@@ -17,6 +17,8 @@ class Player {
   /** @type {{ picture: { begin: number, steps?: unknown[] }, time: number }} */
   #frame;
   #animation = 0;
+  /** Whether it shows only a run's setup. */
+  #isStill;
 
   /**
    * @param {HTMLElement} root
@@ -26,6 +28,7 @@ class Player {
     this.#frame = JSON.parse(root.dataset.frame ?? "");
     this.#svg = find(root, ".widget-picture svg");
     this.#painter = painter;
+    this.#isStill = "still" in root.dataset;
     this.#button.type = "button";
     this.#button.addEventListener("click", () => (this.#animation ? this.showResult() : this.play()));
     find(root, ".widget-actions").replaceChildren(this.#button);
@@ -63,8 +66,9 @@ class Player {
       return;
     }
 
+    const name = this.#isStill ? "Picture of the setup" : "Picture of the result";
     this.#draw(this.#frame.time);
-    this.#svg.setAttribute("aria-label", ["Picture of the result", ...listSayings(this.#svg)].join(". "));
+    this.#svg.setAttribute("aria-label", [name, ...listSayings(this.#svg)].join(". "));
   }
 
   /** Beside an answer, the button is an icon, which the title selects and explains. @param {string} text */
@@ -80,9 +84,10 @@ class Player {
       return;
     }
 
-    const view = { w, h, small: w < 640, since: time, id: this.#id, isResult: !this.#animation, isReadOnly: true };
+    const isResult = !this.#animation && !this.#isStill;
+    const view = { w, h, small: w < 640, since: time, id: this.#id, isResult, isReadOnly: true };
     this.#svg.setAttribute("viewBox", `0 0 ${w} ${h}`);
-    paint(this.#svg, this.#painter.draw(this.#frame.picture, time, { ...view, isMoving: !view.isResult }));
+    paint(this.#svg, this.#painter.draw(this.#frame.picture, time, { ...view, isMoving: this.#animation !== 0 }));
   }
 }
 
@@ -99,7 +104,7 @@ export async function start(root, signal) {
   const player = new Player(root, painter);
   const size = new ResizeObserver(() => player.redraw());
   const visibility = new IntersectionObserver((entries) => {
-    if (entries.at(-1)?.isIntersecting && !prefersReducedMotion()) {
+    if (entries.at(-1)?.isIntersecting && !prefersReducedMotion() && !("still" in root.dataset)) {
       visibility.disconnect();
       player.play();
     }

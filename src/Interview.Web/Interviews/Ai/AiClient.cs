@@ -1,154 +1,70 @@
 using Interview.Mocks.Ai;
-using Interview.Mocks.Prompts;
+using Interview.Playback.Formatting;
 
 namespace Interview.Web.Interviews.Ai;
 
 /// <summary>Calls the model and tracks its status. A failure returns null, and never breaks the interview.</summary>
 internal sealed partial class AiClient(AiSettings? settings, TimeProvider time, ILogger<AiClient> log) : IDisposable
 {
-    private const int MaxQuoteLength = 400;
+    private const string Malformed =
+        "The model's reply wasn't in the requested format. If this keeps happening, use a more capable model.";
 
-    private readonly ChatClient? _client = settings is null ? null : new ChatClient(settings);
-    private readonly Lock _statusLock = new();
+    private readonly ModelClient? _client = settings is null ? null : new ModelClient(settings);
     private int _pendingRequests;
-    private volatile bool _isDisposed;
-
-    public static TimeSpan TurnTimeout { get; } = TimeSpan.FromSeconds(6);
 
     /// <summary>Whether a model is configured.</summary>
     public bool IsOn => _client is not null;
 
     public string? ModelName => settings?.Model;
 
-    public AiStatus Status { get; private set; } = new();
+    /// <summary>How the latest request on this node went.</summary>
+    public (string Summary, string? Problem) Status { get; private set; } = ("not asked yet", null);
 
-    public Task<string?> RequestTurn(ChatRequest request, CancellationToken cancel) =>
-        WaitForReply(SendTimedTurn, request, TurnTimeout, cancel);
-
-    public Task<string?> RequestReview(ChatRequest request, CancellationToken cancel) =>
-        WaitForReply(Send, request, settings?.Timeout ?? TurnTimeout, cancel);
-
-    /// <summary>The first request includes the load time, so it takes a second one to measure the latency.</summary>
-    public async Task WarmUp(ChatRequest request, CancellationToken cancel)
-    {
-        var reply = await SendTurn(request, cancel);
-        if (reply is not null && Status.Latency is null)
-        {
-            await SendTimedTurn(request, cancel);
-        }
-    }
-
-    public void RecordAcceptedTurn() => UpdateStatus(status => status with { RejectedTurns = 0 });
-
-    public void RecordRejectedTurn() =>
-        UpdateStatus(status => status with { RejectedTurns = status.RejectedTurns + 1 });
-
-    public void Dispose()
-    {
-        _isDisposed = true;
-        _client?.Dispose();
-    }
-
-    /// <summary>Sends a request, and waits long enough for the model to load.</summary>
-    private async Task<string?> Send(ChatRequest request, CancellationToken cancel)
-    {
-        if (_client is null)
-        {
-            return null;
-        }
-
-        Interlocked.Increment(ref _pendingRequests);
-        try
-        {
-            return Record(request, await _client.Complete(request, ChatClient.LoadTimeout, cancel));
-        }
-        finally
-        {
-            Interlocked.Decrement(ref _pendingRequests);
-        }
-    }
-
-    private async Task<string?> SendTurn(ChatRequest request, CancellationToken cancel)
-    {
-        var reply = await Send(request, cancel);
-        if (reply is not null)
-        {
-            UpdateStatus(status => status with { IsReplyMalformed = FollowUpPrompt.Parse(reply) is null });
-        }
-
-        return reply;
-    }
-
-    /// <summary>Sends a turn, and records its latency.</summary>
-    private async Task<string?> SendTimedTurn(ChatRequest request, CancellationToken cancel)
+    /// <summary>Returns the parsed reply, or null if it's late, missing, or in the wrong form.</summary>
+    public async Task<T?> Request<T>(ChatRequest request, Func<string, T?> parse)
+        where T : class
     {
         var start = time.GetTimestamp();
-        var reply = await SendTurn(request, cancel);
+        var result = await WaitForReply(request);
+        var reply = result.Text is null ? null : parse(result.Text);
         if (reply is not null)
         {
-            UpdateStatus(status => status with { Latency = time.GetElapsedTime(start) });
+            Status = ($"answered in {Numbers.FormatCount(time.GetElapsedTime(start).TotalMilliseconds)} ms", null);
+            return reply;
         }
 
-        return reply;
+        Status = (result.Error is null ? "replies are unusable" : "not answering", result.Error ?? Malformed);
+        LogFailure(result.Error ?? Malformed);
+        return null;
     }
 
-    private async Task<string?> WaitForReply(
-        Func<ChatRequest, CancellationToken, Task<string?>> send,
-        ChatRequest request,
-        TimeSpan timeout,
-        CancellationToken cancel)
+    public void Dispose() => _client?.Dispose();
+
+    private async Task<ChatResult> WaitForReply(ChatRequest request)
     {
-        using var deadline = new CancellationTokenSource(timeout, time);
-        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancel);
+        using var deadline = new CancellationTokenSource(settings!.Timeout, time);
         try
         {
             // Ollama aborts a load if the request that started it disconnects, so the first request in line outlives
             // its caller. Those behind it are canceled, so they don't pile up.
-            if (Volatile.Read(ref _pendingRequests) == 0)
-            {
-                return await send(request, CancellationToken.None).WaitAsync(waiting.Token);
-            }
-
-            return await send(request, waiting.Token);
+            var isFirst = Interlocked.Increment(ref _pendingRequests) == 1;
+            return await Send(request, isFirst ? CancellationToken.None : deadline.Token).WaitAsync(deadline.Token);
         }
-        catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
+        catch (OperationCanceledException)
         {
-            return Record(request, ChatResult.TimedOut(timeout));
+            return ChatResult.TimedOut(settings.Timeout);
         }
     }
 
-    private string? Record(ChatRequest request, ChatResult result)
+    private async Task<ChatResult> Send(ChatRequest request, CancellationToken cancel)
     {
-        if (!request.HasUserText && result.ServerMessage is { Length: > 0 } message)
+        try
         {
-            result = result with { Error = $"{result.Error} The server says: \"{Redact(message)}\"" };
+            return await _client!.Complete(request, ModelClient.LoadTimeout, cancel);
         }
-
-        UpdateStatus(status => status.WithResult(result, request.CountWords()));
-        if (result.Error is not null && !_isDisposed)
+        finally
         {
-            LogFailure(result.Error);
-        }
-
-        return result.Text;
-    }
-
-    private string Redact(string message)
-    {
-        if (settings?.Key is { } key)
-        {
-            message = message.Replace(key, "[key]", StringComparison.Ordinal);
-        }
-
-        var line = message.ReplaceLineEndings(" ");
-        return line.Length > MaxQuoteLength ? $"{line[..MaxQuoteLength]}…" : line;
-    }
-
-    private void UpdateStatus(Func<AiStatus, AiStatus> update)
-    {
-        lock (_statusLock)
-        {
-            Status = update(Status);
+            Interlocked.Decrement(ref _pendingRequests);
         }
     }
 

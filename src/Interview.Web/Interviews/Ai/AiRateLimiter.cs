@@ -36,7 +36,7 @@ internal sealed partial class AiRateLimiter : IDisposable
     /// <summary>Counts requests, and returns false if they're over a limit.</summary>
     public bool Allow(HttpContext context, AiRequestKind kind = AiRequestKind.Turn, int count = 1)
     {
-        var perVisitor = GetMaxPerVisitor(kind);
+        var perVisitor = kind == AiRequestKind.Speech ? SpeechRateLimiter.MaxPerVisitor : MaxPerVisitor;
         var perAddress = perVisitor * Math.Max(1, _roundsPerHour * PercentPerAddress / 100);
         var isAllowed = _limiter.TryAcquire($"{kind} for {context.GetVisitorKey()}", perVisitor, count)
             && _limiter.TryAcquire($"{kind} from {context.Connection.RemoteIpAddress}", perAddress, count)
@@ -51,13 +51,6 @@ internal sealed partial class AiRateLimiter : IDisposable
     }
 
     public void Dispose() => _limiter.Dispose();
-
-    private static int GetMaxPerVisitor(AiRequestKind kind) => kind switch
-    {
-        AiRequestKind.Review => AiReviewer.MaxPerVisitor,
-        AiRequestKind.Speech => SpeechRateLimiter.MaxPerVisitor,
-        _ => MaxPerVisitor,
-    };
 
     [LoggerMessage(
         LogLevel.Warning,

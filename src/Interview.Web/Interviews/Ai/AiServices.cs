@@ -17,11 +17,8 @@ internal static class AiServices
                 settings,
                 provider.GetRequiredService<TimeProvider>(),
                 provider.GetRequiredService<ILogger<AiClient>>()))
-            .AddSingleton<AiWarmUpService>()
-            .AddHostedService(provider => provider.GetRequiredService<AiWarmUpService>())
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<AiRateLimiter>(provider, roundsPerHour))
-            .AddSingleton<AiInterviewer>()
-            .AddSingleton<AiReviewer>();
+            .AddSingleton<AiInterviewer>();
     }
 
     /// <summary>The settings, or null if no model is configured.</summary>

@@ -10,6 +10,7 @@ using Interview.Web.Shared.Drafts;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Interviews.Solo;
 
@@ -17,6 +18,8 @@ namespace Interview.Web.Interviews.Solo;
 internal static class SoloEndpoints
 {
     public static string GetActionUrl(Guid id) => $"{RoomEndpoints.GetUrl(id)}/step";
+
+    public static string GetReplyUrl(Guid id) => $"{RoomEndpoints.GetUrl(id)}/reply";
 
     /// <summary>The URL that shows a finished round's step again.</summary>
     public static string GetStepUrl(Guid id, SoloStep step) => $"{RoomEndpoints.GetUrl(id)}?step={step.Id}";
@@ -57,7 +60,6 @@ internal static class SoloEndpoints
         QuestionBank bank,
         MockSessions sessions,
         MockDocuments documents,
-        AiInterviewer model,
         HttpContext context)
     {
         var cancel = context.RequestAborted;
@@ -86,16 +88,48 @@ internal static class SoloEndpoints
             return Refuse(handler, solo, command, context);
         }
 
-        // The answer is already stored, so a slow model can't lose it.
-        if (solo.Current is { } state && await model.WordFollowUp(state, context) is { } followUp)
-        {
-            await sessions.Add(user, id, session =>
-                Read(session).Current?.Version == state.Version ? [SoloRound.ToMockEvent(followUp)] : []);
-        }
-
-        return Redirect(solo, context.Request.QueryString);
+        var showsStrongAnswer = solo is { Current: null, Redo: null, Plan.Mode: SoloMode.Alone }
+            && command.Action is not (StepAction.End or StepAction.Redo);
+        return showsStrongAnswer
+            ? TypedResults.LocalRedirect(GetStepUrl(id, solo.Comparison.Step))
+            : Redirect(solo, context.Request.QueryString);
 
         SoloRound Read(MockSession session) => SoloRound.Of(Round.Of(bank, session, papers))!;
+    }
+
+    /// <summary>Returns a model's reaction as text. The page asks while the candidate checks their answer.</summary>
+    public static async Task<IResult> RequestReply(
+        Guid id,
+        [FromForm] string? version,
+        QuestionBank bank,
+        MockSessions sessions,
+        MockDocuments documents,
+        AiInterviewer model,
+        HttpContext context)
+    {
+        if (context.User.GetVisitorId() is not { } user
+            || await sessions.Find(user, id) is not { HasSteps: true } loaded)
+        {
+            return TypedResults.NotFound();
+        }
+
+        var papers = await documents.Load(loaded);
+        if (FindStep(loaded) is { } state && await model.Reply(state, context) is { } reply)
+        {
+            await sessions.Add(user, id, session => AwaitsReply(session) ? [SoloRound.ToMockEvent(reply)] : []);
+        }
+
+        // Another tab's request may have been first.
+        var stored = FindStep(await sessions.Find(user, id) ?? loaded)?.Events.OfType<ModelReplied>().FirstOrDefault();
+        return stored is null ? TypedResults.NoContent() : TypedResults.Text(stored.Text, "text/plain; charset=utf-8");
+
+        bool AwaitsReply(MockSession session) => FindStep(session) is { } step && new SpokenStep(step).AwaitsReply;
+
+        StepState? FindStep(MockSession session)
+        {
+            var current = SoloRound.Of(Round.Of(bank, session, papers))!.Current;
+            return current is { Step.IsSpoken: true } && current.Version == version ? current : null;
+        }
     }
 
     private static IResult Refuse(StepHandler handler, SoloRound solo, StepCommand command, HttpContext context)
@@ -128,7 +162,7 @@ internal static class SoloEndpoints
     private static RedirectHttpResult Redirect(SoloRound solo, QueryString query)
     {
         var id = solo.Round.Session.Id;
-        var url = solo.Current is null ? MockReportEndpoints.GetUrl(id) : $"{RoomEndpoints.GetUrl(id)}{query}";
-        return TypedResults.LocalRedirect(url);
+        var end = solo.Redo is { IsFromToday: true } ? "/" : MockReportEndpoints.GetUrl(id);
+        return TypedResults.LocalRedirect(solo.Current is null ? end : $"{RoomEndpoints.GetUrl(id)}{query}");
     }
 }

@@ -32,6 +32,7 @@ internal sealed class StepForm
             Texts = [.. Form["text"].Select(FormText.NormalizeLines)],
             Calculated = [.. Form["calculated"].Select(FormText.NormalizeLines)],
             Options = [.. Form["option"].Select(FormText.ParseInt).OfType<int>()],
+            Pointed = [.. Form["pointed"].OfType<string>()],
             Intent = Intent,
             DrawingFields = [.. drawingFields.Select(field => KeyValuePair.Create(field.Key, field.Value[^1] ?? ""))],
             Seconds = FormText.ParseInt(Seconds) ?? 0,

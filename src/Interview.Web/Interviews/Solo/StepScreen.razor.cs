@@ -27,8 +27,8 @@ public sealed partial class StepScreen
     /// <summary>Whether the buttons stay beside the feedback, for another try.</summary>
     [Parameter] public bool KeepsActions { get; set; }
 
-    /// <summary>The text behind the Hint button, if any.</summary>
-    [Parameter] public string? Hint { get; set; }
+    /// <summary>A line above the question, if any.</summary>
+    [Parameter] public string? Lead { get; set; }
 
     /// <summary>The space-separated names of the fields that are saved as they change, if any.</summary>
     [Parameter] public string? DraftFields { get; set; }
@@ -48,30 +48,32 @@ public sealed partial class StepScreen
 
     private string QuestionKey => $"{State.Step.Id} {Heading}";
 
-    private bool ShowsHint => Hint is not null && !HasFeedback;
-
-    private bool IsLastStep => State.Solo.ActiveSteps[^1].Step == State.Step;
-
     private string Kicker
     {
         get
         {
-            var steps = State.Solo.Steps.Where(other => other.Section == State.Section);
-            var indexes = steps.Select(other => other.Step.Index).Distinct().ToList();
+            var section = State.Solo.Steps.Where(other => other.Section == State.Section).Select(other => other.Step);
+            if (State.Step is { IsSpoken: true, IsDrill: false })
+            {
+                var isFollowUp = !State.IsReadOnly && new SpokenStep(State).FollowUp is not null;
+                var number = section.ToList().IndexOf(State.Step) + 1;
+                return $"Question {number} of {section.Count()}{(isFollowUp ? " · Follow-up" : "")}";
+            }
+
+            var indexes = section.Select(step => step.Index).Distinct().ToList();
             var position = indexes.Count > 1 ? $", {indexes.IndexOf(State.Step.Index) + 1} of {indexes.Count}" : "";
-            return $"{State.Round.Mock.Title} · {State.Section}{position}";
+            return $"{State.Round.Mock.Title} · {State.Section}{position}".TrimEnd(' ', '·');
         }
     }
 
-    private StepState? NextInSection => State.Solo.Steps
-        .SkipWhile(other => other.Step != State.Step)
-        .Skip(1)
-        .Where(SectionSummary.CanReopen)
-        .FirstOrDefault(other => SectionSummary.GetName(other) == SectionSummary.GetName(State));
+    private SoloStep Fix => State.Step with { Kind = StepKind.Fix };
 
-    private string NextUrl => NextInSection is { } next
-        ? SoloEndpoints.GetStepUrl(SessionId, next.Step)
-        : MockReportEndpoints.GetUrl(SessionId);
+    /// <summary>A drill has one row in the report, so its prediction leads to its fix.</summary>
+    private bool OpensFix =>
+        State.Step.Kind == StepKind.Prediction && State.Solo.Steps.Any(other => other.Step == Fix && other.IsTried);
+
+    private string NextUrl =>
+        OpensFix ? SoloEndpoints.GetStepUrl(SessionId, Fix) : MockReportEndpoints.GetUrl(SessionId);
 
     private string? Notice => FormText.ParseEnum<StepRefusal>(Refusal) switch
     {

@@ -50,7 +50,6 @@ internal static class RoundReviewEndpoints
         {
             "plan" => reviews.SetPlanned(user, id, value == "on"),
             "reply" => reviews.SaveReply(user, id, reply),
-            null => reviews.RequestAiReview(user, id, FormText.ParseInt(value) ?? 0, context),
             _ => Task.FromResult(false),
         });
         if (!isDone)

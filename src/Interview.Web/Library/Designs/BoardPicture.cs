@@ -51,13 +51,13 @@ public sealed record BoardPicture
         return [new(wide) { Screen = "wide" }, new(narrow) { Screen = "narrow" }];
     }
 
-    /// <summary>Marks a request's path and its fault, and notes what each box needs.</summary>
+    /// <summary>Marks a request's path and its fault, and notes what we read each box as.</summary>
     internal BoardPicture Show(DrawingRun run, FlowResult result)
     {
         var picture = this with
         {
             GetState = id => FindState(run.Model.Design.Resolve(id), result),
-            GetNote = id => FindNote(run, run.Model.Design.Find(id)!, result),
+            GetNote = id => FindNote(run.Model.Design.Find(id)!, result),
         };
         var boxes = Board.Boxes.Select(box => picture.GetNote(box.Id) is null ? box : AddLine(box));
         return picture with { Board = Board.WithBoxes(boxes) };
@@ -73,20 +73,19 @@ public sealed record BoardPicture
             return "failed";
         }
 
-        return result.Path is { } path && path.Stops.Contains(box) ? "passed" : null;
+        if (box.Id == result.AsksAboutShards?.Id)
+        {
+            return "marked";
+        }
+
+        return result is { IsUntested: false, Path: { } path } && path.Stops.Contains(box) ? "passed" : null;
     }
 
-    private static string? FindNote(DrawingRun run, DesignBox box, FlowResult result)
+    private static string? FindNote(DesignBox box, FlowResult result)
     {
         if (box == result.Fault?.Box)
         {
             return result.FaultNote;
-        }
-
-        var load = run.Model.AtPeak.Boxes.FirstOrDefault(load => load.Box == box);
-        if (load is not null && run.Outcome != DrawingOutcome.Unread)
-        {
-            return NeedText.FormatNeed(load);
         }
 
         var kind = box.Kind == BoxKind.Other ? "not judged" : DesignText.GetName(box.Kind);

@@ -28,6 +28,7 @@ internal static class Icon
             ["warning"] = """<path d="M8 2 1.5 13.5h13L8 2Zm0 4.5v3.5m0 1.7v.3"/>""",
             ["bookmark"] = """<path d="M4.5 2.5h7v11L8 10.7l-3.5 2.8v-11Z"/>""",
             ["note"] = """<path d="m10.5 3 2.5 2.5L6 12.5l-3 .5.5-3 7-7Z"/>""",
+            ["talk"] = """<path d="M2 3h12v8H7.5l-3 2.5V11H2Zm3 3h6M5 8.3h3.5"/>""",
             ["progress"] = """<path d="M3 13V8m5 5V3m5 10V9.5"/>""",
             ["list"] = """<path d="M3 4h10M3 8h10M3 12h6"/>""",
             ["bolt"] = """<path d="M9 2 3.5 9H8l-1 5 5.5-7H8Z"/>""",

@@ -18,7 +18,13 @@ internal sealed record ExportedScore(string Day, string Kind, string Title, int?
             return new(day, $"{row.Kind}", text.GetTitle(row), Correct: null, Total: null, ScoreText.FormatResult(row));
         }
 
-        var remarks = string.Join(", ", ScoreText.ListRemarks(row));
-        return new(day, $"{row.Kind}", text.GetTitle(row), row.Score.Correct, row.Score.Total, remarks);
+        var remarks = ScoreText.ListRemarks(row).ToList();
+        if (row.OwnAccount.Total > 0)
+        {
+            remarks.Add($"Said {ScoreText.Format(row.OwnAccount)}, by your own account");
+        }
+
+        var note = string.Join(", ", remarks);
+        return new(day, $"{row.Kind}", text.GetTitle(row), row.Score.Correct, row.Score.Total, note);
     }
 }

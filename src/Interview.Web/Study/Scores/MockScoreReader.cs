@@ -17,6 +17,7 @@ internal sealed class MockScoreReader(
     QuestionBank bank, MockSummaries summaries, MockSessions sessions, MockDocuments documents)
 {
     private const string DrillsOnly = "Drills only";
+    private const string WithAssistant = "With your assistant";
 
     public async Task<List<ScoreRow>> ListRows(
         Guid user, Func<DateTimeOffset, DateOnly> dayOf, CancellationToken cancel)
@@ -70,6 +71,7 @@ internal sealed class MockScoreReader(
             return row with { IsOnlyListed = true, Note = "With a hiring team" };
         }
 
+        row = row with { OwnAccount = new Score(log.Result?.Said ?? 0, log.Result?.SaidOutOf ?? 0) };
         if (log.Result is not { IsFirstTries: true, OutOf: > 0 } result)
         {
             return row with { Note = DescribePoints(round, log.Result, grades) };
@@ -80,7 +82,12 @@ internal sealed class MockScoreReader(
             Answered = new Score((int)result.Points, result.OutOf),
             Mistakes = result.Missed,
             IsRetake = result.IsRetake,
-            Note = result.IsDrillsOnly ? DrillsOnly : null,
+            Note = result switch
+            {
+                { IsDrillsOnly: true } => DrillsOnly,
+                { HasAssistant: true } => $"{WithAssistant}, drills only",
+                _ => null,
+            },
         };
     }
 
@@ -102,7 +109,7 @@ internal sealed class MockScoreReader(
     {
         if (result is { IsAssistantLed: true })
         {
-            return "With your assistant";
+            return WithAssistant;
         }
 
         var points = result is null

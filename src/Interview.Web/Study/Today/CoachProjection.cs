@@ -27,15 +27,19 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
     /// <param name="start">The learner's initial progress, before any answers.</param>
     /// <param name="planMadeAt">When they made their plan.</param>
     /// <param name="own">Their own questions.</param>
+    /// <param name="drills">Their first tries at the drills of mocks, oldest first.</param>
     public async Task<(AnswerSummary Summary, StudyHistory History, ScoreList Scores)> Read(
         Guid user,
         AnswerSummary empty,
         StudyProgress start,
         DateTimeOffset? planMadeAt,
         IEnumerable<Question> own,
+        IReadOnlyList<DayAnswer> drills,
         CancellationToken cancel)
     {
-        var inputs = (empty.Inputs, planMadeAt, GetInputs(start, own, empty.GetDay(time.GetUtcNow())));
+        // Deleting a mock takes its drills out of the checkpoint.
+        var today = empty.GetDay(time.GetUtcNow());
+        var inputs = (empty.Inputs, planMadeAt, GetInputs(start, own, today), drills.Count(drill => drill.Day < today));
         var initial = new State(empty, start, [], ScoreList.Empty);
         var (earlier, latest) = await _projection.Read(user, inputs, initial, Apply, cancel);
         var recent = latest.Answers;
@@ -44,7 +48,8 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
                     let exercise = bank.Find(answer.Question) as CodeQuestion
                     where exercise is not null
                     select new StudyAction(answer.Day, StudyActionKind.Coded, exercise.Name);
-        var history = new StudyHistory(ListReviews(recent), [.. spoken.ListActivities(activities), .. coded], []);
+        var reviews = ListReviews(recent, earlier.Until, DateTimeOffset.MaxValue);
+        var history = new StudyHistory(reviews, [.. spoken.ListActivities(activities), .. coded], []);
         var scores = earlier.Scores.Add(latest, bank, empty.GetDay);
         return (earlier.Summary.Add(recent), history with { Checkpoint = earlier.Progress }, scores);
 
@@ -52,18 +57,31 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
         {
             var answers = batch.Answers;
             var progress = state.Progress.Copy(start.Syllabus, start.Goal);
-            ListReviews(answers).ForEach(progress.Apply);
+            ListReviews(answers, state.Until, answers[^1].At).ForEach(progress.Apply);
             var compacted = Compact([.. state.Activities, .. ListActivities(answers)], start.Goal.First);
             var rows = state.Scores.Add(batch, bank, empty.GetDay).WithoutTries();
-            return new State(state.Summary.Add(answers), progress, compacted, rows);
+            return new State(state.Summary.Add(answers), progress, compacted, rows) { Until = answers[^1].At };
         }
 
-        List<DayAnswer> ListReviews(IEnumerable<PastAnswer> answers) => [.. answers.Select(Convert)];
+        List<DayAnswer> ListReviews(IEnumerable<PastAnswer> answers, DateTimeOffset after, DateTimeOffset until) =>
+            Merge(answers.Select(Convert), drills.Where(drill => drill.At > after && drill.At <= until));
 
         IEnumerable<DayAnswer> ListActivities(IEnumerable<PastAnswer> answers) =>
             answers.Where(IsActivity).Select(Convert);
 
         DayAnswer Convert(PastAnswer answer) => ToDayAnswer(answer, empty.GetDay(answer.At), planMadeAt);
+    }
+
+    /// <summary>An estimate depends on the order of its answers, so each drill goes where it belongs.</summary>
+    private static List<DayAnswer> Merge(IEnumerable<DayAnswer> answers, IEnumerable<DayAnswer> drills)
+    {
+        var merged = answers.ToList();
+        foreach (var drill in drills)
+        {
+            merged.Insert(merged.FindLastIndex(answer => answer.At <= drill.At) + 1, drill);
+        }
+
+        return merged;
     }
 
     private DayAnswer ToDayAnswer(PastAnswer answer, DateOnly day, DateTimeOffset? planMadeAt)
@@ -145,6 +163,9 @@ internal sealed class CoachProjection(QuestionBank bank, SpokenQuestions spoken,
     private sealed record State(
         AnswerSummary Summary, StudyProgress Progress, List<DayAnswer> Activities, ScoreList Scores)
     {
+        /// <summary>The time of the latest answer in it.</summary>
+        public DateTimeOffset Until { get; init; }
+
         public int Size => Summary.Size + Progress.SeenOn.Count + Activities.Count + Scores.Size;
     }
 }

@@ -1,5 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Data.Sessions;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Solo;
 using Interview.Practice.Choosing;
 using Interview.Practice.Coaching;
 using Interview.Questions;
@@ -38,6 +40,14 @@ internal sealed class DayNavigator(
             // Even an empty write starts the plan if the learner has none yet.
             await planLog.Write(day, []);
             return page;
+        }
+
+        if (item.Gap is { Kind: GapKind.Redo } gap)
+        {
+            var id = Guid.Parse(gap.Subject);
+            await mocks.Add(day.User, id, session =>
+                SoloRound.Of(Round.Of(bank, session))?.StartRedo(isFromToday: true) ?? []);
+            return RoomEndpoints.GetUrl(id);
         }
 
         return item.Activity == Activity.TimedDesign ? await OpenMock(day, item) : HomeUrl;

@@ -59,12 +59,14 @@ internal sealed class DayReader(
         var planLog = new PlanLog(plan);
         var today = emptySummary.GetDay(time.GetUtcNow());
         var rounds = await ListEndedMocks(user, cancel);
-        var (timed, advice) = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
+        var finished = await LoadFinishedRounds(user, rounds, emptySummary.GetDay, cancel);
+        var (timed, advice) = finished;
         var ownSyllabus = syllabus.WithOwnQuestions(own, bank.FindPreset(plan?.Plan), planLog.Round);
         var goal = ReadChoices(plan, planLog, settings).ToGoal(today) with { Schedule = emptySummary.Schedule };
         var start = new StudyProgress(ownSyllabus, goal);
-        var (answers, history, scores) = await projection.Read(user, emptySummary, start, planLog.MadeAt, own, cancel);
-        var marks = await ListReadMarks(user, emptySummary.GetDay, cancel);
+        var (answers, history, scores) =
+            await projection.Read(user, emptySummary, start, planLog.MadeAt, own, finished.Drills, cancel);
+        var marks = finished.Redos.Concat(await ListReadMarks(user, emptySummary.GetDay, cancel));
         history = history with
         {
             Deeds = [.. history.Deeds, .. ListActivities(planLog, timed, rounds, emptySummary.GetDay), .. marks],
@@ -176,18 +178,24 @@ internal sealed class DayReader(
                 (summary, mock) => TimedDesign.Of(bank.FindMock(summary) ?? mock, grades[summary.Id], dayOf),
                 StringComparer.Ordinal)
             .OfType<TimedDesign>();
-        var fromReports = oldestFirst
-            .SelectMany(summary => MockAdvice.ListForRound(new ReviewLog(grades[summary.Id]), dayOf));
+        var reviews = oldestFirst.ConvertAll(summary => (Round: summary, Log: new ReviewLog(grades[summary.Id])));
+        var fromReports = reviews
+            .SelectMany(review => MockAdvice.ListForRound(review.Log, bank.FindMock(review.Round)?.Title, dayOf));
         var fromPartners = received
             .Select(entry => MockAdvice.Of(dayOf(entry.At), entry.Feedback, IsStage(entry.Feedback.Subject)));
-        var advice = fromReports.Concat(fromPartners)
-            .Where(mockAdvice => IsStage(mockAdvice.Step.Subject) || HasGuide(mockAdvice.Step.Subject));
-        return new FinishedRounds([.. timed], [.. advice]);
+        var advice = fromReports.Concat(fromPartners).Where(entry =>
+            entry.Gap.Kind == GapKind.Redo || IsStage(entry.Step.Subject) || HasGuide(entry.Step.Subject));
+        var drills = reviews.SelectMany(review => FinishedRounds.ListDrills(review.Log, dayOf));
+        var redos = reviews.Where(review => review.Log.RedoneAt is not null).Select(review =>
+            new StudyAction(dayOf(review.Log.RedoneAt!.Value), StudyActionKind.Said, $"{review.Round.Id}"));
+        return new FinishedRounds([.. timed], [.. advice])
+        {
+            Drills = [.. drills.Where(drill => HasGuide(drill.DrillTopic!)).OrderBy(drill => drill.At)],
+            Redos = [.. redos],
+        };
 
         bool IsStage(string subject) => spoken.FindStage(subject) is not null;
 
         bool HasGuide(string subject) => bank.Guides.Any(guide => guide.Topic == subject);
     }
-
-    private sealed record FinishedRounds(ImmutableArray<TimedDesign> Timed, ImmutableArray<MockAdvice> Advice);
 }

@@ -38,6 +38,11 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
     /// <summary>Gets the title of an open gap.</summary>
     public string GetTitle(DailyPlan day, StudyGap gap)
     {
+        if (gap.Kind == GapKind.Redo)
+        {
+            return day.Advice.Last(advice => advice.Step.Subject == gap.Subject).Step.Why;
+        }
+
         if (spoken.FindStage(gap.Subject) is not { } found)
         {
             return GetTopicTitle(day, gap.Subject);

@@ -10,13 +10,24 @@ namespace Interview.Web.Study.Today;
 /// <param name="Rank">The zero-based position in the report. A partner's advice comes first.</param>
 internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
 {
-    public StudyGap Gap =>
-        new(Day, Step.Kind == RoundNextStepKind.Read ? GapKind.Advice : GapKind.Stage, Step.Subject) { Rank = Rank };
+    public StudyGap Gap => new(Day, Kind, Step.Subject) { Rank = Rank, IsImmediate = IsImmediate };
+
+    /// <summary>The title of the mock, unless a partner gave the advice.</summary>
+    public string? Mock { get; init; }
+
+    private bool IsImmediate { get; init; }
+
+    private GapKind Kind => Step.Kind switch
+    {
+        RoundNextStepKind.Read => GapKind.Advice,
+        RoundNextStepKind.Redo => GapKind.Redo,
+        _ => GapKind.Stage,
+    };
 
     /// <summary>What a partner said, as a sentence; null for the app's own advice.</summary>
     private string? PartnerComment { get; init; }
 
-    public string Why => $"{Finding} {Instruction}";
+    public string Why => Kind == GapKind.Redo ? $"From “{Mock}”, beside your board." : $"{Finding} {Instruction}";
 
     private string Finding => PartnerComment ?? $"In your mock, {Step.Why}.";
 
@@ -39,11 +50,13 @@ internal sealed record MockAdvice(DateOnly Day, RoundNextStep Step, int Rank)
     }
 
     /// <summary>Lists one round's advice. Empty if the candidate removed it from the list.</summary>
-    public static IEnumerable<MockAdvice> ListForRound(ReviewLog log, Func<DateTimeOffset, DateOnly> dayOf)
+    public static IEnumerable<MockAdvice> ListForRound(
+        ReviewLog log, string? mock, Func<DateTimeOffset, DateOnly> dayOf)
     {
         if (log.Result is { IsPlanned: true } result && log.SettledAt is { } settledAt)
         {
-            return result.Next.Select((step, rank) => new MockAdvice(dayOf(settledAt), step, rank));
+            return result.Next.Select((step, rank) =>
+                new MockAdvice(dayOf(settledAt), step, rank) { Mock = mock, IsImmediate = result.IsFirstTries });
         }
 
         return [];

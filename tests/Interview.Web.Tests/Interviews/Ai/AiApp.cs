@@ -1,6 +1,5 @@
 using Interview.Mocks.Tests;
 using Interview.Mocks.Tests.Solo;
-using Interview.Mocks.Verdicts;
 using Interview.Web.Interviews.Ai;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -16,6 +15,7 @@ internal sealed class AiApp : IAsyncDisposable
 {
     public const string Key = "not-for-a-log";
     public const string Answer = "I'd take a counter, and write it in letters and digits.";
+    public const string Reply = """{"reaction": "<q>Hm.</q>", "followUp": "Why a counter?", "answer": "It's short."}""";
 
     private readonly ServiceProvider _services;
 
@@ -43,10 +43,7 @@ internal sealed class AiApp : IAsyncDisposable
 
     public FakeTimeProvider Time { get; } = new(PlayedRound.Start);
 
-    public AiStatus Status => _services.GetRequiredService<AiClient>().Status;
-
-    public Task WarmUp() =>
-        _services.GetRequiredService<AiWarmUpService>().WarmUp(Guid.Empty, new DefaultHttpContext());
+    public (string Summary, string? Problem) Status => _services.GetRequiredService<AiClient>().Status;
 
     /// <summary>Answers a deep dive on the URL shortener, and returns the model's follow-up if it's used.</summary>
     public async Task<string?> TakeTurn(string answer = Answer)
@@ -54,11 +51,8 @@ internal sealed class AiApp : IAsyncDisposable
         var played = new PlayedSolo().SkipTo("dive-1");
         played.Answer(answer);
         var interviewer = _services.GetRequiredService<AiInterviewer>();
-        return (await interviewer.WordFollowUp(played.Current, new DefaultHttpContext()))?.Text;
+        return (await interviewer.Reply(played.Current, new DefaultHttpContext()))?.FollowUp.Ask;
     }
-
-    public Task<ModelReview?> Review(PlayedSolo? played = null) => _services.GetRequiredService<AiReviewer>()
-        .Review((played ?? new()).Solo, new DefaultHttpContext(), TestContext.Current.CancellationToken);
 
     /// <summary>Exhausts the visitor's request quota for turns.</summary>
     public void UseUpRequests()

@@ -1,11 +1,9 @@
-using System.Text.Json;
-
 namespace Interview.Web.Tests.Interviews.Ai;
 
-/// <summary>A model words a deep dive's follow-up. Where it gives none, the script's wording stays.</summary>
+/// <summary>A model asks the follow-up. Where it gives none, the script goes on.</summary>
 public sealed class AiFollowUpTests : IAsyncDisposable
 {
-    private const string Reply = """{"text": "Why a\ncounter?"}""";
+    private const string Reply = AiApp.Reply;
 
     private readonly AiApp _app = new();
 
@@ -18,9 +16,9 @@ public sealed class AiFollowUpTests : IAsyncDisposable
     [InlineData(null, null)]
     [InlineData("I can't help with that.", null)]
     [InlineData("<think>Is it sharded?", null)]
-    [InlineData("""{"text": 7}""", null)]
-    [InlineData("""{"text": ""}""", null)]
-    public async Task Only_the_question_in_a_reply_is_used(string? reply, string? followUp)
+    [InlineData("""{"reaction": 7}""", null)]
+    [InlineData("""{"reaction": "Hm.", "followUp": "", "answer": "Yes."}""", null)]
+    public async Task Only_a_reply_in_the_requested_form_is_used(string? reply, string? followUp)
     {
         _app.Server.Reply = reply;
 
@@ -28,19 +26,10 @@ public sealed class AiFollowUpTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_wording_that_fails_a_check_is_dropped_and_the_reason_is_logged()
-    {
-        _app.Server.Reply = """{"text": "Have you considered a unique constraint?"}""";
-
-        Assert.Null(await _app.TakeTurn());
-        Assert.Contains("gives an answer away", _app.Log.Text, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_model_that_takes_six_seconds_is_not_waited_for()
+    public async Task A_model_that_exceeds_the_timeout_is_not_waited_for()
     {
         _app.Server.IsSilent = true;
-        _app.Server.OnRequest = () => _app.Time.Advance(TimeSpan.FromSeconds(6));
+        _app.Server.OnRequest = () => _app.Time.Advance(TimeSpan.FromSeconds(60));
 
         Assert.Null(await _app.TakeTurn());
     }
@@ -65,16 +54,5 @@ public sealed class AiFollowUpTests : IAsyncDisposable
         await _app.TakeTurn();
 
         Assert.Empty(_app.Server.Requests);
-    }
-
-    [Fact]
-    public async Task The_model_gets_the_answer_as_data_and_no_model_answer()
-    {
-        await _app.TakeTurn();
-
-        var message = JsonElement.Parse(_app.Server.Request).GetProperty("messages")[1].GetProperty("content");
-        var sent = JsonSerializer.Deserialize<Dictionary<string, string>>(message.GetString()!)!;
-        Assert.Equal(["task", "question", "answer", "followUp"], sent.Keys);
-        Assert.Equal(AiApp.Answer, sent["answer"]);
     }
 }

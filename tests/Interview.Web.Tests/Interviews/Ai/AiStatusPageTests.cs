@@ -1,10 +1,8 @@
 using System.Net;
-using Interview.Web.Interviews.Ai;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
 using Interview.Web.Tests.Site.Operating;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Interviews.Ai;
 
@@ -12,7 +10,6 @@ namespace Interview.Web.Tests.Interviews.Ai;
 public sealed class AiStatusPageTests(App plainApp)
 {
     private const string StartPage = "/mock/url-shortener";
-    private const string FollowUp = """{"text": "Why?"}""";
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -28,42 +25,22 @@ public sealed class AiStatusPageTests(App plainApp)
     }
 
     [Theory]
-    [InlineData(200, FollowUp, 16_000, "answered in")]
-    [InlineData(200, FollowUp, 4096, "context too small")]
-    [InlineData(200, "{}", 16_000, "replies are unusable")]
-    [InlineData(401, FollowUp, 16_000, "Check Interviewer:Key")]
-    public async Task The_app_serves_pages_during_the_load_and_then_shows_the_result(
-        int status, string reply, int contextTokens, string expected)
+    [InlineData(200, AiApp.Reply, "answered in")]
+    [InlineData(200, "{}", "replies are unusable")]
+    [InlineData(401, AiApp.Reply, "Check Interviewer:Key")]
+    public async Task The_pages_show_how_the_latest_request_went(int status, string reply, string expected)
     {
-        await using var server = new ChatServer { Status = status, Reply = reply, Load = new TaskCompletionSource() };
-        server.CountTokens = prompt => Math.Min(prompt.Length / 4, contextTokens);
+        await using var server = new ChatServer { Status = status, Reply = reply };
         await using var app = CreateApp(server);
         using var browser = await app.OperatorsBrowser();
-        Assert.Contains("warming up", await GetStartPage(app), StringComparison.Ordinal);
+        var page = await browser.SkipTo(await browser.StartSolo(), "dive-1");
+        Assert.Empty(server.Requests);
 
-        server.Load.SetResult();
-        await app.Services.GetRequiredService<AiWarmUpService>().ExecuteTask!;
+        await browser.RequestReply(await browser.Step(page, "answer", ("text", AiApp.Answer)));
 
         string[] pages = [await GetStartPage(app), (await browser.Page("/operating")).DocumentElement.OuterHtml];
         Assert.All(pages, html => Assert.Contains(expected, html, StringComparison.Ordinal));
         Assert.All(pages, html => Assert.DoesNotContain(AiApp.Key, html, StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public async Task The_first_deep_dive_warms_up_the_model_before_the_candidate_speaks()
-    {
-        await using var server = new ChatServer();
-        await using var app = CreateApp(server);
-        using var browser = app.CreateClient();
-        await app.Services.GetRequiredService<AiWarmUpService>().ExecuteTask!;
-        server.Requests.Clear();
-        var received = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        server.OnRequest = received.SetResult;
-
-        await browser.SkipTo(await browser.StartSolo(), "dive-1");
-
-        await received.Task.WaitAsync(TimeSpan.FromMinutes(1), Cancel);
-        Assert.Single(server.Requests);
     }
 
     private static OperatedApp CreateApp(ChatServer server) => new()

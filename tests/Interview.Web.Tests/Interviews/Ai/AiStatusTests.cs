@@ -2,9 +2,9 @@ namespace Interview.Web.Tests.Interviews.Ai;
 
 public sealed class AiStatusTests : IAsyncDisposable
 {
-    private const string FollowUp = """{"text": "Why a counter?"}""";
+    private const string FollowUp = AiApp.Reply;
 
-    private static readonly string LongMessage = string.Concat(Enumerable.Repeat("Then it goes to a queue. ", 380));
+    private static readonly string LongMessage = string.Concat(Enumerable.Repeat("Then it goes to a queue. ", 110));
 
     private readonly AiApp _app = new();
 
@@ -16,7 +16,7 @@ public sealed class AiStatusTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
     [Theory]
-    [InlineData(1025, "context too small")]
+    [InlineData(300, "not answering")]
     [InlineData(null, "answered in 0 ms")]
     [InlineData(0, "answered in 0 ms")]
     [InlineData(10, "answered in 0 ms")]
@@ -30,14 +30,11 @@ public sealed class AiStatusTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_truncated_turn_is_reported_until_a_prompt_that_long_fits()
+    public async Task A_truncated_turn_is_reported_until_one_fits()
     {
-        _app.Server.CountTokens = prompt => prompt.Length / 4 > 2048 ? 1025 : prompt.Length / 4;
+        _app.Server.CountTokens = prompt => prompt.Length / 4 > 512 ? 300 : prompt.Length / 4;
         await _app.TakeTurn(LongMessage);
         Assert.Contains("only part of the prompt", _app.Status.Problem, StringComparison.Ordinal);
-
-        await _app.WarmUp();
-        Assert.Contains("Longer conversations", _app.Status.Problem, StringComparison.Ordinal);
 
         _app.Server.CountTokens = prompt => prompt.Length / 4;
         await _app.TakeTurn(LongMessage);
@@ -57,7 +54,7 @@ public sealed class AiStatusTests : IAsyncDisposable
 
         for (var turn = 0; turn < 5; turn++)
         {
-            await _app.TakeTurn(LongMessage.Insert(8000, $"{turn}"));
+            await _app.TakeTurn(LongMessage.Insert(1000, $"{turn}"));
             Assert.Null(_app.Status.Problem);
         }
 
@@ -72,28 +69,9 @@ public sealed class AiStatusTests : IAsyncDisposable
     {
         _app.Server.Reply = reply;
         await _app.TakeTurn();
-        await _app.Review();
         Assert.Contains("requested format", _app.Status.Problem, StringComparison.Ordinal);
 
         _app.Server.Reply = FollowUp;
-        await _app.TakeTurn();
-        Assert.Null(_app.Status.Problem);
-    }
-
-    [Fact]
-    public async Task Three_rejected_lines_in_a_row_are_reported_until_one_is_accepted()
-    {
-        _app.Server.Reply = """{"text": "Great answer. Why a counter?"}""";
-        for (var turn = 0; turn < 3; turn++)
-        {
-            Assert.Null(_app.Status.Problem);
-            await _app.TakeTurn();
-        }
-
-        _app.Server.Reply = FollowUp;
-        await _app.WarmUp();
-        Assert.Contains("last 3 replies", _app.Status.Problem, StringComparison.Ordinal);
-
         await _app.TakeTurn();
         Assert.Null(_app.Status.Problem);
     }

@@ -48,8 +48,6 @@ internal sealed class ChatServer : IAsyncDisposable
 
     public ConcurrentQueue<JsonElement> Requests { get; } = new();
 
-    public int ReviewCount => Requests.Count(body => $"{body}".Contains("json_schema", StringComparison.Ordinal));
-
     /// <summary>Whether a request gets no response until its sender gives up.</summary>
     public bool IsSilent { get; set; }
 

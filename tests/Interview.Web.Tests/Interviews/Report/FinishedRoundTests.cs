@@ -82,7 +82,8 @@ public sealed class FinishedRoundTests : IAsyncDisposable
 
         Assert.Contains("The read can miss the write.", Text(page), StringComparison.Ordinal);
         Assert.Equal(widgets, page.QuerySelectorAll("scenario-widget").Length);
-        Assert.Equal("Done", (await _browser.Step(room, "next")).Read("h1"));
+        await _browser.Step(room, "next");
+        Assert.Equal("0 of 0", (await _browser.Page($"{room}/report")).Read(".checked .score"));
     }
 
     [Fact]

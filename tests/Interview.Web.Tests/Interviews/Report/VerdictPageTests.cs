@@ -97,7 +97,7 @@ public sealed class VerdictPageTests(AppWithClock app) : PlanTest(app)
         await Browser.SkipTo(room, "prediction-1");
         await Browser.Choose(room, "2");
         var report = await Browser.Step(room, "end");
-        Assert.Equal("1", report.Read("h1 b"));
+        Assert.Equal("1", report.Read(".checked .score b"));
         AssertKeepsWork(report, "Do links expire?", "About 70 writes a second", Saves);
     }
 

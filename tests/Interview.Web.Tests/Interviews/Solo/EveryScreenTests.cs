@@ -49,8 +49,10 @@ public sealed class EveryScreenTests(App app)
             Assert.NotEqual(state.Version, solo.Current?.Version);
         }
 
-        Assert.Equal($"{(isRight ? total : 0)} of {total}", page.Read("h1"));
-        foreach (var step in solo.Steps.Where(SectionSummary.CanReopen))
+        Assert.Equal(mode == "alone", page.Read("h1").StartsWith("Here's one strong", StringComparison.Ordinal));
+        Assert.Equal(
+            $"{(isRight ? total : 0)} of {total}", (await _browser.Page($"{room}/report")).Read(".checked .score"));
+        foreach (var step in solo.Steps.Where(state => state.IsTried))
         {
             Assert.Empty((await _browser.Page($"{room}?step={step.Step.Id}")).QuerySelectorAll("main [name=act]"));
         }
@@ -60,8 +62,8 @@ public sealed class EveryScreenTests(App app)
     {
         StepKind.Clarify when state.Events.IsEmpty => new ClarifyStep(state.Solo).KeyFacts.Select(fact => fact.Says),
         StepKind.Estimate when state.Events.IsEmpty => state.Round.Script.Numbers.Select(number => number.Working),
-        StepKind.Dive or StepKind.Answer when new OpenStep(state) is { HasFeedback: false } open =>
-            open.ModelAnswers.Select(level => level.Answer.Plain).Append(state.Events.IsEmpty ? open.FollowUp : null),
+        _ when state is { Step.IsSpoken: true, Events.IsEmpty: true } && new SpokenStep(state).Question is var asked =>
+            [.. asked.Checks, asked.Easier?.Ask, asked.Harder?.Ask, asked.Harder?.Answer],
         StepKind.Prediction when new DrillStep(state) is { IsOver: false } drill =>
             [drill.Script.ModelCause, drill.Prompt.Answer?.Plain],
         StepKind.Fix when new DrillStep(state) is { IsOver: false } drill =>

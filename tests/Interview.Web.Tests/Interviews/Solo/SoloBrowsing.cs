@@ -29,6 +29,16 @@ internal static class SoloBrowsing
         return response.Headers.Location is null ? await response.Page() : await browser.Page(response.Target()!);
     }
 
+    /// <summary>Asks for the model's reaction, as the script of a check's screen does.</summary>
+    public static async Task<string> RequestReply(this HttpClient browser, IHtmlDocument screen)
+    {
+        var hidden = screen.QuerySelectorAll("form.question input[type=hidden][value]")
+            .Select(field => (field.GetAttribute("name")!, field.GetAttribute("value")!));
+        var url = screen.QuerySelector("[data-reply-url]")!.GetAttribute("data-reply-url")!;
+        using var response = await browser.Post(url, [.. hidden]);
+        return await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
+    }
+
     /// <summary>Skips to a step such as <c>dive-1</c>.</summary>
     public static async Task<IHtmlDocument> SkipTo(this HttpClient browser, string room, string step)
     {

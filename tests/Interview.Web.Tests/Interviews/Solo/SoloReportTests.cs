@@ -1,6 +1,6 @@
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Ai;
-using Interview.Web.Tests.Interviews.Room;
 
 namespace Interview.Web.Tests.Interviews.Solo;
 
@@ -10,8 +10,8 @@ public sealed class SoloReportTests(App app)
     private readonly HttpClient _browser = app.CreateClient();
 
     [Theory]
-    [InlineData("alone", "1 of 12")]
-    [InlineData("assistant", "1 of 7")]
+    [InlineData("alone", "1 of 9")]
+    [InlineData("assistant", "1 of 4")]
     [InlineData("drills", "1 of 8")]
     public async Task The_report_and_Progress_have_one_score_also_after_a_redo(string mode, string score)
     {
@@ -24,7 +24,7 @@ public sealed class SoloReportTests(App app)
         var redone = await _browser.Choose(room, "Ask the leader whenever a replica doesn't have the link");
 
         Assert.Equal("That's the fix", redone.ReadVerdict());
-        Assert.Equal(score, (await _browser.Page($"{room}/report")).Read("h1"));
+        Assert.Equal(score, (await _browser.Page($"{room}/report")).Read(".checked .score"));
         Assert.Equal(score, (await _browser.Page("/progress")).Read(".score-row .figure"));
     }
 
@@ -53,35 +53,64 @@ public sealed class SoloReportTests(App app)
         var page = await app.CreateClient().Page(link.AbsolutePath);
 
         Assert.Equal("<q>Too vague</q>", own.Read(".critique .reply"));
-        Assert.Equal(("0 of 12", "A counter."), (page.Read("h1"), page.Read(".solo-answers dd")));
+        Assert.Equal(("0 of 9", "A counter."), (page.Read(".checked .score"), page.Read(".solo-answers dd")));
         Assert.DoesNotContain("Too vague", page.Body!.OuterHtml, StringComparison.Ordinal);
         Assert.Empty(page.QuerySelectorAll("main form, a[href*='?step=']"));
     }
 
     [Fact]
-    public async Task A_model_words_the_follow_up_and_is_asked_for_its_critique_once_unless_it_fails()
+    public async Task A_silent_round_says_so_in_the_report_and_on_Progress_and_its_misses_are_on_todays_list()
     {
-        await using var server = new ChatServer { Reply = """{"text": "Why a counter?"}""" };
+        var room = await _browser.StartSolo("payments");
+        await _browser.Step(await _browser.SkipTo(room, "point-1"), "reveal");
+        await _browser.SkipTo(room, "prediction-3");
+        var report = await _browser.Step(await _browser.Choose(room, "Time out, and roll back"), "end");
+        var progress = await _browser.Page("/progress");
+
+        Assert.Equal(
+            ("You haven't defended this design yet.", "0 of 18"), (report.Read("h1"), report.Read(".own .score")));
+        Assert.Equal("By your own account, you said 0 of 18", progress.Read(".score-row [data-low]"));
+        Assert.Contains("Two-phase commit", progress.Read(".subjects"), StringComparison.Ordinal);
+        Assert.Matches(
+            "Answer 1 question again.*Idempotency keys.*Two-phase commit", (await _browser.Page("/")).Read(".day"));
+    }
+
+    [Fact]
+    public async Task Todays_item_asks_the_weakest_question_again_and_is_then_done()
+    {
+        var room = await _browser.StartSolo("payments");
+        await _browser.Step(await _browser.Step(await _browser.SkipTo(room, "point-2"), "reveal"), "end");
+
+        using var opened = await _browser.Submit("/", ".day form", ("item", $"StillOpen:{room.Split('/')[^1]}"));
+        var asked = await _browser.Page(opened.Target()!);
+        var home = await _browser.Step(await _browser.Step(asked, "answer"), "next", ("option", "0"));
+
+        Assert.StartsWith("Which of your steps can't be taken back", asked.Read("h1"), StringComparison.Ordinal);
+        Assert.Contains("Answer 1 question again", home.Read(".day [data-state=done]"), StringComparison.Ordinal);
+        Assert.Equal("0 of 18", (await _browser.Page($"{room}/report")).Read(".own .score"));
+    }
+
+    [Fact]
+    public async Task A_model_reacts_as_text_and_asks_the_follow_up_and_the_script_goes_on_without_it()
+    {
+        await using var server = new ChatServer { Reply = AiApp.Reply };
         await using var site = app.WithWebHostBuilder(
             host => host.UseSetting("Interviewer:Endpoint", server.Address).UseSetting("Interviewer:Model", "model"));
         var browser = site.CreateClient(app.ClientOptions);
         var room = await browser.StartSolo();
         var page = await browser.Step(await browser.SkipTo(room, "dive-1"), "answer", ("text", AiApp.Answer));
-        Assert.Equal("Why a counter?", page.Read(".follow-up"));
+
+        Assert.Equal(
+            ["<q>Hm.</q>", "<q>Hm.</q>"], [await browser.RequestReply(page), await browser.RequestReply(page)]);
+        Assert.Single(server.Requests);
+        Assert.Equal("<q>Hm.</q>", (await browser.Page(room)).Read(".model-opinion p"));
+        Assert.Equal("Why a counter?", (await browser.Step(page, "next")).Read("h1"));
 
         server.Status = 500;
         page = await browser.Step(await browser.SkipTo(room, "dive-2"), "answer", ("text", "A 302."));
-        Assert.StartsWith("Say there's a CDN", page.Read(".follow-up"), StringComparison.Ordinal);
-        await browser.Step(page, "end");
-        using var failed = await browser.Submit($"{room}/report", "form:has(send-form)");
-        using var otherTab = await browser.Send($"{room}/review", ("value", "0"));
-        Assert.Equal(1, server.ReviewCount);
-
-        server.Status = 200;
-        server.Reply = """{"critique": ["Codes can be guessed."]}""";
-        using var again = await browser.Submit($"{room}/report", "button:contains('Ask it again')");
-        page = await browser.Page($"{room}/report");
-        Assert.Equal(("0 of 12", "Codes can be guessed."), (page.Read("h1"), page.Read(".critique li")));
-        Assert.Null(page.QuerySelector("send-form, button:contains('Ask it again')"));
+        Assert.Empty(await browser.RequestReply(page));
+        page = await browser.Step(page, "next", ("option", "0"), ("option", "1"));
+        Assert.StartsWith("Say there's a CDN", page.Read("h1"), StringComparison.Ordinal);
+        Assert.Equal("2 of 18", (await browser.Step(page, "end")).Read(".own .score"));
     }
 }

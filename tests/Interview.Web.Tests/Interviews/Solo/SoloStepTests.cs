@@ -57,11 +57,11 @@ public sealed class SoloStepTests(App app)
         var repeated = await _browser.Step(tab, "answer", ("text", "A counter."));
 
         Assert.Equal("Random codes.", stale.Read("main textarea"));
-        Assert.Equal("A counter.", Assert.Single(repeated.QuerySelectorAll(".said")).TextContent);
+        Assert.Equal("A counter.", Assert.Single(repeated.QuerySelectorAll(".said .typed")).TextContent);
     }
 
     [Theory]
-    [InlineData(10_000, ".follow-up", "It's year ten")]
+    [InlineData(10_000, ".check-label", "A strong answer has these.")]
     [InlineData(10_001, ".question-notice", "Shorten it to 10,000 characters.")]
     public async Task An_answer_has_a_limit(int length, string element, string expected)
     {
@@ -85,7 +85,7 @@ public sealed class SoloStepTests(App app)
         var report = await _browser.Step(room, "end");
 
         Assert.All(
-            [asked.Read(".reply p"), asked.Read("#notes textarea"), answered.Read(".said"), report.Read(".notes")],
+            [asked.Read(".reply p"), asked.Read("#notes textarea"), answered.Read(".typed"), report.Read(".notes")],
             text => Assert.Equal(Words, text));
         Assert.All([asked, answered, report], page => Assert.Null(page.QuerySelector("q")));
     }
@@ -96,12 +96,25 @@ public sealed class SoloStepTests(App app)
         var room = await _browser.StartSolo();
 
         Assert.Equal("What do you need to know?", (await _browser.Page($"{room}?step=fix-1")).Read("h1"));
+        Assert.Equal("What do you need to know?", (await _browser.Page($"{room}?step=compare-1")).Read("h1"));
         await _browser.Page($"{room}/report", HttpStatusCode.Redirect);
         using var shared = await _browser.Send($"{room}/share", ("shared", "on"));
         Assert.Equal(HttpStatusCode.NotFound, shared.StatusCode);
 
         await _browser.Step(room, "end");
         await _browser.Page($"{room}?step=fix-1", HttpStatusCode.Redirect);
+    }
+
+    [Theory]
+    [InlineData("network-partition", ".step-lead", "Your database runs in two data centers")]
+    [InlineData("network-partition", ".opening-panel", "The setup")]
+    [InlineData("payments", ".answer-panel", "Design checkout for an online store")]
+    public async Task A_drill_opens_on_its_task_and_on_a_frame_that_shows_its_setup(
+        string mock, string element, string expected)
+    {
+        var page = await _browser.Page(await _browser.StartSolo(mock, "drills"));
+
+        Assert.Contains(expected, page.Read(element), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -17,13 +17,15 @@ namespace Interview.Web.Tests.Study.Today;
 
 public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWithClock>
 {
+    private readonly List<DayAnswer> _drills = [];
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public static TheoryData<int> Seeds => [.. Sweep.Sample([1, 2])];
 
     [Theory, MemberData(nameof(Seeds))]
     [Trait("Category", "Sampled")]
-    public async Task It_equals_a_full_replay_as_answers_content_and_the_plan_change(int seed)
+    public async Task It_equals_a_full_replay_as_answers_drills_content_and_the_plan_change(int seed)
     {
         var random = new Random(seed);
         var user = await Get<VisitorAccounts>().Create(Cancel);
@@ -46,9 +48,30 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
                 firstDay = app.Today;
             }
 
+            if (step % 7 == 0)
+            {
+                AddOrDeleteDrill(questions[0].Topic, step);
+            }
+
             var goal = new Goal(firstDay ?? app.Today, [], 3, Goal.UsualDay);
             await AssertMatchesReplay(user, goal, [.. questions.Except(removed)]);
         }
+    }
+
+    private void AddOrDeleteDrill(string topic, int step)
+    {
+        if (step % 5 == 4)
+        {
+            _drills.RemoveAt(0);
+            return;
+        }
+
+        _drills.Add(new DayAnswer(app.Today, $"drill-{step}", IsRight: step % 2 == 0)
+        {
+            At = Get<TimeProvider>().GetUtcNow().AddMilliseconds(-1),
+            DrillTopic = topic,
+            IsCrammed = true,
+        });
     }
 
     private async Task Answer(Guid user, Question question, Random random)
@@ -80,10 +103,11 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
                     : null,
             })
             .ToList();
-        var replay = new StudyHistory(answers, [.. Get<SpokenQuestions>().ListActivities(answers)], []);
+        var replay = new StudyHistory(
+            [.. answers.Concat(_drills).OrderBy(answer => answer.At)], [.. Get<SpokenQuestions>().ListActivities(answers)], []);
 
         var (summary, history, scores) = await Get<CoachProjection>()
-            .Read(user, empty, new StudyProgress(syllabus, goal), planMadeAt: null, existing, Cancel);
+            .Read(user, empty, new StudyProgress(syllabus, goal), planMadeAt: null, existing, _drills, Cancel);
 
         var expected = StudyProgress.Of(syllabus, goal, replay, day => day < app.Today);
         var actual = StudyProgress.Of(syllabus, goal, history, day => day < app.Today);

@@ -121,7 +121,7 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
                 return (await Home()).QuerySelector(".day-end") is not null ? "/" : await Open();
             case ["mock", "sessions", _]:
                 await Browser.Step(await Browser.SkipTo(path, "estimate-1"), "end", ("text", "0"));
-                var total = Text((await Browser.Page($"{path}/report")).QuerySelector("h1")).Split(' ')[^1];
+                var total = (await Browser.Page($"{path}/report")).Read(".checked .score").Split(' ')[^1];
                 _tally.AddRow(App.Today, "Mock", correct: 0, int.Parse(total, CultureInfo.InvariantCulture));
                 return await Next($"{path}/report");
             case ["speak", "guide", ..]:

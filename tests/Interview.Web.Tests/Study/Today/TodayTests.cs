@@ -117,13 +117,12 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         Assert.Contains("now: Mock interview: a chat app", await List()); // drills alone don't complete it
         var room = await Open();
         await Browser.SkipTo(room, "design-1");
-        await Browser.Draw(room, "Client -> Server -> Database");
+        await Browser.Draw(room, "Client -> Server -> MySQL");
         await Browser.Step(room, "answer", (DrawingFields.Prefix + DrawingFields.Answer, "conversation"));
         Assert.Equal(room, await Open());
         await Browser.Step(room, "end");
 
         Assert.Contains("done: Mock interview: a chat app", await List());
-        App.Pass(1);
         Assert.Contains("now: High-level design: a chat app", await List());
         await Say(await Open("StillOpen:mocks/chat-high-level-design"));
         Assert.Contains("done: High-level design: a chat app", await List());

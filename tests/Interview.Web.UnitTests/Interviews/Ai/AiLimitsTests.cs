@@ -33,7 +33,6 @@ public sealed class AiLimitsTests : IDisposable
     [Theory]
     [InlineData(null, "Turn", 400)]
     [InlineData("20", "Turn", 800)]
-    [InlineData("20", "Review", 200)]
     [InlineData("1", "Speech", 400)]
     public void The_setting_scales_the_limit_for_all_visitors(string? roundsPerHour, string kind, int expected)
     {

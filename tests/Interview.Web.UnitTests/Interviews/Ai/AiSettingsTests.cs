@@ -12,7 +12,11 @@ public sealed class AiSettingsTests
     private const string Endpoint = "https://models.example/v1";
 
     [Fact]
-    public void Without_an_endpoint_there_is_no_model() => Assert.Null(Read("", "model", "key"));
+    public void A_key_without_an_endpoint_is_sent_nowhere() => Assert.Null(Read("", "model", "key"));
+
+    [Fact]
+    public void A_model_alone_means_local_Ollama() =>
+        Assert.Equal(new Uri("http://localhost:11434/v1"), Read("", "gemma4", key: null)!.Endpoint);
 
     [Theory]
     [InlineData(Endpoint)]

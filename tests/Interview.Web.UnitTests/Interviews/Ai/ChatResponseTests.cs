@@ -28,7 +28,7 @@ public sealed class ChatResponseTests
     {
         var body = $$"""{"error": {{error}}, "choices": [ {"message": {"content": "Why?"} } ] }""";
 
-        Assert.Equal("Why?", Read(200, body).Text);
+        Assert.Contains("Why?", Read(200, body).Text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -72,6 +72,15 @@ public sealed class ChatResponseTests
         Assert.DoesNotContain("Interviewer:", error, StringComparison.Ordinal);
     }
 
-    private static ChatResult Read(int status, string body) =>
-        new ChatResponse(status, body, retryAfter: null).ToResult();
+    private static ChatResult Read(int status, string body)
+    {
+        try
+        {
+            return new ChatResult { Text = ProviderResponseHandler.Normalize(status, body, retryAfter: null) };
+        }
+        catch (ChatException exception)
+        {
+            return exception.ToResult();
+        }
+    }
 }

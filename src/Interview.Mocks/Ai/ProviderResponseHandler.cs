@@ -1,0 +1,83 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace Interview.Mocks.Ai;
+
+/// <summary>Finds errors, and evens out where providers depart from OpenAI, whose library would throw.</summary>
+internal sealed class ProviderResponseHandler(int maxBytes) : DelegatingHandler(
+    new SocketsHttpHandler { AllowAutoRedirect = false, PooledConnectionLifetime = TimeSpan.FromMinutes(5) })
+{
+    public const string NotACompletion = "The response isn't a chat completion. Check Interviewer:Endpoint.";
+
+    /// <summary>Returns a completion with only the reply's text and the prompt's token count.</summary>
+    /// <exception cref="ChatException">The response has no usable reply.</exception>
+    public static string Normalize(int status, string body, TimeSpan? retryAfter)
+    {
+        if (status is < 200 or >= 300)
+        {
+            throw new ChatException(new ChatError(status, body), retryAfter);
+        }
+
+        var completion = Parse(body);
+        var choice = (completion?["choices"] as JsonArray)?.FirstOrDefault() as JsonObject;
+        var text = ReadText((choice?["message"] as JsonObject)?["content"]);
+        var reason = choice?["finish_reason"]?.ToString();
+
+        // A gateway such as OpenRouter sends status 200 early, so a later error arrives in the body.
+        var error = choice?["error"] ?? completion?["error"];
+        var hasError = error?.GetValueKind() is JsonValueKind.Object or JsonValueKind.String;
+        if (reason == "error" || (hasError && text.Length == 0))
+        {
+            var code = ReadNumber(error, "code");
+            throw new ChatException(new ChatError(code is >= 400 and < 600 ? code : null, body), retryAfter);
+        }
+
+        var problem = reason switch
+        {
+            "length" => "The reply was cut off. Use a larger context, or set Interviewer:ReasoningEffort to low.",
+            "content_filter" => ChatError.ContentFilterAdvice,
+            _ => choice is null ? NotACompletion : null,
+        };
+        var choices = new[] { new { finish_reason = "stop", message = new { role = "assistant", content = text } } };
+        var usage = new { prompt_tokens = ReadNumber(completion?["usage"], "prompt_tokens") ?? 0 };
+        return problem is null ? JsonSerializer.Serialize(new { choices, usage }) : throw new ChatException(problem);
+    }
+
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken cancellationToken)
+    {
+        using var response = await base.SendAsync(request, cancellationToken);
+        await response.Content.LoadIntoBufferAsync(maxBytes, cancellationToken);
+        var body = System.Text.Encoding.UTF8.GetString(await response.Content.ReadAsByteArrayAsync(cancellationToken));
+        var completion = Normalize((int)response.StatusCode, body, response.Headers.RetryAfter?.Delta);
+        return new HttpResponseMessage { Content = new StringContent(completion) };
+    }
+
+    private static JsonObject? Parse(string body)
+    {
+        try
+        {
+            return JsonNode.Parse(body, documentOptions: new() { AllowDuplicateProperties = false }) as JsonObject;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>When Mistral's models reason, the content is a list of thinking parts and text parts.</summary>
+    private static string ReadText(JsonNode? content) => content switch
+    {
+        JsonArray parts => string.Concat(parts.OfType<JsonObject>()
+            .Where(part => part["type"]?.ToString() == "text")
+            .Select(part => ReadText(part["text"]))),
+        _ => content?.GetValueKind() == JsonValueKind.String ? content.ToString() : "",
+    };
+
+    /// <summary>Some gateways send a number as a string.</summary>
+    private static int? ReadNumber(JsonNode? parent, string name) =>
+        int.TryParse((parent as JsonObject)?[name]?.ToString(), CultureInfo.InvariantCulture, out var number)
+            ? number
+            : null;
+}

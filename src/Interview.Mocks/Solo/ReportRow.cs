@@ -1,0 +1,82 @@
+using System.Collections.Immutable;
+using Interview.Mocks.Designs;
+
+namespace Interview.Mocks.Solo;
+
+/// <summary>A row of a solo round's report.</summary>
+/// <param name="Marks">Whether each of its parts was right. Empty if it isn't scored.</param>
+/// <param name="Opens">The step that it links to, or null if nothing was answered in it.</param>
+internal sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloStep? Opens)
+{
+    /// <summary>The topic of its miss, if any.</summary>
+    public string? Topic { get; init; }
+
+    /// <summary>A failure or a red flag.</summary>
+    public string? Warning { get; init; }
+
+    /// <summary>Lists the estimates and the drills, and then what isn't scored.</summary>
+    public static IEnumerable<ReportRow> ListChecked(SoloRound solo)
+    {
+        var rows = solo.Steps.Where(state => state.Step.Kind == StepKind.Estimate)
+            .Select(state => CreateScored("Estimates", [state]))
+            .ToList();
+        rows.AddRange(solo.Steps.Where(state => state.Step.Kind is StepKind.Prediction or StepKind.Fix)
+            .GroupBy(state => state.Step.Index)
+            .Select(drill => CreateScored(new DrillStep(drill.First()).Title, [.. drill])));
+        rows.AddRange(solo.Steps.Where(state => state.Step.Kind == StepKind.Design).Select(CreateLoadRun));
+        rows.AddRange(solo.Steps.Where(state => state.Step.Kind == StepKind.Clarify).Select(CreateClarify));
+        if (solo.Plan.Mode == SoloMode.Alone)
+        {
+            var board = solo.Round.Board.Area is null ? "Your board is empty. See" : "Your board, beside";
+            var subject = solo.Round.Mock.IsDesign ? "design" : "answer";
+            rows.Add(new ReportRow($"{board} a strong {subject}", Marks: [], solo.Comparison.Step));
+        }
+
+        return rows;
+    }
+
+    public static IEnumerable<ReportRow> ListOwn(SoloRound solo) =>
+        from question in solo.Account.Questions
+        let spoken = question.Spoken
+        select new ReportRow(spoken.Question.Name.TrimEnd('.'), spoken.Marks, FindOpens([question.State]))
+        {
+            Topic = spoken.IsMissed ? spoken.Question.Topic : null,
+            Warning = spoken.IsFlagged ? "You marked a red flag." : null,
+        };
+
+    private static SoloStep? FindOpens(StepState[] steps) => steps.FirstOrDefault(state => state.IsTried)?.Step;
+
+    /// <summary>A drawing that couldn't be read is neither right nor missed, so it has no mark.</summary>
+    private static ReportRow CreateScored(string name, StepState[] steps)
+    {
+        var score = new SoloScore(steps);
+        var marks = score.Results.Where(result => result != FirstTryResult.Unread);
+        return new ReportRow(name, [.. marks.Select(result => result == FirstTryResult.Right)], FindOpens(steps))
+        {
+            Topic = score.Missed > 0 ? SoloResult.FindTopic(steps[0]) : null,
+        };
+    }
+
+    private static ReportRow CreateClarify(StepState state)
+    {
+        var clarify = new ClarifyStep(state.Solo);
+        var found = $"you found {clarify.KeyFacts.Count - clarify.Missed.Count} of {clarify.KeyFacts.Count} key facts";
+        var text = clarify.Questions.IsEmpty ? "you asked nothing" : found;
+        return new ReportRow($"Clarify: {text}.", Marks: [], FindOpens([state]));
+    }
+
+    private static ReportRow CreateLoadRun(StepState state)
+    {
+        var design = new DesignStep(state);
+        var text = design switch
+        {
+            { Runs.IsEmpty: true } => "you didn't run your design",
+            { Failure: { } failure } when design.Runs[^1].Hash != failure.Hash => "it broke, and you changed it",
+            { Failure: not null } => "it broke",
+            { FirstTry: null } => "we couldn't read your drawing",
+            _ when design.Runs.Any(run => run.Outcome == DrawingOutcome.Fails) => "it broke until you corrected us",
+            _ => "we couldn't break it, which isn't a pass",
+        };
+        return CreateScored($"Load run: {text}.", [state]) with { Warning = design.Failure?.Summary };
+    }
+}
