@@ -36,7 +36,7 @@ public sealed class PlainDrillTests : IDisposable
         Assert.Equal(
             ("One replica confirms, and one answers. What happens, and how would you fix it?", SoloCandidate.Words),
             SoloTranscript.List(played.Solo).Last());
-        Assert.Equal("0 of 0", played.Result.ScoreText);
+        Assert.Equal("0 of 0", played.Score);
     }
 
     [Fact]

@@ -7,8 +7,7 @@ namespace Interview.Mocks.Ai;
 /// <param name="Key">The API key, or null if the server doesn't require one.</param>
 /// <param name="Model">The model's name there.</param>
 /// <param name="Timeout">The request timeout.</param>
-/// <param name="AllowsHttp">Whether to allow plain HTTP to a remote server.</param>
-internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeSpan Timeout, bool AllowsHttp)
+internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeSpan Timeout)
 {
     /// <summary>The longest allowed wait for a response.</summary>
     public const int MaxTimeoutSeconds = 600;
@@ -43,8 +42,7 @@ internal sealed record AiSettings(Uri Endpoint, string? Key, string Model, TimeS
             ParseEndpoint(endpoint, allowsHttp, "Interviewer:Endpoint"),
             ParseApiKey(getSetting("Interviewer:Key"), "Interviewer:Key"),
             ParseModel(getSetting("Interviewer:Model")),
-            ParseTimeout(getSetting("Interviewer:Timeout") ?? "60"),
-            allowsHttp)
+            ParseTimeout(getSetting("Interviewer:Timeout") ?? "60"))
         {
             ReasoningEffort = ParseReasoningEffort(getSetting("Interviewer:ReasoningEffort")),
         };

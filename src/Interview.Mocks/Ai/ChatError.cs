@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Interview.Mocks.Ai;
 
 /// <summary>Finds the cause of a server's error, and explains it without quoting the server.</summary>
@@ -11,55 +9,54 @@ namespace Interview.Mocks.Ai;
 /// <param name="body">The response's body.</param>
 internal sealed class ChatError(int? status, string body)
 {
-    public const string ContentFilterAdvice = "The provider's content filter blocked the prompt or the reply.";
+    public const string ContentFiltered = "The provider's content filter blocked the prompt or the reply.";
 
-    public ChatErrorCause Cause => FindAccountCause() ?? FindNamedCause() ?? GetCauseByStatus();
+    private const string RateLimited = "You've reached the provider's rate limit.";
+    private const string ContextExceeded = "The prompt doesn't fit. Raise the model's context length.";
+    private const string UnknownModel = "It doesn't have this model. Check Interviewer:Model, or pull the model.";
+    private const string Unknown = "The app doesn't recognize the cause. Check the server's log or status page.";
+
+    public bool IsRateLimited => Advice == RateLimited;
+
+    public bool IsContextExceeded => Advice == ContextExceeded;
 
     /// <summary>Whether the same prompt might succeed with other options.</summary>
-    public bool IsInvalidRequest =>
-        status is 400 or 422 && Cause is ChatErrorCause.Unknown or ChatErrorCause.ContextExceeded;
+    public bool IsInvalidRequest => status is 400 or 422 && Advice is Unknown or ContextExceeded;
 
-    public string Message => $"{Summary} {Advice}";
+    public string Message => $"The server returned {(status is null ? "an error" : $"status {status}")}. {Advice}";
 
-    private string Summary => status is { } code
-        ? string.Create(CultureInfo.InvariantCulture, $"The server returned status {code}.")
-        : "The server returned an error.";
-
-    private string Advice => Cause switch
+    /// <summary>The account's problems come first, then causes that the body names, and then the status.</summary>
+    private string Advice => status switch
     {
-        ChatErrorCause.OutOfCredit => "The account is out of credit. Check its balance and spending limit.",
-        ChatErrorCause.PlanLimitTooSmall =>
-            "Your plan's token limit is too small for this request, so waiting won't help. "
+        _ when status == 402 || Mentions("insufficient_quota", "billing_hard_limit")
+            || Mentions("credit balance is too low", "API usage limits") =>
+            "The account is out of credit. Check its balance and spending limit.",
+        _ when IsPlanLimitTooSmall => "Your plan's token limit is too small for this request, so waiting won't help. "
             + "Upgrade the plan, or use a model with a higher limit.",
-        ChatErrorCause.RateLimited => "You've reached the provider's rate limit.",
-        ChatErrorCause.InvalidKey => "Check Interviewer:Key.",
-        ChatErrorCause.ContextExceeded => "The prompt doesn't fit. Raise the model's context length.",
-        ChatErrorCause.ContentFiltered => ContentFilterAdvice,
-        ChatErrorCause.UnsupportedRegion => "The provider isn't available in this region.",
-        ChatErrorCause.UnknownModel => "It doesn't have this model. Check Interviewer:Model, or pull the model.",
-        ChatErrorCause.WrongEndpoint => "Check Interviewer:Endpoint, which usually ends in /v1.",
-        ChatErrorCause.AccessDenied => "It denied access. Check the key's permissions, and any firewall or proxy.",
-        ChatErrorCause.RequestTooLarge => "The request is too large. Raise the size limit of the server or its proxy.",
-        _ => "The app doesn't recognize the cause. Check the server's log or status page.",
+        429 => RateLimited,
+        _ when status == 401 || NamesKey => "Check Interviewer:Key.",
+        _ when Mentions("context length", "context_length", "context size", "context window", "prompt is too long") =>
+            ContextExceeded,
+        _ when Mentions("content_filter", "content_policy_violation", "requires moderation") => ContentFiltered,
+        _ when Mentions("unsupported_country", "location is not supported") =>
+            "The provider isn't available in this region.",
+        _ when NamesModel => UnknownModel,
+        not (400 or 422) when NamesRateLimit => RateLimited,
+        404 when Mentions("model") => UnknownModel,
+
+        // LM Studio answers an unknown path with status 200.
+        _ when status is < 400 or 404 or 405 || (status is null && Mentions("unexpected endpoint")) =>
+            "Check Interviewer:Endpoint, which usually ends in /v1.",
+        403 => "It denied access. Check the key's permissions, and any firewall or proxy.",
+        413 => "The request is too large. Raise the size limit of the server or its proxy.",
+        _ => Unknown,
     };
 
-    private bool IsOutOfCredit => status == 402
-        || Mentions("insufficient_quota", "billing_hard_limit", "credit balance is too low", "API usage limits");
-
     /// <summary>One request exceeds a whole minute's tokens. Groq reports that as 413, and OpenAI as 429.</summary>
-    private bool IsPlanLimitTooSmall =>
-        (IsTooLarge && Mentions("tokens per min")) || Mentions("tokens_limit_reached");
-
-    private bool IsTooLarge => status == 413 || Mentions("request too large");
+    private bool IsPlanLimitTooSmall => Mentions("tokens_limit_reached")
+        || ((status == 413 || Mentions("request too large")) && Mentions("tokens per min"));
 
     private bool NamesKey => Mentions("invalid_api_key", "API_KEY_INVALID", "pass a valid API key", "API key provided");
-
-    private bool NamesContext =>
-        Mentions("context length", "context_length", "context size", "context window", "prompt is too long");
-
-    private bool NamesContentFilter => Mentions("content_filter", "content_policy_violation", "requires moderation");
-
-    private bool NamesRegion => Mentions("unsupported_country", "location is not supported");
 
     private bool NamesModel => Mentions(
         "model_not_found", "model_decommissioned", "invalid_model", "not a valid model", "DeploymentNotFound");
@@ -69,71 +66,18 @@ internal sealed class ChatError(int? status, string body)
 
     public bool Mentions(params string[] terms) =>
         terms.Any(term => body.Contains(term, StringComparison.OrdinalIgnoreCase));
+}
 
-    private ChatErrorCause? FindAccountCause()
-    {
-        if (IsOutOfCredit)
-        {
-            return ChatErrorCause.OutOfCredit;
-        }
+/// <summary>A response without a usable reply.</summary>
+/// <param name="error">The server's own error, if it reported one.</param>
+internal sealed class ChatException(string message, ChatError? error = null, TimeSpan? retryAfter = null)
+    : Exception(message)
+{
+    private static readonly TimeSpan DefaultRetryDelay = TimeSpan.FromSeconds(20);
 
-        if (IsPlanLimitTooSmall)
-        {
-            return ChatErrorCause.PlanLimitTooSmall;
-        }
+    public ChatError? Error => error;
 
-        if (status == 429)
-        {
-            return ChatErrorCause.RateLimited;
-        }
-
-        if (status == 401 || NamesKey)
-        {
-            return ChatErrorCause.InvalidKey;
-        }
-
-        return null;
-    }
-
-    private ChatErrorCause? FindNamedCause()
-    {
-        if (NamesContext)
-        {
-            return ChatErrorCause.ContextExceeded;
-        }
-
-        if (NamesContentFilter)
-        {
-            return ChatErrorCause.ContentFiltered;
-        }
-
-        if (NamesRegion)
-        {
-            return ChatErrorCause.UnsupportedRegion;
-        }
-
-        if (NamesModel)
-        {
-            return ChatErrorCause.UnknownModel;
-        }
-
-        if (status is not (400 or 422) && NamesRateLimit)
-        {
-            return ChatErrorCause.RateLimited;
-        }
-
-        return null;
-    }
-
-    private ChatErrorCause GetCauseByStatus() => status switch
-    {
-        404 when Mentions("model") => ChatErrorCause.UnknownModel,
-        < 400 or 404 or 405 => ChatErrorCause.WrongEndpoint,
-
-        // LM Studio answers an unknown path with status 200.
-        null when Mentions("unexpected endpoint") => ChatErrorCause.WrongEndpoint,
-        403 => ChatErrorCause.AccessDenied,
-        413 => ChatErrorCause.RequestTooLarge,
-        _ => ChatErrorCause.Unknown,
-    };
+    public ChatResult ToResult() => error is { IsRateLimited: true }
+        ? new ChatResult { Error = Message, RetryAfter = retryAfter ?? DefaultRetryDelay }
+        : ChatResult.Failure(Message);
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
@@ -16,7 +17,7 @@ internal sealed class ProviderResponseHandler(int maxBytes) : DelegatingHandler(
     {
         if (status is < 200 or >= 300)
         {
-            throw new ChatException(new ChatError(status, body), retryAfter);
+            throw Fail(status);
         }
 
         var completion = Parse(body);
@@ -30,18 +31,24 @@ internal sealed class ProviderResponseHandler(int maxBytes) : DelegatingHandler(
         if (reason == "error" || (hasError && text.Length == 0))
         {
             var code = ReadNumber(error, "code");
-            throw new ChatException(new ChatError(code is >= 400 and < 600 ? code : null, body), retryAfter);
+            throw Fail(code is >= 400 and < 600 ? code : null);
         }
 
         var problem = reason switch
         {
             "length" => "The reply was cut off. Use a larger context, or set Interviewer:ReasoningEffort to low.",
-            "content_filter" => ChatError.ContentFilterAdvice,
+            "content_filter" => ChatError.ContentFiltered,
             _ => choice is null ? NotACompletion : null,
         };
         var choices = new[] { new { finish_reason = "stop", message = new { role = "assistant", content = text } } };
         var usage = new { prompt_tokens = ReadNumber(completion?["usage"], "prompt_tokens") ?? 0 };
         return problem is null ? JsonSerializer.Serialize(new { choices, usage }) : throw new ChatException(problem);
+
+        ChatException Fail(int? code)
+        {
+            var failure = new ChatError(code, body);
+            return new ChatException(failure.Message, failure, retryAfter);
+        }
     }
 
     protected override async Task<HttpResponseMessage> SendAsync(
@@ -49,7 +56,7 @@ internal sealed class ProviderResponseHandler(int maxBytes) : DelegatingHandler(
     {
         using var response = await base.SendAsync(request, cancellationToken);
         await response.Content.LoadIntoBufferAsync(maxBytes, cancellationToken);
-        var body = System.Text.Encoding.UTF8.GetString(await response.Content.ReadAsByteArrayAsync(cancellationToken));
+        var body = Encoding.UTF8.GetString(await response.Content.ReadAsByteArrayAsync(cancellationToken));
         var completion = Normalize((int)response.StatusCode, body, response.Headers.RetryAfter?.Delta);
         return new HttpResponseMessage { Content = new StringContent(completion) };
     }

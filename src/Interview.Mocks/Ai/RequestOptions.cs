@@ -50,12 +50,11 @@ internal sealed record RequestOptions(string? ReasoningEffort)
         ];
 
         // An error that echoes the request names every option, and one about the context applies to one prompt.
-        var isContextExceeded = error.Cause == ChatErrorCause.ContextExceeded;
-        var isAmbiguous = steps.Count(step => step.IsNamed) > 1 || isContextExceeded;
+        var isAmbiguous = steps.Count(step => step.IsNamed) > 1 || error.IsContextExceeded;
         foreach (var (isNamed, options) in steps.OrderByDescending(step => step.IsNamed))
         {
             var removesTokenLimit = TokenLimitName is not null && options.TokenLimitName is null;
-            if (options != this && (isNamed || !(isContextExceeded || removesTokenLimit)))
+            if (options != this && (isNamed || !(error.IsContextExceeded || removesTokenLimit)))
             {
                 return (options, IsGuess: !isNamed || isAmbiguous);
             }

@@ -28,10 +28,6 @@ internal static class MockStageText
         _ => null,
     };
 
-    /// <summary>Capitalizes text for the start of a sentence.</summary>
-    public static string Capitalize(string words) =>
-        words.Length > 0 ? char.ToUpperInvariant(words[0]) + words[1..] : "";
-
     /// <summary>Introduces a drill, based on how many came before it.</summary>
     public static string FormatDrill(int thrown, string title)
     {

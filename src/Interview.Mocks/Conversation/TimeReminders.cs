@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Mocks.Rounds;
+using Interview.Playback.Drawing;
 using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Conversation;
@@ -81,7 +82,7 @@ internal static class TimeReminders
     };
 
     private static NewMockEvent? SayOnce(Round round, Cue cue, string? words) =>
-        words is null || round.HasCue(cue) ? null : cue.Say(MockStageText.Capitalize(words));
+        words is null || round.HasCue(cue) ? null : cue.Say(Prose.Capitalize(words));
 
     private static string FormatMinutes(TimeSpan time)
     {

@@ -9,6 +9,7 @@ namespace Interview.Mocks.Designs;
 internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
+    private const StringComparison IgnoreCase = StringComparison.OrdinalIgnoreCase;
     private const int MaxNameLength = 40;
 
     /// <summary>A drawing is small if at most this many of its boxes have machines.</summary>
@@ -59,26 +60,27 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
             && (ReadIsSingle(box, label, boxes) ?? (isSmallDrawing && PlainDatabase.IsMatch(label.Name)));
     }
 
-    /// <summary>A box named Cassandra or "MySQL cluster" stands for many servers. Null if nothing says.</summary>
+    /// <summary>"MySQL cluster" stands for many servers. Null if nothing says, or if both are said.</summary>
     private bool? ReadIsSingle(DesignBox box, BoardLabel label, List<DesignBox> boxes)
     {
-        if (UnshardedWords.IsMatch(label.Name))
-        {
-            return true;
-        }
-
-        var notes = board.Arrows.Where(arrow => arrow.To == label)
-            .Select(arrow => $"{arrow.From.Name} {arrow.Text}")
-            .Concat(board.Texts.Select(text => text.Name))
-            .Where(note => note.Contains("shard", StringComparison.OrdinalIgnoreCase))
+        // Among several databases, a note's "not sharded" may be about another.
+        var isOnly = boxes.Count(other => other is { Kind: BoxKind.Database, SameAs: null }) == 1;
+        var notes = board.Texts.Select(text => text.Name)
+            .Where(note => isOnly || !SingleWords.IsMatch(note) || note.Contains(label.Name, IgnoreCase))
+            .Concat(board.Arrows.Where(arrow => arrow.To == label).Select(arrow => $"{arrow.From.Name} {arrow.Text}"))
+            .Where(note => note.Contains("shard", IgnoreCase))
+            .Prepend(label.Name)
             .ToList();
-        var isNumberedShard = Numbering.IsMatch(box.Name) && boxes.Exists(other => other.SameAs == box.Id);
-        if (ClusterWords.IsMatch(label.Name) || isNumberedShard || !notes.TrueForAll(UnshardedWords.IsMatch))
+        var saysSingle = notes.Exists(SingleWords.IsMatch);
+        var saysMany = ClusterWords.IsMatch(SingleWords.Replace(label.Name, ""))
+            || notes.Exists(note => SingleWords.Replace(note, "").Contains("shard", IgnoreCase))
+            || (Numbering.IsMatch(box.Name) && boxes.Exists(other => other.SameAs == box.Id));
+        if (saysSingle != saysMany)
         {
-            return false;
+            return saysSingle;
         }
 
-        return notes.Count > 0 || RelationalWords.IsMatch(label.Name) ? true : null;
+        return !saysSingle && RelationalWords.IsMatch(label.Name) ? true : null;
     }
 
     private IEnumerable<string> ListCallers(string id) =>
@@ -149,14 +151,14 @@ internal sealed partial class BoxReader(MockWorkload workload, Whiteboard board)
     [GeneratedRegex(@"^(the )?(db|database)$", Options, 1000)]
     private static partial Regex PlainDatabase { get; }
 
+    /// <summary>A denial of sharding, from the negation to the end of its clause, or a count of one.</summary>
     [GeneratedRegex(
-        @"(\b(not?|non|never|without|un)|n['’]t)[ -]?((yet|need|to|for|be|any) ){0,3}"
-        + "(shard|partition|cluster|distribut)"
-        + @"|\b(single|one|1)[ -](server|node|instance|machine|shard)\b(?! (per|for each))"
-        + @"|shard\w*:? (later|no\b|none)",
+        @"(\b(no(?!.?sql)|not|never|without|w/o)\b|n['’]t)[^,;.()]*(shard|partition|cluster|distribut)[^,;.()]*"
+        + @"|\b(un|non-?)(shard|partition|cluster)\w*|shard\w*:? ((is|are) )?(later|no|not|none|\w+n['’]t)\b"
+        + @"|\b(single|one|1)[ -](server|node|instance|machine)\b(?! (per|for each))",
         Options,
         1000)]
-    private static partial Regex UnshardedWords { get; }
+    private static partial Regex SingleWords { get; }
 
     [GeneratedRegex(
         @"shard|partition|cluster|distributed|vitess|citus|no-?\s?sql|cassandra|dynamo|mongo|redis|\b(or|per|by)\b"

@@ -13,11 +13,15 @@ internal static class DrawingChecks
         select new Fault(
             MockSource.MockPath(mock.Slug), mock.Workload!.Line, problem, "Correct the drawing or the flows' words.");
 
-    /// <summary>Runs a drawing, and answers each question about a plain database as we'd read it.</summary>
+    /// <summary>Runs a drawing, and confirms how we read its plain databases and its unnamed requests.</summary>
     public static DrawingRun Run(QuestionBank bank, MockInterview mock, string drawing)
     {
-        var fields = DrawingRun.Create(bank, mock, drawing).Drawn.Unstated.Select(box =>
-            KeyValuePair.Create(DrawingFields.Prefix + DrawingFields.GetKindField(box), DrawingFields.FormatKind(box)));
+        var drawn = DrawingRun.Create(bank, mock, drawing).Drawn;
+        var fields = drawn.Model.Paths.Where(path => path.Home is not null && drawn.Undrawn.Contains(path.Flow))
+            .Select(path => (Name: DrawingFields.GetHomeField(path.Flow), Value: DrawingFields.FormatHome(path.Home!)))
+            .Concat(drawn.Unstated.Select(box =>
+                (Name: DrawingFields.GetKindField(box), Value: DrawingFields.FormatKind(box))))
+            .Select(field => KeyValuePair.Create(DrawingFields.Prefix + field.Name, field.Value));
         return DrawingRun.Create(bank, mock, DrawingFields.Apply(drawing, fields));
     }
 

@@ -55,6 +55,8 @@ internal static class DrawingFields
 
     public static string GetKindField(DesignBox box) => $"kind.{box.Id}";
 
+    public static string GetShardedField(DesignBox box) => $"sharded.{box.Id}";
+
     public static string GetHomeField(Flow flow) => $"home.{flow.Id}";
 
     public static string FormatHome(DesignBox box) => $"{box.Id}:{Hash(box.Name)[..LabelHashLength]}";

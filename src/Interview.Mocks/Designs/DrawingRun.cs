@@ -14,16 +14,15 @@ internal sealed class DrawingRun
 {
     private const int MaxGuesses = 6;
     private const int MaxBoxes = 80;
-    private const string DrawOrChoose = "Draw it, or press “That isn't what I drew” to tell us which box it is.";
 
-    private readonly List<Flow> _skipped;
+    private readonly List<Flow> _doubtful;
 
     private DrawingRun(DrawnDesign drawn)
     {
         Drawn = drawn;
         var obstacle = FindObstacle() ?? AskAboutShards();
-        _skipped = [.. drawn.Flows.Where(flow => obstacle is not null || IsDoubtful(flow))];
-        Model = drawn.Route(_skipped.ToDictionary(flow => flow, DesignBox? (_) => null));
+        _doubtful = [.. drawn.Flows.Except(drawn.Undrawn).Where(flow => obstacle is not null || IsDoubtful(flow))];
+        Model = drawn.Route(_doubtful.Concat(drawn.Undrawn).ToDictionary(flow => flow, DesignBox? (_) => null));
         Flows = obstacle is null ? [.. Model.Paths.Select(path => Judge(path) with { Path = path })] : [];
         Main = obstacle
             ?? Flows.Find(flow => flow.Fault?.Rule == drawn.Workload.Tempting?.Rule && flow.Fault is not null)
@@ -65,15 +64,17 @@ internal sealed class DrawingRun
 
     public bool IsEmpty => Drawn.Board.Boxes.IsEmpty;
 
-    public bool IsCorrected => Drawn.IsCorrected;
-
     /// <summary>Whether our question has options. Otherwise, an unread drawing usually needs an edit.</summary>
     public bool HasOptions => Main.AsksForHome || Main.AsksAboutShards is not null;
 
     /// <summary>
-    /// Identifies the boxes, the arrows, the notes, and the answer, but not positions or corrections.
+    /// Identifies the boxes, the arrows, the notes, and the answers, but not positions or corrections.
     /// </summary>
-    public string DesignHash => DrawingFields.Hash(Drawn.Board, Drawn.Answer);
+    public string DesignHash => DrawingFields.Hash(Drawn.Board, new
+    {
+        Drawn.Answer,
+        Single = Drawn.Unstated.Select(box => Drawn.FindCorrectedKind(box)?.IsSingleServer == true),
+    });
 
     /// <summary>Whether a CDN is mentioned, but has no arrow that would say who uses it.</summary>
     private bool HasLooseCdn => Drawn.Board.Labels.Any(BoxReader.MentionsCdn) && !Drawn.Board.Arrows
@@ -148,7 +149,8 @@ internal sealed class DrawingRun
         }
 
         var question = $"Is “{database.Name}” one server, or sharded?";
-        var result = FlowResult.Unread(question, "Your drawing doesn't say.", "Choose one, and run it.");
+        var result = FlowResult.Unread(
+            question, "Your drawing doesn't say if it's sharded.", "Choose one, and run it.");
         return result with { AsksAboutShards = database };
     }
 
@@ -174,35 +176,13 @@ internal sealed class DrawingRun
         }
     }
 
-    /// <summary>A request that isn't drawn can still overload the only store that could take it.</summary>
     private FlowResult Judge(RoutedFlow path) => FindGap(path) ?? FindFault(Model, path) switch
     {
-        null when !IsDrawn(path) => FlowResult.Untested(
-            Drawn.Workload.Hints[path.Flow].Prompt, $"We can't find “{path.Flow.Name}” on your board.", DrawOrChoose),
         null => FlowResult.Fit(Model, path),
         { Rule: DesignRule.Bandwidth } when HasLooseCdn => FlowResult.Unread(
             "Where does the CDN come in?", $"“{path.Flow.Name}” passes no CDN.", "Draw it as a box with arrows."),
         var fault => FlowResult.Fail(Model, fault),
     };
-
-    /// <summary>
-    /// Whether anything but our guess puts a request on its path. A task's first one is on any board.
-    /// </summary>
-    private bool IsDrawn(RoutedFlow path)
-    {
-        var flow = path.Flow;
-        var hints = Drawn.Workload.Hints[flow];
-        var isNamed = path.Stops.Exists(box =>
-            box.Kind != BoxKind.Client && (hints.IsOnPath(box.Name) || hints.CountHomeWords(box.Name) > 0));
-        var hasOwnPart = path.Stops.Exists(box =>
-            (box.Kind == BoxKind.Queue && flow.After is not null)
-            || (box.Kind == BoxKind.Cdn && RoutedFlow.NeedsCdn(flow)));
-
-        // A user's read takes the way of the write that it reads, but a bulk read has its own caller.
-        var source = flow.IsBulk && flow.Updates is null ? null : flow.Source;
-        return flow == Drawn.Flows.First() || isNamed || hasOwnPart || Drawn.FindChosenHome(flow) is not null
-            || Model.Paths.Any(other => other.Flow.Id == source && IsDrawn(other));
-    }
 
     private FlowResult? FindGap(RoutedFlow path)
     {
@@ -210,9 +190,9 @@ internal sealed class DrawingRun
         if (FindHomeProblem(path) is { } problem)
         {
             var ask = Drawn.Workload.Hints[flow].Prompt;
-            var result = _skipped.Contains(flow)
+            var result = _doubtful.Contains(flow)
                 ? FlowResult.Unread(ask, problem, "Choose its box, or add to your drawing.")
-                : FlowResult.Untested(ask, problem, DrawOrChoose);
+                : FlowResult.Untested(ask, problem, "Draw it, or tell us which box it is.");
             return result with { AsksForHome = flow.Updates is null };
         }
 
@@ -242,7 +222,7 @@ internal sealed class DrawingRun
         {
             return Drawn.FindChosenHome(flow) is { } chosen
                 ? $"No arrow leads to {chosen.Name}."
-                : $"We can't tell where “{flow.Name}” goes.";
+                : $"We can't tell where “{flow.Name}” goes on your board.";
         }
 
         var isKeptInMemory = home.Kind == BoxKind.Service && !flow.IsDurable;

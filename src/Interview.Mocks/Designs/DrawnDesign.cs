@@ -61,11 +61,11 @@ internal sealed partial class DrawnDesign
 
     public IEnumerable<Flow> Flows => Workload.Workload.GetFlows(Answer);
 
-    public bool IsCorrected => BoxesAsRead.Exists(box => FindCorrectedKind(box) is not null)
-        || Flows.Any(flow => FindChosenHome(flow) is not null);
-
     /// <summary>The design with each flow's likeliest home, and the sizes that a challenge's sliders saved.</summary>
     public DesignModel Model => field ??= Route(_unrouted with { Boxes = [.. _unrouted.Boxes.Select(Resize)] }, []);
+
+    /// <summary>The requests that only our guess would put on a path.</summary>
+    public List<Flow> Undrawn => field ??= [.. Model.Paths.Where(path => !IsDrawn(path)).Select(path => path.Flow)];
 
     /// <summary>Parses a number of shards or copies. Anything else, including 0, leaves the count open.</summary>
     public static int? ParseCount(string? text) =>
@@ -73,9 +73,14 @@ internal sealed partial class DrawnDesign
 
     public string? GetField(string name) => Board.Confirmations.GetValueOrDefault(name);
 
-    public DesignBox? FindCorrectedKind(DesignBox box) => GetField(DrawingFields.GetKindField(box)) is { } value
-        ? DrawingFields.ListKinds(box).FirstOrDefault(kind => DrawingFields.FormatKind(kind) == value)
-        : null;
+    /// <summary>A correction, or else the answer about a plain database, which lasts until the drawing says.</summary>
+    public DesignBox? FindCorrectedKind(DesignBox box)
+    {
+        var answer = Unstated.Contains(box) ? GetField(DrawingFields.GetShardedField(box)) : null;
+        var value = GetField(DrawingFields.GetKindField(box)) ?? answer;
+        var kinds = value is null ? [] : DrawingFields.ListKinds(box);
+        return kinds.FirstOrDefault(kind => DrawingFields.FormatKind(kind) == value);
+    }
 
     /// <summary>The home that the user chose. A flow that updates another's rows has none of its own.</summary>
     public DesignBox? FindChosenHome(Flow flow) =>
@@ -98,7 +103,7 @@ internal sealed partial class DrawnDesign
     {
         var single = ApplyDrawnSize(database with { IsSingleServer = true }, BoxesAsRead);
         var design = _unrouted with { Boxes = [.. _unrouted.Boxes.Select(box => box.Id == single.Id ? single : box)] };
-        return Route(design, []).AtPeak.Findings
+        return Route(design, Undrawn.ToDictionary(flow => flow, DesignBox? (_) => null)).AtPeak.Findings
             .Any(fault => fault.Box!.Id == single.Id && fault.Rule != DesignRule.HotKey);
     }
 
@@ -120,6 +125,24 @@ internal sealed partial class DrawnDesign
         bool IsLog(DesignBox box) =>
             box.Kind == BoxKind.Queue && paths.Values.Any(path => path is [.., var last] && last == box.Id);
     }
+
+    /// <summary>A user's read takes the way of the write that it reads, but a bulk read has its own caller.</summary>
+    private bool IsDrawn(RoutedFlow path)
+    {
+        var source = path.Flow is { IsBulk: true, Updates: null } ? null : path.Flow.Source;
+        return path.Flow == Flows.First() || HasOwnPart(path) || Model.Paths.Any(other =>
+            (other.Flow.Id == source && IsDrawn(other)) || (other.Flow.Source == path.Flow.Id && HasOwnPart(other)));
+    }
+
+    /// <summary>A task's first request is on any board, so a client that's named for it says nothing more.</summary>
+    private bool HasOwnPart(RoutedFlow path) => FindChosenHome(path.Flow) is not null || path.Stops.Exists(box =>
+        box.Kind switch
+        {
+            BoxKind.Client when Workload.Hints[Flows.First()].IsOnPath(box.Name) => false,
+            BoxKind.Queue when path.Flow.After is not null => true,
+            BoxKind.Cdn when RoutedFlow.NeedsCdn(path.Flow) => true,
+            _ => Workload.Hints[path.Flow].IsOnPath(box.Name) || Workload.Hints[path.Flow].CountHomeWords(box.Name) > 0,
+        });
 
     private string? FindHome(Flow flow, Design design)
     {
@@ -180,7 +203,7 @@ internal sealed partial class DrawnDesign
         return order is null ? null : order == MockWorkload.FifoAnswer && !hasLanes;
     }
 
-    [GeneratedRegex("priorit|host|domain|polite", RegexOptions.IgnoreCase, 1000)]
+    [GeneratedRegex(@"priorit|host|domain|polite|site|lane|\bper\b|\beach\b", RegexOptions.IgnoreCase, 1000)]
     private static partial Regex LaneWords { get; }
 
     [GeneratedRegex("(?<!no[nt].)fifo(?!.*queues)|first.in", RegexOptions.IgnoreCase, 1000)]

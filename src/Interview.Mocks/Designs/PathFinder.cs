@@ -125,7 +125,7 @@ internal sealed partial class PathFinder(MockWorkload workload, Design design, F
     /// <summary>Adds the CDN, queue, or cache that a flow would use, if it's drawn beside the cheapest way.</summary>
     private List<DesignBox> AddExpectedBoxes(List<DesignBox> path, DesignBox home)
     {
-        if (RoutedFlow.NeedsCdn(flow) && FindOffPath(path, BoxKind.Cdn) is { } cdn && IsLinked(cdn, home))
+        if (RoutedFlow.NeedsCdn(flow) && FindOffPath(path, BoxKind.Cdn) is { } cdn && !IsStray(cdn))
         {
             // Arrows to and from a CDN are drawn in either direction.
             return [.. Connected.Where(box => box.Kind == BoxKind.Client).OrderBy(GetCost).Take(1), cdn, home];
@@ -149,17 +149,9 @@ internal sealed partial class PathFinder(MockWorkload workload, Design design, F
         return path;
     }
 
-    /// <summary>Whether arrows in any direction join two boxes.</summary>
-    private bool IsLinked(DesignBox from, DesignBox to)
-    {
-        var reached = new List<DesignBox> { from };
-        for (var index = 0; index < reached.Count; index++)
-        {
-            reached.AddRange([.. _callees[reached[index].Id].Union(_callers[reached[index].Id]).Except(reached)]);
-        }
-
-        return reached.Contains(to);
-    }
+    /// <summary>Whether only clients touch a CDN, and none of them is the likeliest one for this flow.</summary>
+    private bool IsStray(DesignBox cdn) => _callers[cdn.Id].Concat(_callees[cdn.Id]).All(box =>
+        box.Kind == BoxKind.Client && Connected.Any(other => other.Kind == box.Kind && GetCost(other) < GetCost(box)));
 
     /// <summary>Finds the box of a kind that suits this flow best, unless the path already has that kind.</summary>
     private DesignBox? FindOffPath(List<DesignBox> path, BoxKind kind) =>

@@ -29,21 +29,6 @@ internal sealed record StatedEstimate(
     /// <summary>Whether its sentence has a rate per second, or divides by the seconds in a day.</summary>
     public bool IsNearRate { get; init; }
 
-    /// <summary>The number and its unit, for quoting.</summary>
-    public string Text
-    {
-        get
-        {
-            if (Unit.Text.Length > 0 || IsBare)
-            {
-                return Number.Written + Unit.Text;
-            }
-
-            var noun = Suffix.Text.Trim(' ', '-').Split(' ')[0];
-            return $"{Number.Written} {noun}";
-        }
-    }
-
     /// <summary>
     /// Determines whether the nearest words that name one of the script's quantities name the expected one.
     /// </summary>

@@ -1,6 +1,7 @@
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Solo;
+using Interview.Playback.Drawing;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Prompts;
@@ -87,7 +88,7 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
         "Give a fact only when I ask for it, in any stage. If none fits, tell me to decide. Move on when I say so.",
         .. from intent in round.Script.Intents
            where intent.IsFact
-           select $"- {MockStageText.Capitalize(intent.Means)}: {intent.Says}",
+           select $"- {Prose.Capitalize(intent.Means)}: {intent.Says}",
     ];
 
     private IEnumerable<string> DescribeEstimates()

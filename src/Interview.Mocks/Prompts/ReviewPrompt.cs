@@ -26,11 +26,10 @@ internal static class ReviewPrompt
     private const int MaxDocumentLength = 20_000;
     private const int MaxReplyTokens = 8000;
 
-    /// <summary>Builds the request for some points, or by default for those that the candidate assesses.</summary>
-    public static ChatRequest Build(Round round, IEnumerable<RubricPoint>? points = null) =>
+    public static ChatRequest Build(Round round, IEnumerable<RubricPoint> points) =>
         new(Instructions, Describe(round, points), MaxReplyTokens, ReviewFormat.Schema);
 
-    /// <summary>The same prompt as one message, for a chat app.</summary>
+    /// <summary>The prompt for the points that the candidate assesses, as one message for a chat app.</summary>
     public static string BuildText(Round round) => $"{Instructions}\n\n{Describe(round, points: null)}";
 
     public static string JoinSections(params (string Title, IEnumerable<string> Lines)[] sections) => string.Join(

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Mocks.Conversation;
+using Interview.Playback.Drawing;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Solo;
@@ -40,7 +41,7 @@ internal sealed class ClarifyStep(SoloRound solo)
 
     public static IEnumerable<Requirement> ToRequirements(IEnumerable<Intent> facts) => facts
         .DistinctBy(fact => fact.Says, StringComparer.Ordinal)
-        .Select(fact => new Requirement(fact.Name ?? MockStageText.Capitalize(fact.Id.Replace('-', ' ')), fact.Says));
+        .Select(fact => new Requirement(fact.Name ?? Prose.Capitalize(fact.Id.Replace('-', ' ')), fact.Says));
 
     public QuestionAsked Ask(string text)
     {

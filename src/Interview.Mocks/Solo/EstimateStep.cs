@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Conversation;
+using Interview.Playback.Drawing;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Solo;
@@ -48,7 +48,7 @@ internal sealed class EstimateStep(StepState state)
     }
 
     public static string GetLabel(ExpectedNumber number) =>
-        number.Label ?? $"{MockStageText.Capitalize(number.Of)} ({number.Unit})";
+        number.Label ?? $"{Prose.Capitalize(number.Of)} ({number.Unit})";
 
     public EstimatesChecked Check(IReadOnlyList<string> texts, IReadOnlyList<string> calculated) => new(
     [

@@ -50,8 +50,7 @@ internal sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloSt
     private static ReportRow CreateScored(string name, StepState[] steps)
     {
         var score = new SoloScore(steps);
-        var marks = score.Results.Where(result => result != FirstTryResult.Unread);
-        return new ReportRow(name, [.. marks.Select(result => result == FirstTryResult.Right)], FindOpens(steps))
+        return new ReportRow(name, [.. score.Results.OfType<bool>()], FindOpens(steps))
         {
             Topic = score.Missed > 0 ? SoloResult.FindTopic(steps[0]) : null,
         };

@@ -77,14 +77,12 @@ internal static class SoloResult
             : "you missed an estimate";
     }
 
-    /// <summary>A drill that was seen before may be answered from memory, unless it has another variant.</summary>
+    /// <summary>A drill is one answer, since its halves go together. One that was seen may be remembered.</summary>
     private static IEnumerable<DrillTry> ListDrillTries(SoloRound solo) =>
         from state in solo.Steps
-        where state is { Step.Kind: StepKind.Prediction or StepKind.Fix, IsTried: true }
-        let drill = new DrillStep(state)
-        let topic = FindTopic(state)
-        let variant = state.Step.Kind == StepKind.Prediction ? drill.Variant : 0
-        where topic is not null && variant == state.Step.TimesSeen
-        let id = FormattableString.Invariant($"{state.Round.Mock.Slug}/{state.Step.Id}/{variant}")
-        select new DrillTry(id, topic, drill.IsRightOnFirstTry, drill.Options.Length);
+        where state is { Step: { Kind: StepKind.Prediction or StepKind.Fix, TimesSeen: 0 }, IsTried: true }
+        where FindTopic(state) is not null
+        group state by state.Step.Index into halves
+        let id = FormattableString.Invariant($"{solo.Round.Mock.Slug}/{halves.Key}")
+        select new DrillTry(id, FindTopic(halves.First())!, IsRight: new SoloScore(halves).Missed == 0);
 }

@@ -9,48 +9,30 @@ namespace Interview.Mocks.Solo;
 /// </summary>
 internal sealed class SoloScore(IEnumerable<StepState> steps)
 {
-    public ImmutableArray<FirstTryResult> Results { get; } = [.. steps.SelectMany(ListResults)];
+    /// <summary>Whether each was right. Null is an unreadable drawing, which is no miss, but earns nothing.</summary>
+    public ImmutableArray<bool?> Results { get; } = [.. steps.SelectMany(ListResults)];
 
     public int Total => Results.Length;
 
-    public int Right => Results.Count(result => result == FirstTryResult.Right);
+    public int Right => Results.Count(result => result == true);
 
-    public int Missed => Results.Count(result => result == FirstTryResult.Missed);
+    public int Missed => Results.Count(result => result == false);
 
-    public IEnumerable<StepState> MissedSteps =>
-        steps.Where(state => ListResults(state).Contains(FirstTryResult.Missed));
+    public IEnumerable<StepState> MissedSteps => steps.Where(state => ListResults(state).Contains(false));
 
     /// <summary>Scores only the steps that have had their first try, for a round that's still running.</summary>
     public static SoloScore OfAnswered(SoloRound solo) => new(solo.Steps.Where(state =>
         state.IsFinished || state.Events.Any(entry => entry is OptionChosen or EstimatesChecked or AnswerRevealed)));
 
-    private static IEnumerable<FirstTryResult> ListResults(StepState state) => state.Step.Kind switch
+    private static IEnumerable<bool?> ListResults(StepState state) => state.Step.Kind switch
     {
-        StepKind.Estimate => new EstimateStep(state).Rows.Select(row => ToResult(row.Given.IsRight)),
+        StepKind.Estimate => new EstimateStep(state).Rows.Select(row => (bool?)row.Given.IsRight),
         StepKind.Design when !state.Solo.Plan.HasDefend => [GradeDesign(new DesignStep(state))],
-        StepKind.Prediction or StepKind.Fix => [ToResult(new DrillStep(state).IsRightOnFirstTry)],
+        StepKind.Prediction or StepKind.Fix => [new DrillStep(state).IsRightOnFirstTry],
         _ => [],
     };
 
     /// <summary>A round from data format 7 keeps the point that it gave for the load run.</summary>
-    private static FirstTryResult GradeDesign(DesignStep design)
-    {
-        if (design is { Runs.IsEmpty: false, FirstTry: null })
-        {
-            return FirstTryResult.Unread;
-        }
-
-        return ToResult(design.FirstTry?.Outcome == DrawingOutcome.Fits);
-    }
-
-    private static FirstTryResult ToResult(bool isRight) => isRight ? FirstTryResult.Right : FirstTryResult.Missed;
-}
-
-internal enum FirstTryResult
-{
-    Right,
-    Missed,
-
-    /// <summary>An unreadable drawing. It's no miss, but it earns nothing: nonsense is unreadable, too.</summary>
-    Unread,
+    private static bool? GradeDesign(DesignStep design) =>
+        design is { Runs.IsEmpty: false, FirstTry: null } ? null : design.FirstTry?.Outcome == DrawingOutcome.Fits;
 }

@@ -43,13 +43,9 @@ internal static class SoloTranscript
         return ($"{drill.Title} {question}", Describe(first, drill.IsRightOnFirstTry));
     }
 
-    private static string Describe(string answer, bool isRight)
+    private static string Describe(string answer, bool isRight) => answer switch
     {
-        if (answer.Length == 0)
-        {
-            return "(Skipped.)";
-        }
-
-        return isRight ? $"{answer} (right)" : $"{answer} (wrong)";
-    }
+        "" => "(Skipped.)",
+        _ => isRight ? $"{answer} (right)" : $"{answer} (wrong)",
+    };
 }

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Conversation;
+using Interview.Playback.Drawing;
 
 namespace Interview.Mocks.Solo;
 
@@ -96,7 +96,7 @@ internal sealed class SpokenStep(StepState state)
         FollowUpKind.Easier => Question.Easier,
         FollowUpKind.Harder => Question.Harder,
         FollowUpKind.RedFlag =>
-            new(Question.Flag!.Ask, $"{MockStageText.Capitalize(Question.Flag.Open).TrimEnd('.')}."),
+            new(Question.Flag!.Ask, $"{Prose.Capitalize(Question.Flag.Open).TrimEnd('.')}."),
         FollowUpKind.Model => Reply!.FollowUp,
         _ => null,
     };

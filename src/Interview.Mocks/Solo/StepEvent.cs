@@ -39,11 +39,7 @@ internal sealed record EstimatesChecked(ImmutableArray<GivenEstimate> Estimates)
 /// <param name="Fields">The answer to the task's question, and corrections to how the drawing is read.</param>
 /// <param name="Hash">Identifies the design. Corrections don't change it.</param>
 internal sealed record DesignRan(
-    IReadOnlyDictionary<string, string> Fields,
-    string Hash,
-    DrawingOutcome Outcome,
-    string Summary,
-    bool IsCorrected) : StepEvent;
+    IReadOnlyDictionary<string, string> Fields, string Hash, DrawingOutcome Outcome, string Summary) : StepEvent;
 
 internal sealed record DesignReopened : StepEvent;
 

@@ -117,7 +117,7 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
         }
 
         var fields = command.DrawingFields.ToDictionary(StringComparer.Ordinal);
-        return Add(new DesignRan(fields, run.DesignHash, run.Outcome, run.Summary, run.IsCorrected));
+        return Add(new DesignRan(fields, run.DesignHash, run.Outcome, run.Summary));
     }
 
     private StepRefusal? Choose(DrillStep drill)

@@ -39,17 +39,11 @@ internal sealed record RoundResult(
 
     /// <summary>The first tries that count toward topics. Empty up to data format 7.</summary>
     public ImmutableArray<DrillTry> Drills { get; init; } = [];
-
-    /// <summary>What has to be said beside the score, such as ", drills only". Usually empty.</summary>
-    public string Qualifier => (IsDrillsOnly ? ", drills only" : "") + (IsRetake ? ", retake" : "");
-
-    public string ScoreText => FormattableString.Invariant($"{Points} of {OutOf}{Qualifier}");
 }
 
-/// <summary>A first try at a drill's prediction or fix.</summary>
-/// <param name="Id">Identifies the question across rounds.</param>
-/// <param name="Options">How many options it had.</param>
-internal sealed record DrillTry(string Id, string Topic, bool IsRight, int Options);
+/// <summary>A first try at a drill.</summary>
+/// <param name="Id">Identifies the drill across rounds.</param>
+internal sealed record DrillTry(string Id, string Topic, bool IsRight);
 
 /// <summary>A recommended study task after a round.</summary>
 /// <param name="Kind">The type of task.</param>

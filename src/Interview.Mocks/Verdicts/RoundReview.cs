@@ -103,8 +103,4 @@ public sealed record GradedDive(int Number)
 /// <param name="Cause">The evidence that the candidate explained the cause, or null.</param>
 /// <param name="Fix">The evidence for the fix, or null.</param>
 /// <param name="Price">The evidence for the fix's trade-off, or null.</param>
-public sealed record GradedDrill(int Number, GradeEvidence? Cause, GradeEvidence? Fix, GradeEvidence? Price)
-{
-    /// <summary>The number of parts covered (cause, fix, and trade-off), from 0 to 3.</summary>
-    public int Score => new[] { Cause, Fix, Price }.Count(part => part is not null);
-}
+public sealed record GradedDrill(int Number, GradeEvidence? Cause, GradeEvidence? Fix, GradeEvidence? Price);

@@ -15,9 +15,6 @@ internal sealed record BoardArrow(BoardLabel From, BoardLabel To, string Text, b
     private const double TipAngle = 0.45;
     private const double ParallelOffset = 9;
 
-    /// <summary>The arrow in words, such as "API → Redis: GET code".</summary>
-    public string Description => $"{From.Name} → {To.Name}: {Text}".TrimEnd(' ', ':');
-
     /// <summary>Returns the SVG path of the line and arrowhead, and the label's position.</summary>
     public (string Path, double X, double Y) Draw()
     {

@@ -74,7 +74,7 @@ internal static class Prose
     public static string FormatInterval(double seconds) =>
         seconds == 1 ? "every second" : $"every {FormatTime(seconds)}";
 
-    public static string Capitalize(string words) => char.ToUpperInvariant(words[0]) + words[1..];
+    public static string Capitalize(string words) => words is "" ? "" : char.ToUpperInvariant(words[0]) + words[1..];
 
     /// <summary>Formats a number with as many decimals as the measure needs to show its significant digits.</summary>
     private static string FormatRounded(double number, double measure)

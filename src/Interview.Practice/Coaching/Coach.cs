@@ -31,12 +31,13 @@ internal static class Coach
             progress.Apply(action);
         }
 
-        var list = AddTodaysGaps(PlanDay(today, progress, countdown, todaysAnswers), history);
+        var list = PlanDay(today, progress, countdown, todaysAnswers);
         if (history.LessTime is not null)
         {
             list = ShorterDay.Shorten(list, history.LessTime);
         }
 
+        list = AddTodaysGaps(list, history);
         progress.Apply(history with { Answers = todaysAnswers }, day => day >= today);
         var checker = new CompletionChecker(today, progress, todaysAnswers);
         list = list with { Items = [.. list.Items.Select(checker.Mark)] };

@@ -14,7 +14,7 @@ public sealed class DrawingFieldsTests
 
         var run = _board.Correct("Postgres", BoxKind.Database).Run();
 
-        Assert.Equal((DrawingOutcome.Fits, true, hash), (run.Outcome, run.IsCorrected, run.DesignHash));
+        Assert.Equal((DrawingOutcome.Fits, hash), (run.Outcome, run.DesignHash));
     }
 
     [Fact]
@@ -24,7 +24,7 @@ public sealed class DrawingFieldsTests
 
         _board.Chains = "Driver > API > MySQL";
 
-        Assert.Equal((DrawingOutcome.Fails, false), (_board.Run().Outcome, _board.Run().IsCorrected));
+        Assert.Equal(DrawingOutcome.Fails, _board.Run().Outcome);
     }
 
     [Theory]
@@ -37,7 +37,7 @@ public sealed class DrawingFieldsTests
     {
         var run = _board.Post(name, value).Run();
 
-        Assert.Equal((DrawingOutcome.Fails, false), (run.Outcome, run.IsCorrected));
+        Assert.Equal(DrawingOutcome.Fails, run.Outcome);
     }
 
     [Theory]

@@ -34,8 +34,9 @@ public sealed class DrawingRunTests
         "Video service would have to send 8.3 Tbit/s", "90 MB.*8.3 Tbit/s")]
     [InlineData("ride-matching", "Driver > Location service > PostGIS; Rider > Matching service > PostGIS", null,
         "PostGIS is one server, and can't take the load.", "551%")]
-    [InlineData("video-streaming", "Client > Server > MySQL", null, "Server would have to send", "8.3 Tbit/s")]
+    [InlineData("video-streaming", "Viewer > Server > MySQL", null, "Server would have to send", "8.3 Tbit/s")]
     [InlineData("video-streaming", "Viewer > API > S3; API > MySQL; Admin > CDN", null, "API would have to", "Tbit/s")]
+    [InlineData("video-streaming", "Viewer > API > S3; Admin > API > MySQL; Admin > CDN", null, "API would", "Tbit/s")]
     public void A_fault_comes_with_its_own_arithmetic(
         string mock, string chains, string? answer, string summary, string detail)
     {
@@ -52,7 +53,10 @@ public sealed class DrawingRunTests
     [InlineData("video-streaming",
         "Viewer > API > Metadata DB; API > Original storage > Transcoder > Transcoded storage > CDN > Viewer",
         null, "play", "Viewer > CDN > Transcoded storage")]
-    [InlineData("chat", "User > Server > Sharded MySQL", "conversation", "deliver", "Server")]
+    [InlineData("video-streaming", "Viewer > CDN; Uploader > API > S3; API > MySQL", null, "play", "Viewer > CDN > S3")]
+    [InlineData("web-crawler", "Seeds > Frontier (one FIFO queue per site) > Fetcher > S3", "lanes",
+        "fetch", "Seeds > Frontier (one FIFO queue per site) > Fetcher > S3")]
+    [InlineData("chat", "User > Chat server > Sharded MySQL", "conversation", "deliver", "Chat server")]
     [InlineData("chat", "User > API 1 > Cassandra; User > API 2", "conversation", "send", "User > API 1 > Cassandra")]
     [InlineData("notifications", OneQueue, "lanes", "code", "API > Kafka > Workers > Postgres")]
     [InlineData("notifications", "Client > API > DB; API > Bulk queue > Senders > DB; API > OTP queue > Senders",
@@ -96,32 +100,52 @@ public sealed class DrawingRunTests
         Assert.Equal((DrawingOutcome.Fails, DrawingOutcome.Fits), (Run(isSingle: true), Run(isSingle: false)));
 
         DrawingOutcome Run(bool isSingle) => board
-            .Post(DrawingFields.GetKindField(database),
+            .Post(DrawingFields.GetShardedField(database),
                 DrawingFields.FormatKind(database with { IsSingleServer = isSingle }))
             .Run().Outcome;
     }
 
     [Theory]
-    [InlineData("Postgres (not sharded)", true)]
-    [InlineData("Postgres, no sharding for now", true)]
-    [InlineData("Unsharded MySQL", true)]
-    [InlineData("Non-partitioned DB", true)]
-    [InlineData("DB (isn't sharded)", true)]
-    [InlineData("Postgres, no need to shard", true)]
-    [InlineData("Single-node Cassandra", true)]
-    [InlineData("DB (shard later)", true)]
-    [InlineData("Postgres (sharded)", false)]
-    [InlineData("Postgres, one shard per city", false)]
-    [InlineData("NoSQL shards", false)]
-    public void A_label_that_denies_sharding_means_one_server(string label, bool isSingle) => Assert.Equal(
-        isSingle ? DrawingOutcome.Fails : DrawingOutcome.Fits,
-        new SampleBoard("ride-matching", $"Driver > Location service > {label}").Run().Outcome);
+    [InlineData("Postgres (not sharded)", "Fails")]
+    [InlineData("Postgres, no sharding for now", "Fails")]
+    [InlineData("Unsharded MySQL", "Fails")]
+    [InlineData("Non-partitioned DB", "Fails")]
+    [InlineData("DB (isn't sharded)", "Fails")]
+    [InlineData("Postgres, no need to shard", "Fails")]
+    [InlineData("DB (shard later)", "Fails")]
+    [InlineData("Postgres (sharding not needed)", "Fails")]
+    [InlineData("Postgres w/o sharding", "Fails")]
+    [InlineData("Postgres (single primary, not currently sharded)", "Fails")]
+    [InlineData("Postgres (sharded)", "Fits")]
+    [InlineData("Postgres, one shard per city", "Fits")]
+    [InlineData("Postgres (sharded, 1 shard = 1 city)", "Fits")]
+    [InlineData("No-SQL shards", "Fits")]
+    [InlineData("Single-node Cassandra", "Unread")]
+    [InlineData("Postgres (sharded by city, no single shard is hot)", "Unread")]
+    [InlineData("Postgres (sharded by city, not partitioned by time)", "Unread")]
+    public void A_label_that_denies_sharding_means_one_server_and_one_that_says_both_is_asked_about(
+        string label, string outcome) =>
+        Assert.Equal(
+            outcome, $"{new SampleBoard("ride-matching", $"Driver > Location service > {label}").Run().Outcome}");
+
+    [Fact]
+    public void A_fix_in_the_drawing_replaces_the_answer_about_a_plain_database()
+    {
+        var board = new SampleBoard("ride-matching", "Driver > Location service > Database");
+        var database = board.Find("Database") with { IsSingleServer = true };
+        board.Post(DrawingFields.GetShardedField(database), DrawingFields.FormatKind(database));
+
+        board.Chains += "; Shard router > Database";
+
+        Assert.Equal(DrawingOutcome.Fits, board.Run().Outcome);
+    }
 
     [Theory]
     [InlineData("chat", "Phone polls every second > REST API > MongoDB", "conversation", "deliver")]
     [InlineData("metrics-platform", "Agents > API > MongoDB", null, "logs rules")]
     [InlineData("url-shortener", "Browser > API > Redis; API > Cassandra", "event", "count")]
     [InlineData("notifications", "Client > Server > Cassandra", "lanes", "send code")]
+    [InlineData("ride-matching", "Rider app > Ride service > MySQL", null, "report nearby")]
     [InlineData("url-shortener", QueuedClicks, "event", "")]
     public void A_request_that_is_not_drawn_is_not_tested(string mock, string chains, string? answer, string flows)
     {

@@ -35,7 +35,7 @@ public sealed class Format7RoundTests
         played.Finish(isRight: true);
 
         var transcript = SoloTranscript.List(played.Solo).ToList();
-        Assert.Equal(("3 of 3", 2, 2), (played.Result.ScoreText, played.Result.Said, played.Result.SaidOutOf));
+        Assert.Equal(("3 of 3", 2, 2), (played.Score, played.Result.Said, played.Result.SaidOutOf));
         Assert.Contains(("Why a counter?", "It never collides."), transcript);
         Assert.Contains(transcript, entry => entry.Answer.StartsWith("Staff: ", StringComparison.Ordinal));
         Assert.Contains(transcript, entry => entry.Answer.Contains("click event on a queue", StringComparison.Ordinal));

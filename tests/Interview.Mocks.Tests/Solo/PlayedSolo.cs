@@ -27,6 +27,10 @@ internal sealed class PlayedSolo
 
     public RoundResult Result => new ReviewLog(Stored.Session.Events).Result!;
 
+    /// <summary>The stored score, with what has to be said beside it.</summary>
+    public string Score => FormattableString.Invariant($"{Result.Points} of {Result.OutOf}")
+        + (Result.IsDrillsOnly ? ", drills only" : "") + (Result.IsRetake ? ", retake" : "");
+
     public StepCommand CreateCommand(StepAction action = StepAction.Answer) => new(action, Solo.Current?.Version ?? "");
 
     public StepRefusal? Send(StepCommand command)

@@ -28,7 +28,7 @@ public sealed class SoloScoreTests
 
         _played.Press(StepAction.End);
 
-        Assert.Equal("2 of 9", _played.Result.ScoreText);
+        Assert.Equal("2 of 9", _played.Score);
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class SoloScoreTests
         played.Press(StepAction.Next);
         played.Finish(isRight: true);
 
-        Assert.Equal("7 of 8, drills only", played.Result.ScoreText);
+        Assert.Equal("7 of 8, drills only", played.Score);
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class SoloScoreTests
     {
         _played.Finish(isRight: false);
 
-        Assert.Equal("0 of 9", _played.Result.ScoreText);
+        Assert.Equal("0 of 9", _played.Score);
         Assert.Equal((18, 18), (_played.Result.Said, _played.Result.SaidOutOf));
     }
 
@@ -98,7 +98,7 @@ public sealed class SoloScoreTests
         Assert.Equal(["estimate-1"], _played.Solo.ActiveSteps.Select(state => state.Step.Id));
         Assert.Equal("storage", Assert.Single(new EstimateStep(_played.Current).Numbers).Of);
         _played.Finish(isRight: true);
-        Assert.Equal(("8 of 9", 8), (_played.Result.ScoreText, _played.Solo.Score.Right));
+        Assert.Equal(("8 of 9", 8), (_played.Score, _played.Solo.Score.Right));
     }
 
     [Theory]
@@ -122,7 +122,7 @@ public sealed class SoloScoreTests
 
         _played.Finish(isRight: true);
 
-        Assert.Equal("9 of 9, retake", _played.Result.ScoreText);
+        Assert.Equal("9 of 9, retake", _played.Score);
     }
 
     [Fact]

@@ -1,6 +1,4 @@
 using System.Diagnostics.Metrics;
-using Interview.Mocks.Prompts;
-using Interview.Web.Interviews.Speech;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Visitors;
@@ -12,6 +10,9 @@ internal sealed partial class AiRateLimiter : IDisposable
 {
     /// <summary>Calls per hour for one visitor: enough for a whole interview.</summary>
     public const int MaxPerVisitor = 40;
+
+    /// <summary>Speech clips per hour for one visitor: enough to talk through a whole interview.</summary>
+    public const int MaxClipsPerVisitor = 400;
 
     /// <summary>An IP address has its own limit, because a client without cookies is a new visitor each time.</summary>
     private const int PercentPerAddress = 30;
@@ -36,7 +37,7 @@ internal sealed partial class AiRateLimiter : IDisposable
     /// <summary>Counts requests, and returns false if they're over a limit.</summary>
     public bool Allow(HttpContext context, AiRequestKind kind = AiRequestKind.Turn, int count = 1)
     {
-        var perVisitor = kind == AiRequestKind.Speech ? SpeechRateLimiter.MaxPerVisitor : MaxPerVisitor;
+        var perVisitor = kind == AiRequestKind.Speech ? MaxClipsPerVisitor : MaxPerVisitor;
         var perAddress = perVisitor * Math.Max(1, _roundsPerHour * PercentPerAddress / 100);
         var isAllowed = _limiter.TryAcquire($"{kind} for {context.GetVisitorKey()}", perVisitor, count)
             && _limiter.TryAcquire($"{kind} from {context.Connection.RemoteIpAddress}", perAddress, count)
@@ -57,4 +58,11 @@ internal sealed partial class AiRateLimiter : IDisposable
         "An AI request ({Kind}) was over an hourly limit, and wasn't sent. Interviewer:RoundsPerHour raises the limits "
         + "for the site and for each IP address, but not for one visitor.")]
     private partial void LogThrottled(AiRequestKind kind);
+}
+
+/// <summary>The paid requests to a model. Each kind has its own hourly limits.</summary>
+internal enum AiRequestKind
+{
+    Turn,
+    Speech,
 }

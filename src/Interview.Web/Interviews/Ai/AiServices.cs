@@ -13,12 +13,12 @@ internal static class AiServices
         var roundsPerHour = AiRateLimiter.ReadRoundsPerHour(configuration);
         return services
             .AddMetrics()
-            .AddSingleton(provider => new AiClient(
-                settings,
-                provider.GetRequiredService<TimeProvider>(),
-                provider.GetRequiredService<ILogger<AiClient>>()))
             .AddSingleton(provider => ActivatorUtilities.CreateInstance<AiRateLimiter>(provider, roundsPerHour))
-            .AddSingleton<AiInterviewer>();
+            .AddSingleton(provider => new AiInterviewer(
+                settings,
+                provider.GetRequiredService<AiRateLimiter>(),
+                provider.GetRequiredService<TimeProvider>(),
+                provider.GetRequiredService<ILogger<AiInterviewer>>()));
     }
 
     /// <summary>The settings, or null if no model is configured.</summary>

@@ -52,7 +52,8 @@ public sealed partial class StepScreen
     {
         get
         {
-            var section = State.Solo.Steps.Where(other => other.Section == State.Section).Select(other => other.Step);
+            var steps = State.IsRedo ? State.Solo.ActiveSteps : State.Solo.Steps;
+            var section = steps.Where(other => other.Section == State.Section).Select(other => other.Step);
             if (State.Step is { IsSpoken: true, IsDrill: false })
             {
                 var isFollowUp = !State.IsReadOnly && new SpokenStep(State).FollowUp is not null;

@@ -1,4 +1,5 @@
 using Interview.Data.Mocks;
+using Interview.Web.Interviews.Ai;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -7,13 +8,15 @@ namespace Interview.Web.Interviews.Speech;
 /// <summary>Speech for solo interviews, through the operator's server. No audio is stored.</summary>
 internal static class SpeechEndpoints
 {
+    /// <summary>The hourly limit counts speech in clips of up to this length.</summary>
+    private static readonly TimeSpan ClipDuration = TimeSpan.FromSeconds(15);
+
     public static IServiceCollection AddSpeech(this IServiceCollection services, IConfiguration configuration)
     {
         // Validate at startup.
         var settings = SpeechSettings.Load(configuration);
         return services
-            .AddSingleton(provider => new SpeechClient(settings, provider.GetRequiredService<ILogger<SpeechClient>>()))
-            .AddSingleton<SpeechRateLimiter>();
+            .AddSingleton(provider => new SpeechClient(settings, provider.GetRequiredService<ILogger<SpeechClient>>()));
     }
 
     public static void MapSpeech(this IEndpointRouteBuilder routes)
@@ -25,7 +28,7 @@ internal static class SpeechEndpoints
     }
 
     private static async Task<IResult> TranscribeInRound(
-        Guid id, SpeechClient endpoint, SpeechRateLimiter limits, MockSessions sessions, HttpContext context)
+        Guid id, SpeechClient endpoint, AiRateLimiter limits, MockSessions sessions, HttpContext context)
     {
         var session = await sessions.Find(context.User.GetVisitorId(), id, context.RequestAborted);
         if (session is { IsAlone: true, IsEnded: false })
@@ -36,7 +39,7 @@ internal static class SpeechEndpoints
         return CreateErrorResult(StatusCodes.Status404NotFound);
     }
 
-    private static async Task<IResult> Transcribe(SpeechClient endpoint, SpeechRateLimiter limits, HttpContext context)
+    private static async Task<IResult> Transcribe(SpeechClient endpoint, AiRateLimiter limits, HttpContext context)
     {
         var cancel = context.RequestAborted;
         if (!endpoint.CanTranscribe)
@@ -56,8 +59,8 @@ internal static class SpeechEndpoints
             return CreateErrorResult(StatusCodes.Status415UnsupportedMediaType);
         }
 
-        var clips = (int)Math.Ceiling(utterance.Length / SpeechRateLimiter.ClipDuration);
-        if (!limits.TryAcquire(context, clips))
+        var clips = (int)Math.Ceiling(utterance.Length / ClipDuration);
+        if (!limits.Allow(context, AiRequestKind.Speech, clips))
         {
             return CreateErrorResult(StatusCodes.Status429TooManyRequests);
         }

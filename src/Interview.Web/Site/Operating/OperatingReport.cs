@@ -11,7 +11,7 @@ namespace Interview.Web.Site.Operating;
 
 /// <summary>The statistics on the operating page.</summary>
 internal sealed class OperatingReport(
-    IConfiguration configuration, OperatingData data, EmailOutbox outbox, AiClient model, TimeProvider time)
+    IConfiguration configuration, OperatingData data, EmailOutbox outbox, AiInterviewer model, TimeProvider time)
 {
     /// <summary>Loads the current statistics, in groups.</summary>
     public async Task<ImmutableArray<SiteStatisticGroup>> Read(CancellationToken cancel)

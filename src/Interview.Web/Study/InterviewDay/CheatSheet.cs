@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Practice.Coaching;
 using Interview.Questions;
 using Interview.Web.Study.Today;
 
@@ -40,7 +41,8 @@ internal sealed record CheatSheet(
             .Take(MaxMistakes - 1)
             .Select(entry => ($"You thought: “{entry.Name}”", entry.Repair.Plain))
             .ToImmutableArray();
-        var gaps = day.Coached.Gaps.Select(gap => (gap.Subject, Title: words.GetTitle(day, gap)));
+        var gaps = day.Coached.Gaps.Where(gap => gap.Kind != GapKind.Redo)
+            .Select(gap => (gap.Subject, Title: words.GetTitle(day, gap)));
         var weak = day.Coached.WeakTopics.Select(topic => (Subject: topic, Title: words.GetTopicTitle(day, topic)));
         var open = gaps.Union(weak).Take(MaxMistakes - mistakes.Length)
             .Select(entry => (entry.Title, guides.GetValueOrDefault(entry.Subject)?.Summary ?? ""));

@@ -22,6 +22,5 @@ internal sealed record FinishedRounds(ImmutableArray<TimedDesign> Timed, Immutab
             At = at,
             DrillTopic = drill.Topic,
             IsCrammed = true,
-            GuessChance = 1.0 / drill.Options,
         };
 }

@@ -43,7 +43,7 @@ internal sealed class AiApp : IAsyncDisposable
 
     public FakeTimeProvider Time { get; } = new(PlayedRound.Start);
 
-    public (string Summary, string? Problem) Status => _services.GetRequiredService<AiClient>().Status;
+    public (string Summary, string? Problem) Status => _services.GetRequiredService<AiInterviewer>().Status;
 
     /// <summary>Answers a deep dive on the URL shortener, and returns the model's follow-up if it's used.</summary>
     public async Task<string?> TakeTurn(string answer = Answer)

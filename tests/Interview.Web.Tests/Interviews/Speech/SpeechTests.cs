@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using Interview.Mocks.Tests;
-using Interview.Web.Interviews.Speech;
+using Interview.Web.Interviews.Ai;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
 using Interview.Web.Tests.Interviews.Solo;
@@ -65,7 +65,7 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
     {
         var address = $"{await _browser.StartMock()}/transcription";
         var minute = Wav(seconds: 60);
-        for (var clips = 0; clips < SpeechRateLimiter.MaxPerVisitor; clips += 4)
+        for (var clips = 0; clips < AiRateLimiter.MaxClipsPerVisitor; clips += 4)
         {
             Assert.Equal(HttpStatusCode.OK, await Status(Say(address, minute)));
         }

@@ -69,7 +69,8 @@ internal sealed class ScoreTally
         var bars = days.SelectMany(day => day.Where(row => row.Total > 0)
             .GroupBy(row => row.Kind is "Questions" or "Drills" ? Guid.Empty : Guid.NewGuid())
             .Select(bar => Format(bar.Sum(row => row.Correct), bar.Sum(row => row.Total)))).ToList();
-        var drawn = progress.QuerySelectorAll(".score-chart li").Select(bar => bar.TextContent.Split(": ")[1]);
+        var drawn = progress.QuerySelectorAll(".score-chart li:not(:contains('your own account'))")
+            .Select(bar => bar.TextContent.Split(": ")[1]);
         Assert.Equal(Join(bars), Join(drawn.Select(bar => bar.Split(',')[0])));
     }
 

@@ -104,7 +104,9 @@ public sealed class CoachProjectionTests(AppWithClock app) : IClassFixture<AppWi
             })
             .ToList();
         var replay = new StudyHistory(
-            [.. answers.Concat(_drills).OrderBy(answer => answer.At)], [.. Get<SpokenQuestions>().ListActivities(answers)], []);
+            [.. answers.Concat(_drills).OrderBy(answer => answer.At)],
+            [.. Get<SpokenQuestions>().ListActivities(answers)],
+            []);
 
         var (summary, history, scores) = await Get<CoachProjection>()
             .Read(user, empty, new StudyProgress(syllabus, goal), planMadeAt: null, existing, _drills, Cancel);

@@ -46,7 +46,6 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
         Assert.Equal("Your interview is today", await ReadHeading());
         Assert.Contains("Exam", _items, StringComparer.Ordinal);
         Assert.Contains("TimedDesign", _items, StringComparer.Ordinal);
-        Assert.Contains("In your mock, ", string.Concat(mornings), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -123,6 +122,7 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
                 await Browser.Step(await Browser.SkipTo(path, "estimate-1"), "end", ("text", "0"));
                 var total = (await Browser.Page($"{path}/report")).Read(".checked .score").Split(' ')[^1];
                 _tally.AddRow(App.Today, "Mock", correct: 0, int.Parse(total, CultureInfo.InvariantCulture));
+                Assert.Contains("In your mock, ", (await Home()).Read(".day"), StringComparison.Ordinal);
                 return await Next($"{path}/report");
             case ["speak", "guide", ..]:
                 await TakeInterview(url);

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using System.Net;
-using Interview.Mocks.Prompts;
 using Interview.Web.Interviews.Ai;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Tests.Hosting;

@@ -1,6 +1,7 @@
 using Interview.Data.Mocks;
 using Interview.Mocks.Rounds;
 using Interview.Questions;
+using Interview.Web.Interviews.Ai;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Mvc;
@@ -18,7 +19,7 @@ internal static class LegacySpeechEndpoint
         Guid id,
         [FromForm] string? line,
         SpeechClient endpoint,
-        SpeechRateLimiter limits,
+        AiRateLimiter limits,
         QuestionBank bank,
         MockSessions sessions,
         HttpContext context)
@@ -35,7 +36,7 @@ internal static class LegacySpeechEndpoint
             return SpeechEndpoints.CreateErrorResult(StatusCodes.Status404NotFound);
         }
 
-        if (!limits.TryAcquire(context, clips: 1))
+        if (!limits.Allow(context, AiRequestKind.Speech, count: 1))
         {
             return SpeechEndpoints.CreateErrorResult(StatusCodes.Status429TooManyRequests);
         }

@@ -18,7 +18,7 @@ internal sealed class LocalNode(
     SaveMonitor saves,
     EmailOutbox outbox,
     TempFolderCheck temp,
-    AiClient model,
+    AiInterviewer model,
     ProviderFailureLog signInFailures,
     LiveContent content)
 {
