@@ -9,6 +9,8 @@ namespace Interview.Exchange;
 /// <summary>Reads one file of questions, for the command and for the import pages.</summary>
 internal sealed class ImportReader(string module, ImportDefaults defaults, IProgress<int>? progress = null)
 {
+    private const int MaxRubricPoints = 8;
+
     private readonly FileNames _names = new();
     private readonly List<ImportedFile> _files = [];
     private readonly HashSet<string> _identified = new(StringComparer.Ordinal);
@@ -57,13 +59,33 @@ internal sealed class ImportReader(string module, ImportDefaults defaults, IProg
             ?? new Note(1, $"No question in the format {format.Family} was found in this file.");
     }
 
+    /// <summary>A rubric of one line, such as "retries, backoff, jitter", may be a list of points.</summary>
+    private static Item? SplitRubric(Item item)
+    {
+        var rubric = Sections.Split(item.Explanation).GetValueOrDefault(Sections.Rubric);
+        if (item.Kind != ItemKind.Open || rubric is not ['*', ' ', .. var point] || point.AsSpan().ContainsAny("\n(`*"))
+        {
+            return null;
+        }
+
+        var points = point.Split([", and ", ", ", "; "], StringSplitOptions.TrimEntries);
+        return points.Length is > 1 and <= MaxRubricPoints
+            ? item with { Explanation = Sections.Set(item.Explanation, Sections.Rubric, Sections.List(points)) }
+            : null;
+    }
+
     private string Add(Item item)
     {
         var name = _names.Next(item);
         var id = $"{module}/{name}";
         var text = item.File is { } file ? MarkdownFormat.Rename(file, id) : BankText.Write(item, id, defaults);
         var warning = new PromptCheck(item, corrected => BankText.Write(corrected, id, defaults)).FindWarning();
-        _files.Add(new ImportedFile(name, text) { Line = item.Line, Warning = warning });
+        _files.Add(new ImportedFile(name, text)
+        {
+            Line = item.Line,
+            Warning = warning,
+            WithSplitRubric = SplitRubric(item) is { } split ? BankText.Write(split, id, defaults) : null,
+        });
         if (FileNames.IsIdentified(item, module, name))
         {
             _identified.Add(name);

@@ -149,6 +149,9 @@ public sealed record ImportedFile(string Name, string Text)
     /// <summary>Why the question should be held back, or null.</summary>
     internal PromptWarning? Warning { get; init; }
 
+    /// <summary>The file with its only rubric point split at the commas, or null if that makes no sense.</summary>
+    internal string? WithSplitRubric { get; init; }
+
     /// <summary>Converts a family's variant to a standalone question with fixed numbers.</summary>
     /// <param name="variant">The question as it was drawn.</param>
     public static ImportedFile OfVariant(Question variant) => new(
@@ -170,10 +173,11 @@ public sealed record ImportedFile(string Name, string Text)
     /// <inheritdoc/>
     public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(Name);
 
-    /// <summary>Changes the text, and the correction that its warning offers.</summary>
+    /// <summary>Changes the text, and the corrections that it offers.</summary>
     internal ImportedFile Edit(Func<string, string> change) => this with
     {
         Text = change(Text),
         Warning = Warning is { Corrected: { } corrected } ? Warning with { Corrected = change(corrected) } : Warning,
+        WithSplitRubric = WithSplitRubric is null ? null : change(WithSplitRubric),
     };
 }

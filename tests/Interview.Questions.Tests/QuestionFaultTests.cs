@@ -61,7 +61,7 @@ public sealed class QuestionFaultTests
 
     [Theory]
     [InlineData("answer: 9.778 s", "answer: soon", 8, "\"soon\" isn't a number with a unit.")]
-    [InlineData("answer: 9.778 s", "answer: 9,778 s", 8, "\"9,778 s\" isn't a number with a unit.")]
+    [InlineData("answer: 9.778 s", "answer: 9,778 s", 8, "The comma in \"9,778 s\" could be a decimal point.")]
     [InlineData("tolerance: 0.001 s", "tolerance: 1 ms", 9, "The unit is \"ms\", but the answer's is \"s\".")]
     [InlineData("tolerance: 0.001 s", "tolerance: -1 s", 9, "The tolerance is below 0.")]
     [InlineData("value: 9.88 s", "value: 9.88 ms", 11, "The unit is \"ms\", but the answer's is \"s\".")]

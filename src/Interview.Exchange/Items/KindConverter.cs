@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Interview.Exchange.Markup;
+using Interview.Questions.Kinds.Numeric;
 
 namespace Interview.Exchange.Items;
 
@@ -34,6 +35,27 @@ internal static partial class KindConverter
                 item with { Kind = kind },
             _ => null,
         };
+    }
+
+    /// <summary>Lets a written question be scored automatically, if its whole answer is a number or a Boolean.</summary>
+    public static Item FitToAnswer(Item item)
+    {
+        var sections = Sections.Split(item.Explanation);
+        if (item.Kind != ItemKind.Open || sections.ContainsKey(Sections.Rubric))
+        {
+            return item;
+        }
+
+        var answer = Markdown.ToPlain(sections.GetValueOrDefault(Sections.ModelAnswer, "")).TrimEnd('.');
+        if (bool.TryParse(answer, out _))
+        {
+            return Convert(item, ItemKind.TrueFalse) ?? item;
+        }
+
+        // In "2PC" and "2 phases", the letters are part of the answer, not its unit.
+        var unit = NumberRegex().Match(answer).Groups["unit"].Value;
+        var hasOnlyUnit = unit is "" or "%" || Units.Seconds(unit) is not null || DataUnit.Parse(unit) is not null;
+        return (hasOnlyUnit ? Convert(item, ItemKind.Numeric) : null) ?? item;
     }
 
     private static Item ToWritten(Item item)
@@ -75,7 +97,7 @@ internal static partial class KindConverter
 
     private static Item? ToNumeric(Item item, string answer)
     {
-        var match = NumberRegex().Match(answer);
+        var match = NumberRegex().Match(WrittenNumber.ConvertNumberWord(answer));
         if (!match.Success)
         {
             return null;

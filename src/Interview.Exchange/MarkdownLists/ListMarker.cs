@@ -13,6 +13,9 @@ internal sealed record ListMarker(string Style, string Text, string Number)
     private const string QuestionLabel = "Question:";
     private const int MaxTitleWords = 8;
 
+    /// <summary>Whether any of its line is bold, or was meant to be.</summary>
+    public bool HasBold { get; private init; }
+
     public bool IsHeading => Style[0] == '#';
 
     public bool IsListItem => Style is "-" or "1.";
@@ -67,6 +70,11 @@ internal sealed record ListMarker(string Style, string Text, string Number)
             return Create(Summary, summary.Groups["text"].Value);
         }
 
+        if (ListSyntax.BrokenBoldRegex().IsMatch(line))
+        {
+            return Create("**", ListSyntax.BrokenBoldRegex().Replace(line, "${number} ${text}"));
+        }
+
         return line switch
         {
             ['*', '*', ..] => Create("**", line),
@@ -91,6 +99,7 @@ internal sealed record ListMarker(string Style, string Text, string Number)
 
     private static ListMarker Create(string style, string text)
     {
+        var hasBold = style == "**" || text.Contains("**", StringComparison.Ordinal);
         text = ListSyntax.TightNumberRegex().Replace(RemoveBold(RemoveUnpairedBold(text.Trim())), "${number} ${word}");
         var number = ListSyntax.NumberRegex().Match(text);
         var rest = RemoveBold(text[number.Length..]);
@@ -99,12 +108,12 @@ internal sealed record ListMarker(string Style, string Text, string Number)
             rest = rest[QuestionLabel.Length..].TrimStart();
         }
 
-        return new ListMarker(style, rest, number.Value);
+        return new ListMarker(style, RemoveUnpairedBold(rest), number.Value) { HasBold = hasBold };
     }
 
     private static string RemoveUnpairedBold(string text)
     {
-        var isAtEdge = text is ['*', '*', not (>= 'a' and <= 'z'), ..] or [.., '?' or '.', '*', '*'];
+        var isAtEdge = text is ['*', '*', not (>= 'a' and <= 'z'), ..] or [.., '?' or '.' or >= 'a', '*', '*'];
         var isUnpaired = isAtEdge && text.AsSpan().Count("**") == 1;
         return isUnpaired ? text.Replace("**", "", StringComparison.Ordinal).Trim() : text;
     }

@@ -328,8 +328,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         }
 
         var key = RemoveBold(_lines[index].Text);
-        var correct = parse(key, options)
-            ?? throw new UnreadableException($"The answer {ImportCollector.QuoteName(key)} doesn't match an option.");
+        var correct = parse(key, options) ?? throw new UnreadableException(DescribeWrongKey(key));
 
         // A line that's longer than the key also explains it.
         if (key.Length <= correct.Sum(option => options[option].Length + "(A) ".Length))
@@ -339,6 +338,10 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
 
         return correct;
     }
+
+    private static string DescribeWrongKey(string key) => ListSyntax.EndKeyEntryRegex().IsMatch(key)
+        ? "It's followed by a key for several questions. Give each answer its own line, with its question's number."
+        : $"The answer {ImportCollector.QuoteName(key)} doesn't match an option.";
 
     private List<(int Index, Match Match)> Find(Regex pattern) =>
         [.. _lines.Select((line, index) => (index, Match: line.IsCode ? Match.Empty : pattern.Match(line.Text)))

@@ -103,6 +103,19 @@ internal static partial class ListSyntax
         Options)]
     public static partial Regex AnswerLabelRegex();
 
+    [GeneratedRegex(@"^[\s#*_]*((correct )?answers|answer (key|sheet)|key|solutions)[\s*_:]*$", Options)]
+    public static partial Regex EndKeyLabelRegex();
+
+    /// <summary>Matches "1. b", "Q2: Disk", and "3-a".</summary>
+    [GeneratedRegex(@"^\**Q?(?<number>[0-9]{1,4})\**( ?[-–=:)]|\.\**\s)\**\s*(?<text>\S.*)", Options)]
+    public static partial Regex EndKeyEntryRegex();
+
+    /// <summary>Matches a numbered line whose bold is mistyped, such as "** 2. Why?**" or "2.** Why?**".</summary>
+    [GeneratedRegex(
+        @"^(( \*\*|\*\* +|\*\*\*|\*|__)(?<number>[0-9]+[.)])|(?<number>[0-9]+[.)])\*\*) +(?<text>[^*]*?)[*_ ]*$",
+        Options)]
+    public static partial Regex BrokenBoldRegex();
+
     /// <summary>Matches "The correct answer is B" and "Correct: B", which are keys only below options.</summary>
     [GeneratedRegex(
         @"^[^\w`]*((the )?((correct|right) )?(answer|option|choice)s? (is|are)(:[*_]*|\s)"

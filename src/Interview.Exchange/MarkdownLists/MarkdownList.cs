@@ -12,6 +12,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
 
     private readonly TextBetweenQuestions _between = new(style, collector);
     private readonly ListDoubts _doubts = new(collector);
+    private readonly ListEndKey _key = ListEndKey.Find(lines);
     private (int Index, ListMarker Marker)? _question;
     private int _questionsUnderHeading;
     private int? _lastInnerPosition;
@@ -53,7 +54,7 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
 
     public void Read()
     {
-        foreach (var (index, (line, isCode)) in ListSyntax.MarkCode(lines.AsEnumerable()).Index())
+        foreach (var (index, (line, isCode)) in ListSyntax.MarkCode(lines.AsEnumerable().Take(_key.Start)).Index())
         {
             if (!isCode && ListMarker.Parse(line) is { } marker)
             {
@@ -70,8 +71,13 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
             }
         }
 
-        EndQuestion(lines.Length);
+        EndQuestion(_key.Start);
         _between.EndSection();
+        foreach (var answer in _key.ListRemaining())
+        {
+            collector.AddUnused(answer, UnusedReason.BetweenQuestions);
+        }
+
         _doubts.Report();
     }
 
@@ -99,12 +105,12 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
             section => !headingsAsk || section is not { Marker.IsListItem: true, Heading.IsAskingHeading: true });
     }
 
-    /// <summary>Whether a line asks something and has the next question's number, whatever its markup.</summary>
+    /// <summary>Whether a line has the next question's number, and either asks or is bold like the others.</summary>
     private bool HasNextNumber(ListMarker marker) =>
         marker.Position is { } position
         && position - 1 == _question?.Marker.Position
         && position - 1 != _lastInnerPosition
-        && marker.Text.EndsWith('?');
+        && (marker.Text.EndsWith('?') || (style == "**" && marker.HasBold));
 
     /// <summary>Whether a line has the next number and follows a finished question, whatever its wording.</summary>
     private bool ContinuesNumbering(ListMarker marker, int index)
@@ -153,7 +159,8 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
     private void WarnIfQuestion(ListMarker marker, int index, ListMarker question)
     {
         var name = ImportCollector.QuoteName(marker.Text);
-        if (marker.Style == style)
+        var hasBareNumber = marker.Text is [>= '1' and <= '9', .., '?'];
+        if (marker.Style == style && !hasBareNumber)
         {
             if (CouldBeQuestion(marker, lines[index], question))
             {
@@ -188,7 +195,14 @@ internal sealed class MarkdownList(TextLines lines, string style, bool isNumbere
         var text = lines[start..end];
         var name = ListSyntax.FoldTagsRegex().Replace(marker.Text, " ");
         var source = ListSource.ListLines(start + 1, text);
-        var isImported = collector.Take(start + 1, name, () => ReadQuestion(start + 1, marker, text), source);
+        var withAnswer = text;
+        if (_key.Take(marker.Position) is { } answer)
+        {
+            withAnswer = [.. text, .. $"Answer: {answer.Text}".Split('\n')];
+            source = source.Concat(ListSource.ListLines(answer.Line, answer.Text.Split('\n')));
+        }
+
+        var isImported = collector.Take(start + 1, name, () => ReadQuestion(start + 1, marker, withAnswer), source);
         if (isImported)
         {
             _between.UseTopic();

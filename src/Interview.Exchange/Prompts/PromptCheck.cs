@@ -152,9 +152,21 @@ internal sealed class PromptCheck
             return null;
         }
 
+        if (PromptSyntax.SetOffAnswer.Match(_prose) is { Success: true, Groups: var groups })
+        {
+            var answer = groups["answer"];
+            return WarnOfAnswer(groups["text"].Index.., answer.Index..(answer.Index + answer.Length));
+        }
+
         var text = PromptSyntax.TextAfterQuestion.Match(_prose).Groups["text"];
-        return IsStatement(text.Value) ? WarnOfAnswer(text.Index.., text.Index..) : null;
+
+        // Masked code is all zeros, so a number is looked for in the prompt itself.
+        var isAnswer = IsStatement(text.Value) || _prompt.Substring(text.Index, text.Length) is [>= '0' and <= '9', ..];
+        return isAnswer ? WarnOfAnswer(text.Index.., text.Index..) : null;
     }
+
+    private static bool ShowsAnswer(string title, string answer) =>
+        PromptSyntax.AnswerLabel.IsMatch(title) || title.Contains(answer, StringComparison.Ordinal);
 
     private PromptWarning WarnOfAnswer(Range removed, Range answer)
     {
@@ -169,12 +181,12 @@ internal sealed class PromptCheck
         var text = $"{TrimCut(_prompt[answer])}\n\n{Sections.Split(_item.Explanation).GetValueOrDefault(section)}";
         var corrected = _item with
         {
-            Title = PromptSyntax.AnswerLabel.IsMatch(_item.Title) ? "" : _item.Title,
+            Title = ShowsAnswer(_item.Title, _prompt[answer]) ? "" : _item.Title,
             Prompt = prompt.Trim(),
             Explanation = Sections.Set(_item.Explanation, section, text.Trim()),
         };
         var rest = PromptSyntax.MaskExhibits(prompt);
         var stillHasAnswer = PromptSyntax.AnswerLabel.IsMatch(rest) || PromptSyntax.CorrectMark.IsMatch(rest);
-        return new PromptWarning(message, stillHasAnswer ? null : _write(corrected));
+        return new PromptWarning(message, stillHasAnswer ? null : _write(KindConverter.FitToAnswer(corrected)));
     }
 }

@@ -14,20 +14,22 @@ internal static partial class PromptSyntax
     [GeneratedRegex(
         @"\?([\s*_)""”\\]|$)|？|(^|[.:!]\s)[\s*_>]*(please )?(explain|describe|compare|define|discuss|design|write"
             + @"|name|tell|walk|implement|build|estimate|calculate|sketch|outline|propose|list|give|show|find"
-            + @"|justify|choose|select|your task)\s",
+            + @"|justify|choose|select|your task)[\s.]",
         Options)]
     public static partial Regex Request { get; }
 
     /// <summary>Matches the start of text that adds to the question above it.</summary>
     [GeneratedRegex(
-        @"\A\W*(assume|suppose|say|imagine|consider|include|hint|note|constraints?|requirements?|given)\b", Options)]
+        @"\A\W*(assume|suppose|say|imagine|consider|include|hint|note|constraints?|requirements?|given|please"
+            + @"|provide|elaborate|if (so|not|yes))\b",
+        Options)]
     public static partial Regex Instruction { get; }
 
     /// <summary>Matches "Answer:", "(Expected:", and "The answer is", with the answer's first character.</summary>
     [GeneratedRegex(
         @"((?<open>\(|\\?\[)|\n|[.?!？][*_""”)]*\s|\s(-|–|—|->|=>|→)\s)(?<label>[ *_>#✅]*("
             + "(" + Qualifier + @" )?(answers?( key)?|ans\.?|solution|explanation)[*_]*( ?[:：=]| [-–—] |\\?\n)"
-            + "|(expected|correct( option| choice)?|" + Qualifier + @" responses?)[*_]*:|ans\."
+            + "|(expected|look(ing)? for|correct( option| choice)?|" + Qualifier + @" responses?)[*_]*:|ans\."
             + "|(the|(the )?" + Qualifier + @") (answer is|answers are)[: ]"
             + @")([*_]+\s)?(\s|\\\n)*)[*_""“($~ -]*[\p{L}\d]",
         Options)]
@@ -61,11 +63,18 @@ internal static partial class PromptSyntax
     [GeneratedRegex(@"\A[^?.\n]+\?\\?\n+(?<text>\p{L}.*\?)(\\?\n+\p{L}.*\?)+", Options)]
     public static partial Regex QuestionList { get; }
 
-    /// <summary>Matches the lines below the last question mark that ends a line.</summary>
-    [GeneratedRegex(@"\?[*_]*\\?\n\s*(?<text>[^?]+)\z", Options)]
+    /// <summary>Matches what follows the last question mark, in its line or below it.</summary>
+    [GeneratedRegex(@"\?[*_]*\\?\s+(?<text>[^?]+)\z", Options)]
     public static partial Regex TextAfterQuestion { get; }
 
-    [GeneratedRegex(@"```(?s:.*?)```|`[^`\n]+`|^\|.*|!\[.*?\)", Options)]
+    /// <summary>Matches a final "- durability" or "[durability]" after a sentence, or any final "=> 5432".</summary>
+    [GeneratedRegex(
+        @"([.?][*_]* +(?<text>(-+|[–—→=]|\\?[-=]\\?>) +(?<answer>[^?\n]+)|\\?\[(?<answer>[^?\n\]]+?)\\?\]\.?)"
+            + @"| (?<text>=\\?> +(?<answer>[^?\n]+)))\z",
+        Options)]
+    public static partial Regex SetOffAnswer { get; }
+
+    [GeneratedRegex(@"```(?s:.*?)```|`[^`\n]+`|^\|.*|!\[.*?\)|\\?\[image\b[^\]]*\]", Options)]
     private static partial Regex Exhibit { get; }
 
     /// <summary>Replaces code, tables, and pictures with as many zeros, so that their words match nothing.</summary>

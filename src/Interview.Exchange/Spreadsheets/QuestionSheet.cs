@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Interview.Exchange.Csv;
 using Interview.Exchange.Items;
 using Interview.Exchange.Tables;
@@ -6,7 +7,7 @@ using Interview.Exchange.Unused;
 namespace Interview.Exchange.Spreadsheets;
 
 /// <summary>Reads the questions in one sheet of a workbook, or in a text table.</summary>
-internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportCollector collector)
+internal sealed partial class QuestionSheet(Table table, SheetLayout layout, ImportCollector collector)
 {
     private readonly RowSource _source = new(table, layout, collector);
     private readonly Queue<OmittedText> _omitted = new(table.Omitted);
@@ -140,6 +141,12 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
             return;
         }
 
+        if (IsTotal(row))
+        {
+            collector.AddUnused(table.GetRow(row), UnusedReason.Total);
+            return;
+        }
+
         var name = question.Prompt.Length > 0 ? question.Prompt : string.Join(' ', row.Cells);
         var cells = _source.ListCells(row, question);
         var isImported = collector.Take(row.Number, name, () => ReadItem(row, question), cells);
@@ -150,6 +157,15 @@ internal sealed class QuestionSheet(Table table, SheetLayout layout, ImportColle
             NoteRepeatedPrompt(row, question);
         }
     }
+
+    /// <summary>Whether a row has only numbers, apart from a label such as "Total" or "Total points".</summary>
+    private static bool IsTotal(TableRow row) =>
+        row.Cells.Where(cell => cell.Any(char.IsLetter)).ToList() is [var label] && TotalRegex().IsMatch(label);
+
+    [GeneratedRegex(
+        @"^\W*((grand |sub-?)?totals?( (points|marks|minutes|time|questions))?|sum)\b[\W\d]*$",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    private static partial Regex TotalRegex();
 
     // A question's cell may be merged over the rows of its answer.
     private void NoteRepeatedPrompt(TableRow row, SheetQuestion question)

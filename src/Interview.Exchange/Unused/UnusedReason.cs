@@ -38,6 +38,8 @@ internal sealed record UnusedReason(string Title, string Description, bool IsExp
     public static UnusedReason AboveHeader { get; } =
         new("Above the header", "It's above the header row.", IsExpected: true);
 
+    public static UnusedReason Total { get; } = new("Totals", "It's a row of totals.", IsExpected: true);
+
     public static UnusedReason PageLink { get; } =
         new("Links within the page", "It's a link within the page.", IsExpected: true);
 

@@ -86,6 +86,8 @@ public sealed class PromisedSettingTests
             () => TeamServices.ReadReservedPolicy(settings).AllowsAll,
             () => PartnerSettings.Read(settings),
             () => AiServices.ReadSettings(settings),
+            () => AiServices.ReadSettings(new ConfigurationBuilder().AddConfiguration(settings)
+                .AddInMemoryCollection([new("Interviewer:Endpoint", "http://model.example/v1")]).Build()),
             () => AiRateLimiter.ReadRoundsPerHour(settings),
             () => NewVisitorLimit.ReadPerHour(settings),
             () => SpeechSettings.Load(settings),

@@ -15,6 +15,9 @@ internal sealed partial record NumberParts(string Sign, string Digits, string Ex
 
     private const char MinusSign = '\u2212';
 
+    /// <summary>Whether its last separator is its only comma, as in <c>2,300</c>.</summary>
+    public bool MayHaveDecimalComma => Digits.AsSpan().Count(',') == 1 && Digits.IndexOf(',') > Digits.LastIndexOf('.');
+
     /// <summary>Splits text into parts, or returns null if it doesn't start with a number.</summary>
     public static NumberParts? Cut(string text)
     {
@@ -42,10 +45,10 @@ internal sealed partial record NumberParts(string Sign, string Digits, string Ex
     /// </summary>
     public IEnumerable<decimal> Values() => ListReadings().Select(Parse).OfType<decimal>();
 
-    /// <summary>Parses the authoring format (decimal point, no grouping), or returns null if invalid.</summary>
+    /// <summary>Parses the authoring format, which has no decimal comma, or returns null if invalid.</summary>
     public decimal? StrictValue()
     {
-        if (Digits.Contains(',', StringComparison.Ordinal))
+        if (MayHaveDecimalComma)
         {
             return null;
         }

@@ -75,7 +75,12 @@ internal sealed class NumericKind : FreeResponseKind<NumericQuestion>
             return quantity;
         }
 
-        if (value is null)
+        if (number is { MayHaveDecimalComma: true })
+        {
+            faults.Add(
+                line, $"The comma in \"{text}\" could be a decimal point.", "Leave it out, or write it like 12.5 ms.");
+        }
+        else if (value is null)
         {
             faults.Add(line, $"\"{text}\" isn't a number with a unit.", "Write it like 12.5 ms, with a decimal point.");
         }

@@ -69,7 +69,8 @@ internal sealed partial record WrittenNumber(ImmutableArray<decimal> Values, boo
         return PowerOfTenRegex().Replace(plain, power => power.Index == 0 ? "1e" : "e");
     }
 
-    private static string ConvertNumberWord(string word)
+    /// <summary>Converts a word such as "three" to digits, and leaves any other text as it is.</summary>
+    public static string ConvertNumberWord(string word)
     {
         var number = Array.IndexOf(Words, word.ToLowerInvariant());
         return number >= 0 ? number.ToString(CultureInfo.InvariantCulture) : word;

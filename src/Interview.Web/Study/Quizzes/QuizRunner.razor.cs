@@ -59,6 +59,10 @@ public sealed partial class QuizRunner : IHandleEvent, IDisposable
     };
 
     /// <summary>An assessment has no way out, because its candidate has nowhere else to go.</summary>
+    /// <summary>A team names the sections of a test only if it has several.</summary>
+    private bool ShowsSectionTitle =>
+        Owner is null || _run!.Session.Items.Any(item => item.Section != _run.Item.Section);
+
     private string? CloseUrl => Owner is null ? SessionLinks.GetOrigin(_run!.Session).Url : null;
 
     /// <summary>A selection in practice sends no event, unless it has a warning to dismiss.</summary>

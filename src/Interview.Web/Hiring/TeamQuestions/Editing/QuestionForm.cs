@@ -107,6 +107,16 @@ public sealed class QuestionForm
 
     internal void SetKind(string kind)
     {
+        // A number that was the answer stays the answer.
+        if ((Kind, kind) is (Open, Numeric) && ModelAnswer.Trim() is [>= '0' and <= '9', ..] answer)
+        {
+            Number = answer.TrimEnd('.');
+        }
+        else if ((Kind, kind) is (Numeric, Open) && ModelAnswer.Length == 0)
+        {
+            ModelAnswer = Number;
+        }
+
         Kind = kind;
 
         // A single choice can't keep several correct options, so the author selects again.

@@ -8,7 +8,7 @@ internal sealed record ImportChoice
     /// <summary>Whether its warning was a false alarm.</summary>
     public bool IsOverruled { get; init; }
 
-    /// <summary>Whether the text that its warning quotes moves to the answer.</summary>
+    /// <summary>Whether it becomes <see cref="ImportRow.Corrected"/>.</summary>
     public bool IsCorrected { get; init; }
 
     /// <summary>Whether it replaces the question that it matches. If null, only the same question does.</summary>

@@ -81,9 +81,11 @@ internal sealed class ImportPreviewBuilder(OwnQuestions parser, ImportFile file,
         AddSkipped(imported, parsed.Problem ?? "It repeats an earlier question.");
     }
 
-    private Question? ParseCorrection(ImportedFile imported, string id) => imported.Warning?.Corrected is { } text
-        ? parser.Parse(id, QuestionSource.SetField(text, "id", id)).Question
-        : null;
+    private Question? ParseCorrection(ImportedFile imported, string id)
+    {
+        var text = imported.Warning is null ? imported.WithSplitRubric : imported.Warning.Corrected;
+        return text is null ? null : parser.Parse(id, QuestionSource.SetField(text, "id", id)).Question;
+    }
 
     private void AddSkipped(ImportedFile imported, string reason)
     {

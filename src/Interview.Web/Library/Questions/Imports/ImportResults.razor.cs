@@ -1,4 +1,5 @@
 using Interview.Exchange.Unused;
+using Interview.Playback.Formatting;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Library.Questions.Imports;
@@ -28,6 +29,12 @@ public sealed partial class ImportResults
     private static IEnumerable<IGrouping<string, UnusedText>> GroupUnused(ImportPreview preview) => preview.Unused
         .GroupBy(text => text.Reason.Title, StringComparer.Ordinal)
         .OrderBy(group => group.First().Reason.IsExpected);
+
+    private static string? DescribeSkipped(ImportPreview preview)
+    {
+        var count = preview.Unused.Count(text => text.Note is not null && !text.Reason.IsExpected);
+        return count == 0 ? null : $", {Numbers.FormatCount(count)} skipped";
+    }
 
     private static string? DescribeMatches(ImportPreview preview)
     {

@@ -24,7 +24,7 @@ public sealed class ImportRow
     /// <summary>What seems wrong with its prompt, if anything.</summary>
     internal string? Warning { get; init; }
 
-    /// <summary>The question with its answer moved out of the prompt, if that's possible.</summary>
+    /// <summary>The question with its answer out of the prompt or, without a warning, its rubric split.</summary>
     internal Question? Corrected { get; init; }
 
     internal ImportChoice Choice { get; set; } = new();
