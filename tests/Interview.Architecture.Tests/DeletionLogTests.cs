@@ -8,7 +8,7 @@ public sealed class DeletionLogTests
     private static readonly string[] FilesWithoutLog =
     [
         // These move rows, or replace them with newer ones.
-        "AccountMerges.cs", "Corrections.cs", "DatabaseMove.cs", "DecisionMessages.cs", "DocumentVersions.cs",
+        "AccountMerges.cs", "Corrections.cs", "DatabaseMove.cs", "DecisionMessageWriter.cs", "DocumentVersions.cs",
         "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchRounds.cs", "MemberMerge.cs",
         "NumericAnswerRepair.cs", "PlanMerge.cs", "QuestionRatings.cs", "QuizSessions.cs", "SessionCode.cs",
         "ShortInterviewDrafts.cs", "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs",

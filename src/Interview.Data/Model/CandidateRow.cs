@@ -102,6 +102,9 @@ internal sealed record CandidateRow
     /// <summary>The decision email's delivery status.</summary>
     public EmailState? DecisionEmailState { get; init; }
 
+    /// <summary>A decision that the team won't tell the candidate from here.</summary>
+    public Decision? DismissedDecision { get; init; }
+
     /// <summary>
     /// The positions of the answers to open an interview with, as JSON, or null to use the suggestions.
     /// </summary>

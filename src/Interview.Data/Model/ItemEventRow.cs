@@ -22,6 +22,9 @@ internal sealed class ItemEventRow
     /// <summary>The hash of the text that the event refers to.</summary>
     public required string ContentHash { get; init; }
 
+    /// <summary>The question's text that was written, once another has replaced it.</summary>
+    public string? Source { get; init; }
+
     /// <summary>The member's comment; may be empty.</summary>
     public required string Comment { get; init; }
 }

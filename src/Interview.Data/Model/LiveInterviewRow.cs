@@ -54,5 +54,9 @@ internal sealed class LiveInterviewRow
     /// <summary>The message sent with the decision. It's never the internal reason.</summary>
     public string? DecisionMessage { get; init; }
 
+    /// <summary>Null for a message that a member copied.</summary>
     public EmailState? DecisionEmailState { get; init; }
+
+    /// <summary>A decision that the team won't tell the candidate from here.</summary>
+    public Decision? DismissedDecision { get; init; }
 }

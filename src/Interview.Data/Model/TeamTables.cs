@@ -113,6 +113,7 @@ internal static class TeamTables
             candidates.Property(candidate => candidate.Decision).HasConversion<string>();
             candidates.Property(candidate => candidate.EmailState).HasConversion<string>();
             candidates.Property(candidate => candidate.SentDecision).HasConversion<string>();
+            candidates.Property(candidate => candidate.DismissedDecision).HasConversion<string>();
             candidates.Property(candidate => candidate.DecisionEmailState).HasConversion<string>();
             candidates.HasOne<AssessmentRow>().WithMany().HasForeignKey(candidate => candidate.AssessmentId)
                 .OnDelete(DeleteBehavior.Cascade);
@@ -191,6 +192,7 @@ internal static class TeamTables
             interviews.HasIndex(interview => interview.SetId);
             interviews.Property(interview => interview.Decision).HasConversion<string>().HasDefaultValue(Decision.Open);
             interviews.Property(interview => interview.SentDecision).HasConversion<string>();
+            interviews.Property(interview => interview.DismissedDecision).HasConversion<string>();
             interviews.Property(interview => interview.DecisionEmailState).HasConversion<string>();
         });
         model.Entity<ScorecardRow>(scorecards =>

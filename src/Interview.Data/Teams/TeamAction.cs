@@ -159,6 +159,12 @@ public enum TeamAction
     /// <summary>Sent a candidate the decision on an interview. The detail is its set's title.</summary>
     SentInterviewDecision,
 
+    /// <summary>A member copied the message about a decision, to send it themselves.</summary>
+    CopiedDecision,
+
+    /// <summary>A member chose not to tell a candidate a decision from here.</summary>
+    DismissedDecision,
+
     /// <summary>Changed an invitation's deadline.</summary>
     SetDeadline,
 

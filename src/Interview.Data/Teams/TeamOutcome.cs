@@ -186,9 +186,6 @@ public enum TeamOutcome
     /// <summary>The member has to grade the candidate's test first.</summary>
     GradesRequired,
 
-    /// <summary>The candidate can't be emailed, and has no page that could show a message.</summary>
-    Unreachable,
-
     /// <summary>The member has to submit their scorecard for the candidate first.</summary>
     ScorecardRequired,
 

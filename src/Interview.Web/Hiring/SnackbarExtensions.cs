@@ -18,10 +18,10 @@ internal static class SnackbarExtensions
     }
 
     /// <summary>Replaces earlier notices, so that it's clear what Undo takes back.</summary>
-    public static void OfferUndo(this ISnackbar snackbar, string message, Func<Task> undo)
+    public static Snackbar? OfferUndo(this ISnackbar snackbar, string message, Func<Task> undo)
     {
         snackbar.Clear();
-        snackbar.Add(message, Severity.Normal, options =>
+        return snackbar.Add(message, Severity.Normal, options =>
         {
             options.Action = "Undo";
             options.HideIcon = true;

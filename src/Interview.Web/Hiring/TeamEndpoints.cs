@@ -1,3 +1,4 @@
+using Interview.Web.Hiring.Deciding;
 using Interview.Web.Hiring.Integrations;
 using Interview.Web.Hiring.Interviewing;
 using Interview.Web.Hiring.Inviting;
@@ -25,6 +26,7 @@ internal static class TeamEndpoints
         team.MapKeys();
         team.MapWebhooks();
         team.MapLegacyRoutes();
+        team.MapLegacyDecisions();
         team.MapLegacySets();
         team.MapLegacyImports();
         routes.MapGet($"/quiz/{SetTrial.Slug}", () => TypedResults.LocalRedirect("/teams"));

@@ -95,7 +95,6 @@ internal static class TeamRefusals
         TeamOutcome.InterviewCanceled => "This interview was canceled.",
         TeamOutcome.InterviewUnfinished => "Nothing was saved: one of these interviews still needs a scorecard.",
         TeamOutcome.GradesRequired => "You're grading this candidate's test. Submit your grades first.",
-        TeamOutcome.Unreachable => "We can't email one of these candidates. Add their address, or tell them yourself.",
         TeamOutcome.ScorecardRequired => "You're interviewing this candidate. Submit your scorecard first.",
         TeamOutcome.NotesTooLong =>
             $"Notes can have up to {Numbers.FormatCount(Scorecards.MaxNotesLength)} characters.",

@@ -1,6 +1,8 @@
 using Interview.Data.Teams.Members;
+using Interview.Web.Hiring.Deciding;
 using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.Messages;
+using Interview.Web.Hiring.People.Table;
 using Interview.Web.Hiring.Records;
 using Interview.Web.Hiring.Reports;
 using Interview.Web.Hiring.Sets;
@@ -23,13 +25,13 @@ internal static class TeamServices
         services
             .AddSingleton(ReadReservedPolicy(configuration))
             .AddPerBank<ItemValidator>()
-        .AddTransient<DraftChecker>()
-        .AddTransient<ItemEditSession>()
-        .AddTransient<QuestionWriter>()
-        .AddTransient<SetWorkspaceState>()
+            .AddTransient<DraftChecker>()
+            .AddTransient<ItemEditSession>()
+            .AddTransient<QuestionWriter>()
+            .AddTransient<SetWorkspaceState>()
             .AddSingleton<SetStatusLoader>()
             .AddSingleton<SetTrial>()
-        .AddTransient<SetResultsLoader>()
+            .AddTransient<SetResultsLoader>()
             .AddSingleton<SelectionSets>()
             .AddPerBank<SetFolders>()
             .AddHostedService<DeletionEmails>()
@@ -39,7 +41,10 @@ internal static class TeamServices
             .AddPerBank<ExportTables>()
             .AddSingleton<ActionItems>()
             .AddSingleton<ResultActionItems>()
-            .AddSingleton<InterviewActionItems>()
+            .AddSingleton<DecisionSaver>()
+            .AddSingleton<DecisionEmails>()
+            .AddTransient<DecisionSession>()
+            .AddSingleton<CandidateTableLoader>()
             .AddSingleton<TeamEmails>()
             .AddHostedService<TeamEmailService>()
             .AddWebhooks();

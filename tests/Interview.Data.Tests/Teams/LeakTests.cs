@@ -74,8 +74,9 @@ public abstract class LeakTests(Database database)
         Corrections.Preview: Curator
         Corrections.PreviewUndo: Curator
         Corrections.Undo: Curator
-        DecisionMessages.CountUnsent: Curator
-        DecisionMessages.ListForAssessment: Curator
+        DecisionMessages.CountUntold: Curator
+        DecisionMessages.Dismiss: Curator
+        DecisionMessages.ListRecipients: Curator
         DecisionMessages.Send: Curator
         DeletionRequests.ListOpen: Curator
         DeletionWarnings.ListForTeam: Curator
@@ -90,9 +91,6 @@ public abstract class LeakTests(Database database)
         GradingTeams.SetOneReviewer: Curator
         IdempotentInvitations.Invite: Curator
         IdempotentInvitations.InviteFirst: Curator
-        InterviewDecisionMessages.CountUnsent: Curator
-        InterviewDecisionMessages.ListForSet: Curator
-        InterviewDecisionMessages.Send: Curator
         InterviewDecisions.CountUndecided: Curator
         InterviewDecisions.Decide: Curator
         InterviewDecisions.ListForInterview: Viewer
@@ -104,6 +102,8 @@ public abstract class LeakTests(Database database)
         ItemBatches.Publish: Curator
         ItemBatches.Retire: Curator
         ItemBatches.Save: Curator
+        ItemHistories.ListTexts: Viewer
+        ItemHistories.Restore: Curator
         ItemImports.ListOrigins: Curator
         ItemImports.Save: Curator
         ItemImports.Undo: Curator
@@ -163,7 +163,6 @@ public abstract class LeakTests(Database database)
         SetUpdates.Undo: Curator
         TeamItems.ApplyStep: Reviewer
         TeamItems.Find: Viewer
-        TeamItems.FindSource: Viewer
         TeamItems.ListForTeam: Viewer
         TeamItems.PublishWaiting: Curator
         TeamItems.Replace: Curator

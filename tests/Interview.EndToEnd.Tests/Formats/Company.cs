@@ -173,8 +173,7 @@ internal sealed class Company(IServiceProvider services)
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<CandidateDecisions>().Decide(owner, team, id, Decision.Decline, "No answer", Cancel));
-        await GetService<DecisionMessages>()
-            .Send(owner, team, assessment, new(Decision.Decline, "Sorry", [id]), Cancel);
+        await GetService<DecisionMessages>().Send(owner, team, new(Decision.Decline, "Sorry", [id]), Cancel);
         Assert.Equal(TeamOutcome.Succeeded, await GetService<DemographicSurveys>().Submit(
             key, ImmutableDictionary<string, string>.Empty.Add("gender", "Woman"), Cancel));
     }

@@ -8,6 +8,7 @@ using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
+using Interview.Web.Hiring.Deciding;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -101,7 +102,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         using var sent = await owner.Sends($"{team}/start", "start", ("people", Ines));
         var list = (await sent.Page()).QuerySelector("main a.primary")!.GetAttribute("href")!;
         var old = LinkIn(Assert.Single(await app.Emails()));
-        var candidate = Value((await owner.Browser.Page(list)).QuerySelector("button[form=renew]")!);
+        var candidate = Member.FindCandidate(await owner.Browser.Page(list));
 
         using var renewed = await owner.Sends(list, "renew", ("candidate", candidate));
 
@@ -124,9 +125,8 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var news = await app.Emails();
         await GetService<CandidateDecisions>()
             .Decide(owner.Id, IdOf(team), candidate, Decision.Decline, "Too slow", Cancel);
-        var page = (await owner.Browser.Page(team)).QuerySelector("a[href$='/decisions']")!.GetAttribute("href")!;
-        using var told =
-            await owner.Sends(page, "send", ("Decline", $"{candidate}"), ("DeclineMessage", "Not this time."));
+        await GetService<DecisionEmails>()
+            .Send(owner.Id, IdOf(team), new(Decision.Decline, "Not this time.", [candidate]), "http://localhost/");
 
         Assert.Contains("1 candidate finished: Backend engineer", To(address).Text, StringComparison.Ordinal);
         Assert.Equal("Payments: Grade 1 answer", To(reviewerAddress).Subject);
@@ -144,7 +144,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         Email To(string member) => news.Single(email => email.Address == member);
     }
 
-    [Theory, InlineData("ines@example.org", "Send the decision"), InlineData("", "Ines has no email address.")]
+    [Theory, InlineData("ines@example.org", "Sent"), InlineData("", "Not emailed")]
     public async Task The_decision_on_an_interview_is_emailed_if_there_is_an_address(string address, string status)
     {
         var (owner, _, team) = await Team();
@@ -153,14 +153,16 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var id = (await GetService<LiveInterviews>().Start(owner.Id, IdOf(team), IdOf(set), request, Cancel)).Value;
         using var scored = await owner.Sends($"{team}/interviews/{id}", "scorecard", ("Form.Recommendation", "No"));
         var page = scored.Target()!.Split('#')[0];
-        using var decided = await owner.Sends(page, "decide", ("decision", "Decline"), ("reason", "Vague"));
-        Assert.Contains(status, Words(await owner.Browser.Page(page)), StringComparison.Ordinal);
+        using var decided = await owner.Browser
+            .SubmitEarlierForm(page, "decide", ("decision", "Decline"), ("reason", "Vague"));
 
-        using var told = await owner.Sends($"{set}/decisions", "send", ("Decline", $"{id}"), ("DeclineMessage", "No."));
+        using var told = await owner.Browser
+            .SubmitEarlierForm($"{set}/decisions", "send", ("Decline", $"{id}"), ("DeclineMessage", "No."));
 
         Assert.Equal(
             address == "" ? [] : [(address, "Your interview with Payments: Senior", "Hi Ines,\n\nNo.\n")],
             (await app.Emails()).Select(email => (email.Address, email.Subject, email.Text)));
+        Assert.Equal(status, (await owner.Browser.Page(page)).QuerySelector(".told")!.TextContent);
     }
 
     [Fact]

@@ -55,7 +55,7 @@ public sealed class InviteFormTests(SmallApp app)
         using var invited = await owner.Sends(page, "invite", ("people", Ann));
         var shown = await invited.Page();
         var link = new Uri(Value(shown.QuerySelector("#invitation-link")!)).AbsolutePath;
-        var candidate = Value((await owner.OpenList(page)).QuerySelector("button[form=renew]")!);
+        var candidate = Member.FindCandidate(await owner.OpenList(page));
         var editor = $"{Member.GetListUrl(page)}?edit={candidate}";
 
         using var wrong = await owner.Sends(editor, "extra", ("minutes", "-5"));
@@ -76,14 +76,16 @@ public sealed class InviteFormTests(SmallApp app)
 
         var first = await owner.Browser.Page(page);
         var second = await owner.Browser.Page($"{page}?page=9");
-        var last = Value(second.QuerySelectorAll("button[form=withdraw]")[^1]);
+        var last = Member.FindCandidate(second);
         using var withdrawn = await owner.Browser.Submit($"{page}?page=2", "#withdraw", ("candidate", last));
 
         Assert.Equal(50, Listed(first).Length);
-        Assert.Equal($"{page}?page=2", first.QuerySelector("a[rel=next]")!.GetAttribute("href"));
+        Assert.Contains(
+            "51-52 of 52", second.QuerySelector(".mud-table-pagination")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(["p51@example.org", "p52@example.org"], Listed(second));
         Assert.StartsWith($"{page}?page=2", withdrawn.Target(), StringComparison.Ordinal);
-        Assert.Single((await owner.Browser.Page($"{page}?page=2")).QuerySelectorAll("button[form=withdraw]"));
+        var states = (await owner.Browser.Page($"{page}?page=2")).QuerySelectorAll(".round-result p");
+        Assert.Single(states, state => state.TextContent.Contains("Withdrawn", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -45,7 +45,8 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
         (string, string)[] fields =
             [("Form.Found", "0 0"), ("Form.Found", "0 2"), ("Form.Recommendation", "Yes"), ("Form.Summary", "=1+1")];
         using var second = await owner.Sends(interview, "scorecard", fields);
-        using var decided = await owner.Sends(report, "decide", ("decision", "Advance"), ("reason", "Improving"));
+        using var decided = await owner.Browser
+            .SubmitEarlierForm(report, "decide", ("decision", "Advance"), ("reason", "Improving"));
 
         Assert.Matches("(?s)Some Name.*25%.*Advance", await Read(owner.Browser, $"{set}/interviews"));
         Assert.Contains("<b>Lost", await Read(owner.Browser, report), StringComparison.Ordinal);
@@ -191,7 +192,7 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
         using var started = await owner.Sends(form, "start-interview", [("same", known), .. fields]);
 
         var list = await owner.Browser.Page($"{team}/candidates");
-        Assert.Equal(2, Assert.Single(list.QuerySelectorAll("tbody tr")).QuerySelectorAll("[data-round]").Length);
+        Assert.Equal(2, Assert.Single(list.QuerySelectorAll("tbody tr")).QuerySelectorAll(".round").Length);
         Assert.Contains("Describe your design", await Read(owner.Browser, started.Target()!), StringComparison.Ordinal);
     }
 

@@ -99,6 +99,10 @@ internal sealed class Member
     public async Task<IDocument> OpenList(string inviteUrl, string query = "") =>
         await Browser.Page(GetListUrl(inviteUrl) + query);
 
+    /// <summary>Returns the ID of the last candidate in a ranking.</summary>
+    public static string FindCandidate(IDocument list) =>
+        list.QuerySelectorAll(".round[id]")[^1].Id!["round-".Length..];
+
     /// <summary>Submits the named form on a page.</summary>
     public async Task<HttpResponseMessage> Sends(
         string address, string form, params (string Name, string Value)[] fields)

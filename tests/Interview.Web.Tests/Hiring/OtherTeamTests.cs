@@ -22,7 +22,7 @@ public sealed partial class OtherTeamTests(SmallApp app)
         var set = await owner.Publishes(team);
         var candidates = await owner.Assesses(team, set);
         using var invited = await owner.Sends(candidates, "invite", ("people", "Some Name <name@example.org>"));
-        var candidate = (await owner.OpenList(candidates)).QuerySelector("button[form=renew]")!.GetAttribute("value")!;
+        var candidate = Member.FindCandidate(await owner.OpenList(candidates));
         using var interview = await owner.Sends(
             $"{set}/interviews", "start-interview", ("name", "Other Name"), ("panel", $"{owner.Id}"));
         var ids = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)

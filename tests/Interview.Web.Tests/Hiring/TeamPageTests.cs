@@ -86,7 +86,7 @@ public sealed class TeamPageTests(SmallApp app)
             "Staff. It takes 75 minutes.", page.QuerySelector("#mail")!.TextContent, StringComparison.Ordinal));
         var listed = Assert.Single((await owner.Browser.Page(team)).QuerySelectorAll(".set-test"));
         var stored = await owner.Browser.Page(listed.GetAttribute("href")!);
-        Assert.Equal("Senior engineer", stored.QuerySelector(".set-filter")!.TextContent);
+        Assert.Equal("Senior engineer", stored.QuerySelector(".filter .link-menu")!.TextContent.Trim());
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public sealed class TeamPageTests(SmallApp app)
         var address = await owner.Assesses(team, await owner.Publishes(team));
         using var invited = await owner.Sends(address, "invite", ("people", "Some Name <name@example.org>"));
         var page = await invited.Page();
-        var candidate = (await owner.OpenList(address)).QuerySelector("button[form=renew]")!.GetAttribute("value")!;
+        var candidate = Member.FindCandidate(await owner.OpenList(address));
         address = Member.GetListUrl(address);
 
         using var renewed = await owner.Sends(address, "renew", ("candidate", candidate));

@@ -48,6 +48,15 @@ internal static class Browsing
             named.GetAttribute("formaction") ?? filled.GetAttribute("action") ?? address, [.. hidden, .. fields]);
     }
 
+    /// <summary>Posts a named form that a page had in an earlier release.</summary>
+    public static async Task<HttpResponseMessage> SubmitEarlierForm(
+        this HttpClient browser, string address, string form, params (string Name, string Value)[] fields)
+    {
+        const string Token = "__RequestVerificationToken";
+        var token = (await browser.Page("/teams?all=yes")).QuerySelector($"[name={Token}]")!.GetAttribute("value")!;
+        return await browser.Post(address, [(Token, token), ("_handler", form), .. fields]);
+    }
+
     /// <summary>Starts a quiz and returns the session's URL.</summary>
     public static async Task<string> StartQuiz(
         this HttpClient browser, string quiz = "distributed-systems-30", string mode = "practice")

@@ -4,6 +4,7 @@ using Interview.Architecture.Tests;
 using Interview.Playback.Runs;
 using Interview.Questions;
 using Interview.Simulation.Scenarios;
+using Interview.Web.Hiring.Deciding;
 using Interview.Web.Hiring.Grading;
 using Interview.Web.Hiring.Integrations;
 using Interview.Web.Hiring.Inviting;
@@ -46,6 +47,8 @@ public sealed class PromisedQueryTests(App app)
         ("/history", typeof(ProgressPage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(InvitePage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/candidates", typeof(CandidatesPage)),
+        ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/decisions", typeof(DecisionLink)),
+        ("/teams/{Id:guid}/sets/{Set:guid}/decisions", typeof(DecisionLink)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/estimate", typeof(GradingPage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/questions", typeof(GradingPage)),
         ("/teams/{Id:guid}/assessments/{AssessmentId:guid}/questions/rescore", typeof(LegacySetLinks)),
@@ -69,6 +72,9 @@ public sealed class PromisedQueryTests(App app)
             // These paged through a preview that expired within an hour. TeamImportTests follows their redirects.
             ["/teams/{Id:guid}/import" or "/teams/{Id:guid}/sets/import", "page="] => true,
             ["/teams/{Id:guid}/import/{PreviewId:guid}", "page="] => true,
+
+            // This only repeated how many were just sent. The table that it leads to shows who's left.
+            [var page, "told="] => page.EndsWith("/decisions", StringComparison.Ordinal),
             _ => supplied.Contains(address)
                 || Moved.Any(moved => ListParameters(moved.Route, moved.Reader).Contains(address, supplied.Comparer)),
         });

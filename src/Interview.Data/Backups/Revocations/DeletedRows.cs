@@ -141,7 +141,7 @@ internal static class DeletedRows
 
         await db.Emails.Where(row => row.CandidateId == deletion.Subject).ExecuteDeleteAsync();
         await InvitationStore.Apply(db, candidate, deletion.At, invitation => invitation.Anonymize());
-        await InterviewDecisionMessages.Redact(db, [deletion.Subject]);
+        await DecisionMessages.RedactForInterviews(db, [deletion.Subject]);
         return true;
     }
 

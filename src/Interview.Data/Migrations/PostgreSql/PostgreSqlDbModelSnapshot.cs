@@ -607,6 +607,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("deletion_asked_at");
 
+                    b.Property<string>("DismissedDecision")
+                        .HasColumnType("text")
+                        .HasColumnName("dismissed_decision");
+
                     b.Property<string>("Email")
                         .HasColumnType("text")
                         .HasColumnName("email");
@@ -1215,6 +1219,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("uuid")
                         .HasColumnName("organization_id");
 
+                    b.Property<string>("Source")
+                        .HasColumnType("text")
+                        .HasColumnName("source");
+
                     b.Property<string>("Step")
                         .IsRequired()
                         .HasColumnType("text")
@@ -1338,6 +1346,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<DateTimeOffset?>("DecisionSentAt")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("decision_sent_at");
+
+                    b.Property<string>("DismissedDecision")
+                        .HasColumnType("text")
+                        .HasColumnName("dismissed_decision");
 
                     b.Property<DateTimeOffset?>("EndedAt")
                         .HasColumnType("timestamp with time zone")

@@ -602,6 +602,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("deletion_asked_at");
 
+                    b.Property<string>("DismissedDecision")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("dismissed_decision");
+
                     b.Property<string>("Email")
                         .HasColumnType("TEXT")
                         .HasColumnName("email");
@@ -1210,6 +1214,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("organization_id");
 
+                    b.Property<string>("Source")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("source");
+
                     b.Property<string>("Step")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -1333,6 +1341,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<long?>("DecisionSentAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("decision_sent_at");
+
+                    b.Property<string>("DismissedDecision")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("dismissed_decision");
 
                     b.Property<long?>("EndedAt")
                         .HasColumnType("INTEGER")

@@ -32,7 +32,7 @@ public sealed class CandidateApplications
         var candidates = await rows.Select(row => row.Id).ToListAsync();
         await DeletionLog.AddRange(db, DeletionKind.CandidateIdentity, candidates, now);
         await InvitationStore.Apply(db, rows, now, invitation => invitation.Anonymize());
-        await InterviewDecisionMessages.Redact(db, candidates);
+        await DecisionMessages.RedactForInterviews(db, candidates);
     }
 
     private static IQueryable<CandidateApplication> Query(InterviewDb db, Guid user) =>

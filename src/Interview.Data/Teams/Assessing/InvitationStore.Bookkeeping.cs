@@ -2,6 +2,7 @@ using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Trackers;
+using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Assessing;
@@ -42,12 +43,16 @@ internal static partial class InvitationStore
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DecisionEmailState, state));
 
     public static Task<int> SetSentDecision(
-        IQueryable<CandidateRow> rows, DecisionMailing letter, EmailState state, DateTimeOffset now) =>
+        IQueryable<CandidateRow> rows, DecisionMailing letter, EmailState? state, DateTimeOffset now) =>
         rows.ExecuteUpdateAsync(set => set
             .SetProperty(row => row.SentDecision, letter.Decision)
             .SetProperty(row => row.DecisionMessage, letter.Message)
             .SetProperty(row => row.DecisionSentAt, now)
-            .SetProperty(row => row.DecisionEmailState, state));
+            .SetProperty(row => row.DecisionEmailState, state)
+            .SetProperty(row => row.DismissedDecision, (Decision?)null));
+
+    public static Task<int> DismissDecision(IQueryable<CandidateRow> rows) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DismissedDecision, row => row.Decision));
 
     public static Task<int> SetTracker(IQueryable<CandidateRow> rows, Application application) =>
         rows.ExecuteUpdateAsync(set => set

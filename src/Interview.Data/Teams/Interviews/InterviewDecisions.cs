@@ -156,7 +156,7 @@ public sealed class InterviewDecisions
     }
 
     /// <summary>Leaves out the interviews of those whom the member still has to grade or score.</summary>
-    internal async Task<IQueryable<LiveInterviewRow>> ExcludeBlind(
+    private async Task<IQueryable<LiveInterviewRow>> ExcludeBlind(
         TeamContext work, IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
     {
         var ungraded = await _written.ListBlindCandidates(work, QueryCandidates(work, rows), cancel);

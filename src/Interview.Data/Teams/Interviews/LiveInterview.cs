@@ -29,9 +29,6 @@ public sealed record LiveInterview(
     /// <summary>The decision last sent to the candidate, or null if there's none, or if it's hidden.</summary>
     public Decision? SentDecision { get; init; }
 
-    /// <summary>Whether the candidate has yet to be told the decision. It's false while that's hidden.</summary>
-    public bool HasUnsentDecision { get; init; }
-
     /// <summary>Whether it's ready for a decision: it wasn't canceled, and the panel's scorecards are in.</summary>
     public bool IsFinished => Status != LiveInterviewStatus.Canceled && Submitted > 0 && !Missing.Any();
 

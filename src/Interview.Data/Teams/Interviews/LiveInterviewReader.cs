@@ -54,10 +54,6 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
         return found.ConvertAll(entry => Build(entry.Row, entry.Candidate, entry.Title, [.. panels[entry.Row.Id]]));
     }
 
-    private static bool HasUnsentDecision(LiveInterviewRow row) =>
-        row is { CanceledAt: null, HasLegacyDecision: false, Decision: not Decision.Open }
-        && row.Decision != row.SentDecision;
-
     private static Scorecard? ReadScorecard(Interviewer? interviewer, DateTimeOffset? firstSubmission)
     {
         if (interviewer?.Card is not { Content: not null } card)
@@ -100,7 +96,6 @@ internal sealed class LiveInterviewReader(TeamContext work, HashSet<Guid> ungrad
             Status = GetStatus(row),
             Decision = showsDecision ? row.Decision : null,
             SentDecision = showsDecision ? row.SentDecision : null,
-            HasUnsentDecision = showsDecision && candidate.Name is not null && HasUnsentDecision(row),
             IsOnPanel = self is not null,
             OwnScorecard = ReadScorecard(self, firstSubmission),
         };

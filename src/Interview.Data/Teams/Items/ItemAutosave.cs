@@ -29,18 +29,9 @@ public sealed class ItemAutosave
     }
 
     /// <summary>Saves a valid question, unless someone else has changed it. The call is idempotent.</summary>
-    /// <param name="basis">The <see cref="TeamItem.LatestSource"/> that the member edited.</param>
-    /// <param name="optionIds">
-    /// For each option, its ID from <see cref="TeamItem.GetOptionId"/>, or a new one. Empty if the editor keeps none.
-    /// </param>
-    public async Task<TeamOutcome> Save(
-        Guid user,
-        Guid teamId,
-        string basis,
-        Question question,
-        ImmutableArray<string> optionIds,
-        CancellationToken cancel = default)
+    public async Task<TeamOutcome> Save(Guid user, Guid teamId, AutosaveEdit edit, CancellationToken cancel = default)
     {
+        var question = edit.Question;
         if (!await _proofs.AreValid(user, [question], cancel))
         {
             return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
@@ -48,18 +39,18 @@ public sealed class ItemAutosave
 
         return await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
-            var found = await FindUnchanged(work, question.Id, basis, question.Source);
+            var found = await FindUnchanged(work, question.Id, edit.Basis, question.Source);
             if (found.Value is not { } row)
             {
                 return found.Outcome;
             }
 
             await SetIncompleteSource(work, row, source: null);
-            var outcome = await SaveText(work, row, question);
+            var outcome = await SaveText(work, row, edit);
             if (outcome == TeamOutcome.Succeeded && question is ChoiceQuestion choice
-                && choice.Options.Length == optionIds.Length)
+                && choice.Options.Length == edit.OptionIds.Length)
             {
-                await OptionIds.Save(work, row, choice, optionIds);
+                await OptionIds.Save(work, row, choice, edit.OptionIds);
             }
 
             return outcome;
@@ -100,22 +91,23 @@ public sealed class ItemAutosave
         TeamItems.QueryRows(work).Where(row => row.Id == stored.Id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IncompleteSource, source));
 
-    private async Task<TeamOutcome> SaveText(TeamContext work, OwnQuestionRow stored, Question question)
+    private async Task<TeamOutcome> SaveText(TeamContext work, OwnQuestionRow stored, AutosaveEdit edit)
     {
-        if (stored.ContentHash == question.ContentHash || await TryContinueEdit(work, stored, question))
+        if (stored.ContentHash == edit.Question.ContentHash || await TryContinueEdit(work, stored, edit))
         {
             return TeamOutcome.Succeeded;
         }
 
-        return await _items.SaveAndAudit(work, question);
+        return await _items.SaveAndAudit(work, edit.Question);
     }
 
     /// <summary>Extends the member's latest edit, if it's recent and nothing has happened to it since.</summary>
-    private async Task<bool> TryContinueEdit(TeamContext work, OwnQuestionRow stored, Question question)
+    private async Task<bool> TryContinueEdit(TeamContext work, OwnQuestionRow stored, AutosaveEdit edit)
     {
+        var question = edit.Question;
         var events = work.Db.ItemEvents.Where(row => row.ItemId == stored.Id);
         var last = await events.OrderByDescending(row => row.Id).FirstOrDefaultAsync();
-        if (last is not { Step: ItemStep.Written, Comment: "" } || last.By != work.User)
+        if (last is not { Step: ItemStep.Written, Comment: "" } || last.By != work.User || last.At < edit.OpenedAt)
         {
             return false;
         }
@@ -127,7 +119,9 @@ public sealed class ItemAutosave
         }
 
         await events.Where(row => row.Id == last.Id)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ContentHash, question.ContentHash));
+            .ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.ContentHash, question.ContentHash)
+                .SetProperty(row => row.Source, (string?)null));
         await TeamItems.QueryRows(work).Where(row => row.Id == stored.Id).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.Source, question.Source)
             .SetProperty(row => row.ContentHash, question.ContentHash)
@@ -139,4 +133,13 @@ public sealed class ItemAutosave
 
         return true;
     }
+}
+
+/// <summary>A valid text from a question's editor.</summary>
+/// <param name="Basis">The <see cref="TeamItem.LatestSource"/> that the member edited.</param>
+/// <param name="OpenedAt">When the editor was opened. The text that it had then stays in the history.</param>
+public sealed record AutosaveEdit(string Basis, Question Question, DateTimeOffset OpenedAt)
+{
+    /// <summary>For each option, its ID from <see cref="TeamItem.GetOptionId"/>, or a new one. May be empty.</summary>
+    public ImmutableArray<string> OptionIds { get; init; } = [];
 }

@@ -21,6 +21,17 @@ internal static class ItemEvents
                 row.Comment))
             .ToListAsync(cancel);
 
+    /// <summary>Copies these questions' stored texts into their histories. Call it before replacing them.</summary>
+    public static Task<int> KeepTexts(TeamContext work, List<Guid> items)
+    {
+        var questions = work.Db.OwnQuestions;
+        return work.Db.ItemEvents
+            .Where(row => items.Contains(row.ItemId) && row.Step == ItemStep.Written && row.Source == null)
+            .Where(row => questions.Any(stored => stored.Id == row.ItemId && stored.ContentHash == row.ContentHash))
+            .ExecuteUpdateAsync(rows => rows.SetProperty(
+                row => row.Source, row => questions.First(stored => stored.Id == row.ItemId).Source));
+    }
+
     /// <summary>Saves a member's action on an item, and queues its notifications.</summary>
     public static async Task Add(TeamContext work, Guid item, string contentHash, ItemStep step, string comment)
     {

@@ -117,6 +117,7 @@ public sealed class ItemImports
         }
 
         var restored = import.Changes.Select(change => change.Previous).OfType<OwnQuestionRow>().ToList();
+        await ItemEvents.KeepTexts(work, restored.ConvertAll(row => row.Id));
         foreach (var previous in restored)
         {
             Restore(work, previous, isRetired: rows[previous.Id].State == ItemState.Retired);

@@ -55,23 +55,6 @@ public sealed class TeamItems
             };
         }, cancel);
 
-    /// <summary>Returns the source of a question version that was sent for review, or null if not found.</summary>
-    public Task<string?> FindSource(
-        Guid user, Guid teamId, string id, string contentHash, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
-        {
-            var key = OwnQuestions.ParseKey(id);
-            if (!await QueryRows(work).AnyAsync(row => row.Id == key, cancel))
-            {
-                return null;
-            }
-
-            return await work.Db.Contents
-                .Where(content => content.Hash == contentHash && content.QuestionId == id)
-                .Select(content => content.Source)
-                .SingleOrDefaultAsync(cancel);
-        }, cancel);
-
     /// <summary>Creates or updates a question. A coding exercise must pass the judge's validation.</summary>
     /// <param name="question">The question parsed by <see cref="OwnQuestions"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
@@ -213,6 +196,7 @@ public sealed class TeamItems
             return refusal;
         }
 
+        await ItemEvents.KeepTexts(work, [.. known.Keys]);
         var state = await RequiresApproval(work) ? ItemState.Draft : ItemState.Published;
         foreach (var key in keys)
         {

@@ -145,7 +145,8 @@ public sealed class AuditLog
     private static AuditEntry HideDecision(AuditEntry entry)
     {
         var revealsDecision = entry.Act is TeamAction.DecidedCandidate or TeamAction.SentDecision
-            or TeamAction.DecidedInterview or TeamAction.SentInterviewDecision or TeamAction.LostChange;
+            or TeamAction.DecidedInterview or TeamAction.SentInterviewDecision or TeamAction.LostChange
+            or TeamAction.CopiedDecision or TeamAction.DismissedDecision;
         if (!revealsDecision)
         {
             return entry;

@@ -11,6 +11,9 @@ namespace Interview.Data.Teams.Messages;
 /// <param name="Key">The link's secret key, or null if the site didn't email the link.</param>
 public sealed record Addressee(string Team, AssessmentTerms Terms, NewCandidate Person, string? Key)
 {
+    /// <summary>Whether the email is about an interview. The terms then have its set's title, or none.</summary>
+    public bool IsAboutInterview { get; init; }
+
     /// <summary>Loads a candidate who still has a name and an email address.</summary>
     internal static async Task<Addressee> Load(
         InterviewDb db, AssessmentRow assessment, CandidateRow candidate, string? key, CancellationToken cancel)

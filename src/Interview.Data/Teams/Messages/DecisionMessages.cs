@@ -1,16 +1,15 @@
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Messages;
 
-/// <summary>
-/// Sends a test's decisions to candidates at the team's request, with its message but not its internal reason.
-/// </summary>
+/// <summary>Tells candidates the decision on a test or an interview, with the team's message, not its reason.</summary>
 public sealed class DecisionMessages
 {
     /// <summary>The maximum length of a decision message, in characters.</summary>
@@ -27,61 +26,37 @@ public sealed class DecisionMessages
         _written = written;
     }
 
-    /// <summary>
-    /// Lists decided candidates and their notification status, except those the member must grade or score first.
-    /// </summary>
-    public Task<DecisionList?> ListForAssessment(
-        Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+    /// <summary>Lists those of the given rounds whose decision the member can see, or null if there's none.</summary>
+    public Task<IReadOnlyList<DecisionRecipient>?> ListRecipients(
+        Guid user, Guid teamId, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
+        _authorizer.Read<IReadOnlyList<DecisionRecipient>?>(user, teamId, TeamRight.Curate, async work =>
         {
-            var assessmentRow = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
-            if (assessmentRow is null)
+            var recipients = new List<DecisionRecipient>();
+            foreach (var status in await ListStatuses(work, roundIds, cancel))
             {
-                return null;
+                var recipient = await LoadRecipient(work, status, cancel);
+
+                // With the key, a member could act as the candidate.
+                recipients.Add(recipient with { To = recipient.To with { Key = null } });
             }
 
-            var decided = QueryReachable(work.Db, assessment)
-                .Where(row => row.Decision != Decision.Open || row.SentDecision != null);
-            var hidden = await _written.ListBlindCandidates(work, decided, cancel);
-            var unscored = (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
-            hidden.UnionWith(unscored);
-            var rows = await decided.OrderBy(row => row.Number).ToListAsync(cancel);
-            rows.RemoveAll(row => hidden.Contains(row.Id));
-            var declined = await work.QueryInterviews()
-                .Where(row => row.Decision == Decision.Decline && row.CanceledAt == null)
-                .Select(row => row.CandidateId)
-                .ToHashSetAsync(cancel);
-            return new DecisionList(
-                assessmentRow.Terms.Title,
-                [.. rows.Select(row => ToDecidedCandidate(row, declined))],
-                assessmentRow.AdvanceMessage,
-                assessmentRow.DeclineMessage)
-            {
-                UnscoredCount = await QueryReachable(work.Db, assessment)
-                    .CountAsync(row => unscored.Contains(row.Id), cancel),
-            };
+            return recipients.Count == 0 ? null : recipients;
         }, cancel);
 
-    /// <summary>Counts the candidates who haven't been sent their decision, keyed by assessment ID.</summary>
-    public Task<IReadOnlyDictionary<Guid, int>?> CountUnsent(
+    /// <summary>Counts the candidates who are waiting to be told, for each test or set that has any.</summary>
+    public Task<IReadOnlyDictionary<RoundSource, int>?> CountUntold(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<Guid, int>>(user, teamId, TeamRight.Curate, async work =>
+        _authorizer.Read<IReadOnlyDictionary<RoundSource, int>>(user, teamId, TeamRight.Curate, async work =>
         {
-            var unscored = (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
-            return await work.QueryTeamCandidates()
-                .Where(row => !row.IsColleague && row.Name != null && !unscored.Contains(row.Id))
-                .Where(row => row.Decision != Decision.Open)
-                .Where(row => row.SentDecision == null || row.SentDecision != row.Decision)
-                .GroupBy(row => row.AssessmentId, (assessment, rows) => new { assessment, Count = rows.Count() })
-                .ToDictionaryAsync(item => item.assessment, item => item.Count, cancel);
+            var waiting = await new DecisionStatusReader(work, _written, cancel).ListWaiting();
+            return waiting.CountBy(status => status.Source).ToDictionary();
         }, cancel);
 
-    /// <summary>
-    /// Posts a decision message on candidates' pages and emails it. Repeating the call doesn't resend it.
-    /// </summary>
-    /// <returns>The number of candidates notified.</returns>
+    /// <summary>Emails a message or records it as copied, and posts it on the candidates' test pages.</summary>
+    /// <remarks>It skips those who were emailed, or have another or a later decision, so it's idempotent.</remarks>
+    /// <returns>The number of candidates that it didn't skip.</returns>
     public async Task<TeamResult<int>> Send(
-        Guid user, Guid teamId, Guid assessment, DecisionMailing letter, CancellationToken cancel = default)
+        Guid user, Guid teamId, DecisionMailing letter, CancellationToken cancel = default)
     {
         if (!letter.IsValid)
         {
@@ -89,130 +64,118 @@ public sealed class DecisionMessages
         }
 
         var emails = await _authorizer.Read(
-            user, teamId, TeamRight.Curate, work => BuildEmails(work, assessment, letter, cancel), cancel);
+            user, teamId, TeamRight.Curate, work => BuildEmails(work, letter, cancel), cancel);
         if (emails is null)
         {
             return TeamOutcome.NotFound;
         }
 
-        return await _authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async work =>
+        return await _authorizer.Write(user, teamId, TeamRight.Curate, work => TellAll(work, letter, emails), cancel);
+    }
+
+    /// <summary>Stops asking the team to tell these candidates, if they still have this decision.</summary>
+    public Task<TeamOutcome> Dismiss(
+        Guid user,
+        Guid teamId,
+        IReadOnlyCollection<Guid> roundIds,
+        Decision decision,
+        CancellationToken cancel = default) =>
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
-            var unnotified = await QueryUnnotified(work.Db, assessment, letter).ToListAsync();
-            var count = unnotified.Count(row => emails.ContainsKey(row.Id));
-            if (count > 0)
+            var statuses = await ListStatuses(work, roundIds, CancellationToken.None);
+            foreach (var status in statuses.Where(status => status.IsWaiting && status.Decision == decision))
             {
-                var isReserved = await InvitationEmails.TryReserveQuota(work, count, TeamAction.EmailedDecisions);
-                if (!isReserved)
-                {
-                    return TeamOutcome.TooManyDecisionEmails;
-                }
+                await DecisionMessageWriter.Dismiss(work, status);
             }
 
-            foreach (var row in unnotified)
-            {
-                await Notify(work, row.Id, letter, emails.GetValueOrDefault(row.Id));
-            }
-
-            await SaveAsTemplate(work.QueryAssessment(assessment), letter);
-            return unnotified.Count;
+            return statuses.Count == 0 ? TeamOutcome.NotFound : TeamOutcome.Succeeded;
         }, cancel);
-    }
 
-    /// <summary>Queues the email about a test or an interview, if there is one. The caller saves it.</summary>
-    internal static async Task ReplaceQueuedEmail(TeamContext work, Guid candidate, Guid? interview, byte[]? email)
+    /// <summary>Deletes the messages to candidates who are being anonymized, since they may name them.</summary>
+    internal static Task<int> RedactForInterviews(InterviewDb db, List<Guid> candidates) => db.LiveInterviews
+        .Where(row => candidates.Contains(row.CandidateId))
+        .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DecisionMessage, (string?)null));
+
+    private static Task<string?> FindMergedEmail(InterviewDb db, Guid record, CancellationToken cancel) => (
+        from link in db.CandidateLinks
+        join otherLink in db.CandidateLinks on link.PersonId equals otherLink.PersonId
+        join other in db.Candidates on otherLink.CandidateId equals other.Id
+        where link.CandidateId == record && other.Email != null && other.Email != ""
+        orderby other.Id descending
+        select other.Email).FirstOrDefaultAsync(cancel);
+
+    private Task<List<DecisionStatus>> ListStatuses(
+        TeamContext work, IEnumerable<Guid> ids, CancellationToken cancel) =>
+        new DecisionStatusReader(work, _written, cancel).List([.. ids]);
+
+    private async Task<DecisionRecipient> LoadRecipient(
+        TeamContext work, DecisionStatus status, CancellationToken cancel)
     {
-        // Cancel the round's queued follow-up emails, because an earlier decision must not arrive after this one.
-        await work.Db.Emails
-            .Where(row => row.CandidateId == candidate && row.InterviewId == interview && row.Later != null)
-            .ExecuteDeleteAsync();
-        if (email is not null)
+        var record = await work.Db.Candidates.SingleAsync(row => row.Id == status.Record, cancel);
+        if (string.IsNullOrEmpty(record.Email))
         {
-            var queued = EmailQueue.CreateRow(
-                email, work.Now, EmailQueue.MaxLifetime, candidate: candidate, later: FollowUpEmailKind.Decision);
-            work.Db.Emails.Add(queued with { InterviewId = interview });
-        }
-    }
-
-    private static IQueryable<CandidateRow> QueryReachable(InterviewDb db, Guid assessment) =>
-        db.Candidates.Where(row => row.AssessmentId == assessment && !row.IsColleague && row.Name != null);
-
-    private static IQueryable<CandidateRow> QueryUnnotified(InterviewDb db, Guid assessment, DecisionMailing letter)
-    {
-        var ids = letter.Candidates.ToList();
-        var decision = letter.Decision;
-        return QueryReachable(db, assessment)
-            .Where(row => ids.Contains(row.Id) && row.Decision == decision)
-            .Where(row => row.SentDecision == null || row.SentDecision != decision);
-    }
-
-    private static DecidedCandidate ToDecidedCandidate(CandidateRow row, HashSet<Guid> declinedInInterview) =>
-        new(row.Id, row.Name!, row.Decision, GetSentDecision(row))
-        {
-            WasDeclinedLater = row.Decision == Decision.Advance && declinedInInterview.Contains(row.Id),
-        };
-
-    private static SentDecision? GetSentDecision(CandidateRow row)
-    {
-        if (row.SentDecision is null || row.DecisionMessage is null || row.DecisionSentAt is null)
-        {
-            return null;
+            record = record with { Email = await FindMergedEmail(work.Db, record.Id, cancel) ?? "" };
         }
 
-        return new SentDecision(
-            row.SentDecision.Value, row.DecisionMessage, row.DecisionSentAt.Value, row.DecisionEmailState);
-    }
-
-    private static async Task Notify(TeamContext work, Guid candidate, DecisionMailing letter, byte[]? email)
-    {
-        var state = email is null ? EmailState.NoServer : EmailState.Waiting;
-        await InvitationStore.SetSentDecision(work.QueryCandidate(candidate), letter, state, work.Now);
-        await ReplaceQueuedEmail(work, candidate, interview: null, email);
-        await work.WriteAuditEntry(
-            TeamAction.SentDecision, candidate, new AuditDetails { After = $"{letter.Decision}" });
-    }
-
-    private static Task SaveAsTemplate(IQueryable<AssessmentRow> assessment, DecisionMailing letter)
-    {
-        if (!letter.SavesAsTemplate)
+        var test = await work.Db.Assessments.SingleAsync(row => row.Id == record.AssessmentId, cancel);
+        var to = await Addressee.Load(work.Db, test, record, _emails.UnprotectKey(record.LockedKey), cancel);
+        if (status.Source.IsTest)
         {
-            return Task.CompletedTask;
+            return new DecisionRecipient(status, to, test.AdvanceMessage, test.DeclineMessage);
         }
 
-        if (letter.Decision == Decision.Advance)
-        {
-            return assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AdvanceMessage, letter.Message));
-        }
-
-        return assessment.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeclineMessage, letter.Message));
+        // The record's test may be for another role. Unlike a test's title, a set's can contain a link.
+        var set = await QuestionSets.QuerySet(work, status.Source.Id).SingleAsync(cancel);
+        var terms = to.Terms with { Title = EmailedNames.IsPlain(set.Title) ? set.Title : "" };
+        to = to with { Terms = terms, IsAboutInterview = true };
+        return new DecisionRecipient(status, to, set.AdvanceMessage, set.DeclineMessage);
     }
 
-    /// <summary>
-    /// Builds the encrypted emails, keyed by candidate. Returns null if the assessment doesn't exist.
-    /// </summary>
+    /// <summary>Builds the encrypted emails by round, or returns null if the member sees none of them.</summary>
     private async Task<Dictionary<Guid, byte[]>?> BuildEmails(
-        TeamContext work, Guid assessment, DecisionMailing letter, CancellationToken cancel)
+        TeamContext work, DecisionMailing letter, CancellationToken cancel)
     {
-        var assessmentRow = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
-        if (assessmentRow is null)
-        {
-            return null;
-        }
-
-        if (letter.Write is null)
-        {
-            return [];
-        }
-
+        var statuses = await ListStatuses(work, letter.Candidates, cancel);
         var emails = new Dictionary<Guid, byte[]>();
-        var rows = await QueryUnnotified(work.Db, assessment, letter).ToListAsync(cancel);
-        foreach (var row in rows.Where(row => !string.IsNullOrEmpty(row.Email)))
+        foreach (var status in statuses.Where(_ => letter is { Write: not null, IsCopied: false }))
         {
-            var key = _emails.UnprotectKey(row.LockedKey);
-            var addressee = await Addressee.Load(work.Db, assessmentRow, row, key, cancel);
-            emails[row.Id] = _emails.Protect(letter.Write(addressee));
+            if (await LoadRecipient(work, status, cancel) is { HasEmail: true } recipient)
+            {
+                emails[status.Id] = _emails.Protect(letter.Write!(recipient.To));
+            }
         }
 
-        return emails;
+        return statuses.Count == 0 ? null : emails;
+    }
+
+    private async Task<TeamResult<int>> TellAll(
+        TeamContext work, DecisionMailing letter, Dictionary<Guid, byte[]> emails)
+    {
+        await work.Lock();
+        var statuses = await ListStatuses(work, letter.Candidates, CancellationToken.None);
+        statuses.RemoveAll(status => !status.CanTell || status.Decision != letter.Decision || IsRepeat(status));
+        var emailCount = statuses.Count(status => emails.ContainsKey(status.Id));
+        if (emailCount > 0 && !await InvitationEmails.TryReserveQuota(work, emailCount, TeamAction.EmailedDecisions))
+        {
+            return TeamOutcome.TooManyDecisionEmails;
+        }
+
+        foreach (var status in statuses)
+        {
+            await DecisionMessageWriter.Save(work, status, letter, emails.GetValueOrDefault(status.Id));
+        }
+
+        foreach (var source in statuses.Select(status => status.Source).Distinct().Where(_ => letter.SavesAsTemplate))
+        {
+            await DecisionMessageWriter.SaveAsTemplate(work, source, letter);
+        }
+
+        return statuses.Count;
+
+        bool IsRepeat(DecisionStatus status) =>
+            !emails.ContainsKey(status.Id)
+            && (status.Sent?.Decision, status.Sent?.Message) == (letter.Decision, letter.Message)
+            && (status.IsTold || !letter.IsCopied);
     }
 }

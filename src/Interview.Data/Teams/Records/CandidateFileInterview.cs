@@ -48,7 +48,6 @@ public sealed record CandidateFileInterview(
         Interview = Interview with
         {
             Decision = Interview.SentDecision,
-            HasUnsentDecision = false,
             Scorecards = Interview.Scorecards.RemoveAll(card => (card.AmendedAt ?? card.SubmittedAt) > sentAt),
         },
         Decisions = Decisions.RemoveAll(entry => entry.At > sentAt),

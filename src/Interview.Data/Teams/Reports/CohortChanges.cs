@@ -22,6 +22,8 @@ internal static class CohortChanges
         TeamAction.SubmittedScorecard,
         TeamAction.DecidedInterview,
         TeamAction.SentInterviewDecision,
+        TeamAction.CopiedDecision,
+        TeamAction.DismissedDecision,
     ];
 
     /// <summary>Reads only the rows after a version. Returns null if they don't say which attempts changed.</summary>

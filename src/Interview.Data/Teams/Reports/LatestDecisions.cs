@@ -70,6 +70,27 @@ internal static class LatestDecisions
         ];
     }
 
+    /// <summary>Loads the latest decision for each test and interview of a role that has a decided interview.</summary>
+    /// <remarks>Interviews without a test are for one role if they're in one record.</remarks>
+    public static async Task<Dictionary<Guid, LatestDecision>> LoadByRound(TeamContext work, CancellationToken cancel)
+    {
+        var decided = work.QueryInterviews()
+            .Where(row => !row.HasLegacyDecision && (row.Decision != Decision.Open || row.SentDecision != null));
+        var testIds = await InterviewTestMatcher.Match(work, decided, cancel);
+        var ids = testIds.Values.ToList();
+        List<Round> rounds =
+        [
+            .. await QueryInterviews(work.Db, decided).ToListAsync(cancel),
+            .. await QueryTests(work.Db, work.Db.Candidates.Where(row => ids.Contains(row.Id))).ToListAsync(cancel),
+        ];
+        var pairs =
+            from role in rounds.GroupBy(round => testIds.GetValueOrDefault(round.Id, round.Record))
+            let latest = ChooseLatest([.. role])
+            from round in role
+            select KeyValuePair.Create(round.Id, latest);
+        return pairs.ToDictionary();
+    }
+
     private static RankedCandidate Apply(RankedCandidate result, LatestDecision? latest)
     {
         if (latest is null || result.IsForReader || result.NeedsScorecard)
@@ -105,6 +126,7 @@ internal static class LatestDecisions
         where db.Assessments.Any(assessment => assessment.Id == row.AssessmentId && !assessment.IsInterviewOnly)
         select new Round(
             row.Id,
+            row.Id,
             null,
             row.Decision,
             db.Decisions.Where(entry => entry.CandidateId == row.Id && entry.Decision == row.Decision)
@@ -124,6 +146,7 @@ internal static class LatestDecisions
         orderby row.Id descending
         select new Round(
             row.Id,
+            row.CandidateId,
             set.Title,
             row.CanceledAt == null ? row.Decision : Decision.Open,
             db.InterviewDecisions.Where(entry => entry.InterviewId == row.Id)
@@ -137,6 +160,7 @@ internal static class LatestDecisions
     /// <param name="DecisionId">Orders a person's decisions: see <see cref="DecisionIds"/>.</param>
     private sealed record Round(
         Guid Id,
+        Guid Record,
         string? InterviewTitle,
         Decision Decision,
         Guid? DecisionId,

@@ -73,8 +73,4 @@ public sealed record RankedCandidate(
 
     /// <summary>The time that the candidate gets if they continue, or null unless the attempt is reopened.</summary>
     public int? ReopenedMinutes { get; init; }
-
-    /// <summary>Whether a decision is visible to the current user but hasn't been sent to the candidate.</summary>
-    public bool HasUnsentDecision =>
-        Decision != Decision.Open && Decision != SentDecision && !HasWithdrawn && !IsForReader;
 }

@@ -1,11 +1,13 @@
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 
 namespace Interview.Data.Teams.Rounds;
 
 /// <summary>A page of a team's candidates. Its counts cover all pages.</summary>
 /// <param name="Page">The one-based page number.</param>
-public sealed record CandidateList(IReadOnlyList<ListedCandidate> Rows, int Page, int PageCount)
+/// <param name="ListedCount">The number of rows on all pages.</param>
+public sealed record CandidateList(IReadOnlyList<ListedCandidate> Rows, int Page, int ListedCount)
 {
     /// <summary>The number of candidates who match the search, in any stage.</summary>
     public required int Total { get; init; }
@@ -16,11 +18,17 @@ public sealed record CandidateList(IReadOnlyList<ListedCandidate> Rows, int Page
     /// <summary>The sizes of the groups around the passing score. It's empty if the rows aren't grouped.</summary>
     public required IReadOnlyDictionary<RankingGroup, int> GroupCounts { get; init; }
 
+    /// <summary>Whether it ranks interviews that asked different questions.</summary>
+    public required bool HasSeveralRankings { get; init; }
+
     /// <summary>Everything that the member could rank, newest tests first.</summary>
     public required IReadOnlyList<RoundSource> Sources { get; init; }
 
-    /// <summary>The number of unsent decisions, for each listed source that has any decision.</summary>
-    public required IReadOnlyDictionary<Guid, int> UnsentDecisions { get; init; }
+    /// <summary>How many of those who match the search are waiting to be told a decision.</summary>
+    public required int UntoldCount { get; init; }
+
+    /// <summary>What the candidates on this page were told, by round. Hidden decisions have no entry.</summary>
+    public required IReadOnlyDictionary<Guid, DecisionStatus> Statuses { get; init; }
 
     /// <summary>The number of answers that the member has to grade, for each listed test that has any.</summary>
     public required IReadOnlyDictionary<Guid, int> UngradedAnswers { get; init; }

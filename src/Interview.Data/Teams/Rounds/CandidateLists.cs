@@ -1,5 +1,7 @@
+using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
@@ -13,12 +15,15 @@ public sealed class CandidateLists
     private readonly TeamAuthorizer _authorizer;
     private readonly AssessmentReports _reports;
     private readonly WrittenAnswers _written;
+    private readonly QuestionSnapshots _snapshots;
 
-    internal CandidateLists(TeamAuthorizer authorizer, AssessmentReports reports, WrittenAnswers written)
+    internal CandidateLists(
+        TeamAuthorizer authorizer, AssessmentReports reports, WrittenAnswers written, QuestionSnapshots snapshots)
     {
         _authorizer = authorizer;
         _reports = reports;
         _written = written;
+        _snapshots = snapshots;
     }
 
     /// <summary>Returns a page of candidates, or null if the member can't see the query's test or set.</summary>
@@ -45,7 +50,7 @@ public sealed class CandidateLists
             return rounds.Count == 0 ? null : rounds;
         }, cancel);
 
-    private static async Task<List<CandidateRound>?> ListRounds(
+    private async Task<List<CandidateRound>?> ListRounds(
         TeamContext work, RoundReader reader, CandidateQuery query, CancellationToken cancel)
     {
         if (query.Test is { } test)
@@ -55,19 +60,23 @@ public sealed class CandidateLists
 
         if (query.Set is { } set)
         {
-            return await work.QuerySets().AnyAsync(row => row.Id == set, cancel) ? await reader.ListForSet(set) : null;
+            var ranker = new InterviewRanker(work, _snapshots, cancel);
+            var exists = await work.QuerySets().AnyAsync(row => row.Id == set, cancel);
+            return exists ? await ranker.Rank(await reader.ListInterviews(new(Set: set))) : null;
         }
 
         return await reader.ListForTeam();
     }
 
-    private static async Task<CandidateList> BuildPage(
+    private async Task<CandidateList> BuildPage(
         TeamContext work,
         RoundReader reader,
         CandidateQuery query,
         List<CandidateRound> rounds,
         CancellationToken cancel)
     {
+        var statuses = new DecisionStatusReader(work, _written, cancel);
+        rounds = await MarkUntold(rounds, statuses);
         var loader = new ListedCandidateLoader(work, reader, cancel);
         var selection = new CandidateSelection(query, query.IsRanking
             ? rounds.ConvertAll<CandidateRound[]>(round => [round])
@@ -78,23 +87,30 @@ public sealed class CandidateLists
             : null;
         var isGrouped = overview?.Scale.Line is not null && query.Order == CandidateOrder.Default;
         var undelivered = rounds.Where(round => round is InvitedRound { Status: InvitationStatus.Undelivered });
-        return new CandidateList(await loader.Load(selection.ListPage()), selection.Page, selection.PageCount)
+        var rows = await loader.Load(selection.ListPage());
+        var decidable = rows.SelectMany(row => row.Rounds).Where(round => round.IsDecidable).Select(round => round.Id);
+        return new CandidateList(rows, selection.Page, selection.ListedCount)
         {
             Total = selection.Total,
             StageCounts = selection.CountStages(),
             GroupCounts = isGrouped ? selection.CountGroups() : [],
+            HasSeveralRankings = rounds.Exists(round => round is InterviewRound { QuestionsChangedAt: not null }),
             Sources = await reader.ListSources(),
-            UnsentDecisions = CountUnsentDecisions(rounds),
+            UntoldCount = selection.UntoldCount,
+            Statuses = (await statuses.List([.. decidable])).ToDictionary(status => status.Id),
             UngradedAnswers = await CountUngradedAnswers(work, reader, rounds, hasSingleGrader),
             Undelivered = [.. undelivered.Select(round => round.Email!)],
             Overview = overview,
         };
     }
 
-    private static Dictionary<Guid, int> CountUnsentDecisions(List<CandidateRound> rounds) => rounds
-        .Where(round => round.HasUnsentDecision || round.SentDecision is not null)
-        .AggregateBy(round => round.Source.Id, 0, (count, round) => round.HasUnsentDecision ? count + 1 : count)
-        .ToDictionary();
+    private static async Task<List<CandidateRound>> MarkUntold(
+        List<CandidateRound> rounds, DecisionStatusReader statuses)
+    {
+        var untold = (await statuses.ListWaiting()).Select(status => status.Id).ToHashSet();
+        return rounds.ConvertAll(
+            round => round.IsDecidable && untold.Contains(round.Id) ? round with { IsUntold = true } : round);
+    }
 
     private static async Task<Dictionary<Guid, int>> CountUngradedAnswers(
         TeamContext work, RoundReader reader, List<CandidateRound> rounds, bool hasSingleGrader)

@@ -14,6 +14,9 @@ public sealed record CandidateQuery
     /// <summary>The stage that one of a candidate's rounds must be in, if any.</summary>
     public RoundStage? Stage { get; init; }
 
+    /// <summary>Whether it lists only those who are waiting to be told a decision.</summary>
+    public bool IsUntold { get; init; }
+
     /// <summary>Words that must all occur in the name or the email address.</summary>
     public string Search { get; init; } = "";
 
@@ -26,7 +29,8 @@ public sealed record CandidateQuery
     /// <summary>Whether it lists comparable rounds, instead of everyone.</summary>
     public bool IsRanking => Test is not null || Set is not null;
 
-    internal bool MatchesStage(CandidateRound round) => Stage is null || round.Stage == Stage;
+    internal bool MatchesStage(CandidateRound round) =>
+        (Stage is null || round.Stage == Stage) && (!IsUntold || round.IsUntold);
 
     /// <summary>Compares in memory, because SQLite folds case only for English letters.</summary>
     internal bool MatchesSearch(CandidateRound round)

@@ -22,11 +22,8 @@ public abstract record CandidateRound(Guid Record, Guid Assessment, RoundSource 
     /// <summary>The decision, or null if it's hidden or the round can't have one yet.</summary>
     public abstract Decision? Decision { get; }
 
-    /// <summary>The decision last sent to the candidate, or null if there's none or it's hidden.</summary>
-    public abstract Decision? SentDecision { get; }
-
-    /// <summary>Whether the candidate has yet to be told a decision that the member can see.</summary>
-    public abstract bool HasUnsentDecision { get; }
+    /// <summary>Whether the candidate is waiting to be told a decision that the member can see.</summary>
+    public bool IsUntold { get; init; }
 
     /// <summary>Whether the candidate deleted their data.</summary>
     public abstract bool HasWithdrawn { get; }

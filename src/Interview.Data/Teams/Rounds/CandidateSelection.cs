@@ -19,7 +19,11 @@ internal sealed class CandidateSelection
 
     public int Total => _found.Count;
 
-    public int PageCount => Math.Max(1, (_listed.Count + Candidates.PageSize - 1) / Candidates.PageSize);
+    public int ListedCount => _listed.Count;
+
+    public int UntoldCount => _found.Count(rounds => Array.Exists(rounds, round => round.IsUntold));
+
+    private int PageCount => Math.Max(1, (_listed.Count + Candidates.PageSize - 1) / Candidates.PageSize);
 
     public int Page => Math.Clamp(_query.Page, 1, PageCount);
 

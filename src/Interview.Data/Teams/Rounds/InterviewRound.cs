@@ -7,6 +7,12 @@ namespace Interview.Data.Teams.Rounds;
 public sealed record InterviewRound(RoundSource Source, LiveInterview Interview)
     : CandidateRound(Interview.Candidate.Id, Interview.Candidate.Assessment, Source)
 {
+    /// <summary>If later interviews of the set ask different questions, when the first of those was held.</summary>
+    public DateTimeOffset? QuestionsChangedAt { get; init; }
+
+    /// <summary>Whether the newest interview of its ranking has other wording, keys, or points.</summary>
+    public bool HasEarlierWording { get; init; }
+
     /// <inheritdoc/>
     public override Guid Id => Interview.Id;
 
@@ -28,12 +34,6 @@ public sealed record InterviewRound(RoundSource Source, LiveInterview Interview)
 
     /// <inheritdoc/>
     public override Decision? Decision => Stage == RoundStage.Waiting ? null : Interview.Decision;
-
-    /// <inheritdoc/>
-    public override Decision? SentDecision => Interview.SentDecision;
-
-    /// <inheritdoc/>
-    public override bool HasUnsentDecision => Interview.HasUnsentDecision;
 
     /// <inheritdoc/>
     public override bool HasWithdrawn => Interview.Candidate.HasWithdrawn;

@@ -31,11 +31,5 @@ public sealed record InvitedRound(
     public override Decision? Decision => null;
 
     /// <inheritdoc/>
-    public override Decision? SentDecision => null;
-
-    /// <inheritdoc/>
-    public override bool HasUnsentDecision => false;
-
-    /// <inheritdoc/>
     public override bool HasWithdrawn => StoredName is null;
 }

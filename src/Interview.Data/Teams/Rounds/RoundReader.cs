@@ -47,14 +47,6 @@ internal sealed class RoundReader(
     public async Task<List<CandidateRound>> ListForTest(Guid test) =>
         [.. await ListResults(test), .. await ListInvited(work.Db.Candidates.Where(row => row.AssessmentId == test))];
 
-    /// <summary>Lists a set's interviews, best recommendation first.</summary>
-    public async Task<List<CandidateRound>> ListForSet(Guid set) =>
-    [
-        .. (await ListInterviews(new(Set: set)))
-            .OrderByDescending(round => round.Interview.AverageRecommendation)
-            .ThenByDescending(round => round.Interview.Share),
-    ];
-
     /// <summary>Lists the rounds of everyone but colleagues and those who withdrew.</summary>
     public async Task<List<CandidateRound>> ListForTeam()
     {
@@ -122,7 +114,7 @@ internal sealed class RoundReader(
             });
     }
 
-    private async Task<IEnumerable<InterviewRound>> ListInterviews(LiveInterviewFilter filter)
+    public async Task<IEnumerable<InterviewRound>> ListInterviews(LiveInterviewFilter filter)
     {
         var rows = filter.Apply(work).Where(row => row.CanceledAt == null);
         var interviewed = rows.Select(row => row.CandidateId);

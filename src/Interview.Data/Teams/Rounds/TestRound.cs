@@ -23,12 +23,6 @@ public sealed record TestRound(RoundSource Source, RankedCandidate Result, Score
     public override Decision? Decision => Result.IsForReader || Result.NeedsScorecard ? null : Result.Decision;
 
     /// <inheritdoc/>
-    public override Decision? SentDecision => Result.SentDecision;
-
-    /// <inheritdoc/>
-    public override bool HasUnsentDecision => Result.HasUnsentDecision;
-
-    /// <inheritdoc/>
     public override bool HasWithdrawn => Result.HasWithdrawn;
 
     /// <summary>Whether the member grades it blind, so that nothing may connect it to a person.</summary>

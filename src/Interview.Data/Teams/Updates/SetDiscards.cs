@@ -130,11 +130,12 @@ public sealed class SetDiscards
         return discarded;
     }
 
-    private static Task<int> SaveQuestion(TeamContext work, OwnQuestionRow row, string comment)
+    private static async Task SaveQuestion(TeamContext work, OwnQuestionRow row, string comment)
     {
+        await ItemEvents.KeepTexts(work, [row.Id]);
         work.Db.Entry(row with { ChangedAt = work.Now }).State = EntityState.Modified;
         ItemEvents.AddUnsaved(work, row.Id, row.ContentHash, ItemStep.Written, comment);
-        return work.Db.SaveChangesAsync();
+        await work.Db.SaveChangesAsync();
     }
 
     /// <summary>Copies the edited fixed questions, by original ID. Both sets share the pools of their draws.</summary>

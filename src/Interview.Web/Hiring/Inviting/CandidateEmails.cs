@@ -113,7 +113,7 @@ internal static partial class CandidateEmails
         return person.Name;
     }
 
-    private static Email CreateEmail(Addressee to, string? link, string subject, string text) =>
+    public static Email CreateEmail(Addressee to, string? link, string subject, string text) =>
         CreateEmail(to.Team, to.Person, to.Terms, subject, text) with
         {
             Links = link is null ? null : [new(OpenLabel, link)],

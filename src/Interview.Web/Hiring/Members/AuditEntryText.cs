@@ -65,6 +65,8 @@ internal static class AuditEntryText
         TeamAction.EmailedDecisions when entry.Detail == "1" => "Emailed a decision",
         TeamAction.EmailedDecisions => $"Emailed {entry.Detail} decisions",
         TeamAction.SentDecision => "Sent a candidate the decision",
+        TeamAction.CopiedDecision => "Copied the message about a decision",
+        TeamAction.DismissedDecision => "Chose not to send a decision",
         TeamAction.ChoseExtraTime => $"Chose {entry.Detail} minutes of extra time",
         TeamAction.SetJoinRule => $"Let people with an email address at {entry.Detail} join",
         TeamAction.RemovedJoinRule => $"Turned off joining with an email address at {entry.Detail}",

@@ -1,8 +1,8 @@
-using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Messages;
 using Interview.Web.Hiring.PassingScores;
+using Interview.Web.Hiring.People;
 
 namespace Interview.Web.Hiring.Messages;
 
@@ -10,7 +10,7 @@ namespace Interview.Web.Hiring.Messages;
 /// A member's pending work. The team home page and emails use the same text, which never names a candidate.
 /// </summary>
 internal sealed class ActionItems(
-    Assessments assessments, BlindGrading grading, OpenReviews reviews, DecisionMessages decisions, Estimates estimates)
+    BlindGrading grading, OpenReviews reviews, DecisionMessages decisions, Estimates estimates)
 {
     /// <summary>Lists answers to grade, items to approve or change, decisions to send, and estimates.</summary>
     public async Task<IReadOnlyList<ActionItem>> ListForUser(Guid user, Guid team, CancellationToken cancel = default)
@@ -24,23 +24,13 @@ internal sealed class ActionItems(
 
     private async Task<IEnumerable<ActionItem>> ListDecisionItems(Guid user, Guid team, CancellationToken cancel)
     {
-        var unsent = await decisions.CountUnsent(user, team, cancel);
-        if (unsent is null || unsent.Count == 0)
-        {
-            return [];
-        }
-
-        var all = await assessments.ListForTeam(user, team, cancel) ?? [];
-        return
-            from assessment in all
-            let count = unsent.GetValueOrDefault(assessment.Id)
-            where count > 0
-            select new ActionItem(
-                NoticeKinds.None,
-                assessment.Id,
-                $"Send {PluralText.Format(count, "decision")}",
-                assessment.Terms.Title,
-                $"/teams/{team}/assessments/{assessment.Id}/decisions");
+        var untold = await decisions.CountUntold(user, team, cancel);
+        return untold?.Select(source => new ActionItem(
+            NoticeKinds.None,
+            source.Key.Id,
+            $"Tell {PluralText.Format(source.Value, "candidate")}",
+            source.Key.Title,
+            $"{CandidateUrls.GetRanking(team, source.Key)}?show={CandidateUrls.Untold}")) ?? [];
     }
 
     private async Task<IEnumerable<ActionItem>> ListGradingItems(Guid user, Guid team, CancellationToken cancel)

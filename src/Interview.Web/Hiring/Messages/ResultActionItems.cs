@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
@@ -9,7 +10,7 @@ namespace Interview.Web.Hiring.Messages;
 /// <summary>
 /// A curator's action items: suspect answer keys, decisions, and edits that invited people don't have.
 /// </summary>
-internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates updates)
+internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates updates, InterviewDecisions interviews)
 {
     /// <summary>Scores are computed rather than stored, so only the latest assessments are loaded.</summary>
     private const int MaxAssessments = 3;
@@ -24,6 +25,12 @@ internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates up
             {
                 items.AddRange(ListForAssessment(assessment, overview, $"/teams/{team}/assessments/{assessment.Id}"));
             }
+        }
+
+        foreach (var (set, title, count) in await interviews.CountUndecided(user, team) ?? [])
+        {
+            var text = $"Decide on {PluralText.Format(count, "interview")}";
+            items.Add(new(NoticeKinds.None, set, text, title, $"/teams/{team}/sets/{set}/interviews?show=decide"));
         }
 
         foreach (var test in newestFirst.Where(test => test.Candidates > test.Started).DistinctBy(test => test.Set))

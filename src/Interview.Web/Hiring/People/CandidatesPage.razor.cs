@@ -1,22 +1,13 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Leaks;
-using Interview.Data.Teams.Rounds;
-using Interview.Data.Teams.Sets;
 using Interview.Web.Hiring.People.Table;
-using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.People;
 
 /// <summary>A team's candidates: all of them, or the ranking of one test or of one set's interviews.</summary>
 public sealed partial class CandidatesPage(
-    CandidateLists lists,
-    Assessments assessments,
-    QuestionSets sets,
-    LiveInterviews interviews,
-    ModelAnswerMatches matches,
-    NavigationManager navigation)
+    Assessments assessments, LiveInterviews interviews, NavigationManager navigation)
 {
     private CandidateTable? _table;
     private Assessment? _test;
@@ -29,6 +20,7 @@ public sealed partial class CandidatesPage(
     [SupplyParameterFromQuery] private string? Page { get; set; }
     [SupplyParameterFromQuery(Name = "q")] private string? Search { get; set; }
     [SupplyParameterFromQuery] private string? Deleted { get; set; }
+    [Inject] private CandidateTableLoader Loader { get; set; } = null!;
 
     private string MissingResource => this switch
     {
@@ -39,48 +31,20 @@ public sealed partial class CandidatesPage(
 
     protected override async Task LoadData()
     {
-        var query = CreateQuery();
-        var list = await lists.ListPage(User, Id, query, Context.RequestAborted);
-        if (list is null)
+        var query = CandidateQueryString.Parse(Show, Search, Sort, Page) with { Test = AssessmentId, Set = Set };
+        _table = await Loader.Load(User, Team!, query);
+        if (_table is null)
         {
             await RedirectIfInterviewOnly();
-            return;
         }
-
-        _table = new CandidateTable(Team!, query, list);
-        if (AssessmentId is { } test)
+        else if (AssessmentId is { } test)
         {
             _test = await assessments.Find(User, Id, test);
-            var records = list.Rows.Select(row => row.Main.Record);
-            _table = _table with
-            {
-                Source = list.Sources.Single(source => source.Id == test),
-                Flagged = await matches.ListFlagged(User, Id, test, records, Context.RequestAborted),
-            };
-        }
-        else if (Set is { } id && await sets.Find(User, Id, id) is { } set)
-        {
-            _table = _table with { Source = new RoundSource(id, set.Title, OpensAt: null) };
         }
     }
 
     private static bool IsFirstInterview(CandidateTable table) =>
         table.Source is { } set && !table.List.Sources.Contains(set);
-
-    private CandidateQuery CreateQuery() => new()
-    {
-        Test = AssessmentId,
-        Set = Set,
-        Stage = CandidateFilters.ParseStage(Show),
-        Search = Search?.Trim() ?? "",
-        Page = Pager.ParsePage(Page),
-        Order = Sort switch
-        {
-            "name" or "-candidate" => CandidateOrder.Name,
-            "next" => CandidateOrder.Stage,
-            _ => CandidateOrder.Default,
-        },
-    };
 
     private async Task RedirectIfInterviewOnly()
     {

@@ -1,4 +1,7 @@
+using Interview.Data.Emails;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
+using Interview.Web.Hiring.Inviting;
 
 namespace Interview.Web.Hiring.Reports;
 
@@ -21,6 +24,20 @@ internal static class DecisionLabels
         { NeedsScorecard: true } => Hidden,
         { HasWithdrawn: true, Decision: Decision.Open } => "Withdrew",
         _ => GetLabel(candidate.Decision),
+    };
+
+    /// <summary>Says whether a round's candidate has been told. It's empty if there's nothing to tell.</summary>
+    public static string Describe(DecisionStatus status) => status switch
+    {
+        { IsTold: true, Sent.Email: null } => "Copied",
+        { IsTold: true, Sent.Email: EmailState.Sent } => "Sent",
+        { IsTold: true } => EmailStatusLabels.DescribeState(status.Sent!.Email)!,
+        { Sent: { HasFailed: false } sent } when sent.Decision != status.Decision => DescribeSent(sent.Decision),
+        { IsLatest: false } => "",
+        { IsDismissed: true } => "Not sent from here",
+        { Sent.Email: EmailState.NoServer } => "Not emailed",
+        { Sent.HasFailed: true } => "The email failed",
+        _ => "Not told",
     };
 
     public static string DescribeSent(Decision sent) =>

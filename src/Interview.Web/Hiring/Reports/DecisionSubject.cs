@@ -6,15 +6,11 @@ using Interview.Data.Teams.Reports;
 namespace Interview.Web.Hiring.Reports;
 
 /// <summary>The test or the interview that a <see cref="DecisionCard"/> is about.</summary>
-/// <param name="ParentId">The ID of the test, or of the interview's set.</param>
-/// <param name="Basis">The results that the form shows, so that it notices if they change before it's posted.</param>
+/// <param name="Id">The ID of the candidate's record for a test, or of the interview.</param>
 /// <param name="IsDue">Whether it's finished, and so needs a decision.</param>
 /// <param name="IsClosed">Whether its decision can no longer change.</param>
-public sealed record DecisionSubject(bool IsInterview, Guid ParentId, ShownResult Basis, bool IsDue, bool IsClosed)
+public sealed record DecisionSubject(Guid Id, bool IsInterview, Decision Decision, bool IsDue, bool IsClosed)
 {
-    /// <summary>The ID of the candidate's record for a test, or of the interview.</summary>
-    public Guid Id => Basis.Id;
-
     /// <summary>Returns null if the decision is hidden, or if there's nothing to decide or show.</summary>
     internal static DecisionSubject? ForTest(CandidateRecord record, CandidateReport? report)
     {
@@ -26,9 +22,7 @@ public sealed record DecisionSubject(bool IsInterview, Guid ParentId, ShownResul
             return null;
         }
 
-        var name = record.Name ?? $"Candidate {record.Number}";
-        var basis = new ShownResult(record.Id, name, report?.Candidate.Points ?? 0, record.Decision);
-        return new DecisionSubject(IsInterview: false, record.Assessment, basis, isReady, isClosed);
+        return new DecisionSubject(record.Id, IsInterview: false, record.Decision, isReady, isClosed);
     }
 
     /// <inheritdoc cref="ForTest"/>
@@ -41,7 +35,6 @@ public sealed record DecisionSubject(bool IsInterview, Guid ParentId, ShownResul
             return null;
         }
 
-        var basis = ShownResult.Of(interview);
-        return new DecisionSubject(IsInterview: true, interview.Set, basis, interview.IsFinished, isClosed);
+        return new DecisionSubject(interview.Id, IsInterview: true, decision, interview.IsFinished, isClosed);
     }
 }

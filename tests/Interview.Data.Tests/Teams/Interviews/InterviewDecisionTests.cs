@@ -29,7 +29,7 @@ public abstract class InterviewDecisionTests(Database database)
 
     private InterviewDecisions Decisions => _test.Service<InterviewDecisions>();
 
-    private InterviewDecisionMessages Messages => _test.Service<InterviewDecisionMessages>();
+    private DecisionMessages Messages => _test.Service<DecisionMessages>();
 
     [Fact]
     public async Task An_interview_after_a_passed_test_needs_its_own_decision()
@@ -127,15 +127,85 @@ public abstract class InterviewDecisionTests(Database database)
         await TakeTest();
         var interview = await Hold(null);
         await Decide(Team.Owner, interview, Decision.Decline);
-        Assert.Equal(TeamOutcome.Unreachable, (await SendRejection(interview)).Outcome);
-        Assert.Empty((await Messages.CountUnsent(Team.Owner, Team.Id, canEmail: true, Later))!);
+        await SendRejection(interview);
+        Assert.True((await ReadStatus(interview.Id)).IsWaiting);
 
         await _test.Service<CandidateProfiles>()
             .Merge(Team.Owner, Team.Id, _attempt.Candidate, interview.Candidate.Id, Later);
 
-        Assert.Single((await Messages.CountUnsent(Team.Owner, Team.Id, canEmail: true, Later))!);
+        Assert.Single((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
         Assert.Equal((1, 0), ((await SendRejection(interview)).Value, (await SendRejection(interview)).Value));
-        Assert.False((await Read(interview.Id)).HasUnsentDecision);
+        Assert.Empty((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task An_advance_no_longer_waits_once_a_later_round_is_declined(bool hasTest)
+    {
+        await TakeTest();
+        var first = hasTest ? null : await Hold(null);
+        var advanced = first?.Id ?? _attempt.Candidate;
+        await (first is null ? _test.Decides(Decision.Advance, advanced) : Decide(Team.Owner, first, Decision.Advance));
+        var last = await Hold(first?.Candidate.Id ?? _attempt.Candidate);
+        Assert.True((await ReadStatus(advanced)).IsWaiting);
+
+        await Decide(Team.Owner, last, Decision.Decline);
+
+        var untold = Assert.Single((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+        Assert.Equal((last.Set, 1), (untold.Key.Id, untold.Value));
+        Assert.Equal(0, await Copy(advanced, Decision.Advance));
+    }
+
+    [Fact]
+    public async Task A_decision_waits_again_if_the_person_was_last_told_its_opposite()
+    {
+        await TakeTest();
+        await _test.Decides(Decision.Advance, _attempt.Candidate);
+        await Copy(_attempt.Candidate, Decision.Advance);
+        var interview = await Hold(_attempt.Candidate);
+        await Decide(Team.Owner, interview, Decision.Decline);
+        await Copy(interview.Id, Decision.Decline);
+        Assert.Empty((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+
+        await _test.Decides(Decision.Advance, _attempt.Candidate);
+
+        Assert.Single((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
+        Assert.Equal(1, await Copy(_attempt.Candidate, Decision.Advance));
+    }
+
+    [Fact]
+    public async Task A_copied_message_is_told_without_an_email_and_is_logged_as_copied()
+    {
+        await TakeTest();
+        await _test.Decides(Decision.Decline, _attempt.Candidate);
+
+        var first = await Copy(_attempt.Candidate, Decision.Decline);
+        var second = await Copy(_attempt.Candidate, Decision.Decline);
+
+        var status = await ReadStatus(_attempt.Candidate);
+        Assert.Equal((1, 0), (first, second));
+        Assert.Equal((true, false, null), (status.IsTold, status.IsWaiting, status.Sent!.Email));
+        Assert.Contains(await _test.Log(), entry => entry.Act == TeamAction.CopiedDecision);
+        Assert.DoesNotContain(await _test.Log(), entry => entry.Act == TeamAction.SentDecision);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_dismissed_decision_stays_untold_and_a_new_one_waits(bool isTest)
+    {
+        await TakeTest();
+        var interview = await Hold(null);
+        var round = isTest ? _attempt.Candidate : interview.Id;
+        await DecideRound(Decision.Advance);
+
+        await Messages.Dismiss(Team.Owner, Team.Id, [round], Decision.Decline, Later);
+        Assert.True((await ReadStatus(round)).IsWaiting);
+        await Messages.Dismiss(Team.Owner, Team.Id, [round], Decision.Advance, Later);
+        Assert.True(await ReadStatus(round) is { IsWaiting: false, CanTell: true, Sent: null });
+
+        await DecideRound(Decision.Decline);
+        Assert.True((await ReadStatus(round)).IsWaiting);
+
+        Task DecideRound(Decision decision) =>
+            isTest ? _test.Decides(decision, round) : Decide(Team.Owner, interview, decision);
     }
 
     [Fact]
@@ -151,9 +221,8 @@ public abstract class InterviewDecisionTests(Database database)
         var email = await db.Emails.SingleAsync(row => row.InterviewId == interview.Id, Later);
         await database.Emails.RecordOutcome(email.Id, EmailState.Delayed, Later);
 
-        var list = await Messages.ListForSet(Team.Owner, Team.Id, interview.Set, Later);
         var record = await db.Candidates.SingleAsync(row => row.Id == _attempt.Candidate, Later);
-        Assert.Equal(EmailState.Delayed, list!.Candidates[0].Sent!.Email);
+        Assert.Equal(EmailState.Delayed, (await ReadStatus(interview.Id)).Sent!.Email);
         Assert.Equal(EmailState.NoServer, record.DecisionEmailState);
     }
 
@@ -176,8 +245,8 @@ public abstract class InterviewDecisionTests(Database database)
     {
         await TakeTest();
         var interview = await Hold(_attempt.Candidate, Team.Reviewer);
-        await Decide(Team.Owner, interview, Decision.Decline);
         await _test.Sends(Decision.Advance, _attempt.Candidate);
+        await Decide(Team.Owner, interview, Decision.Decline);
         var files = _test.Service<CandidateFiles>();
         Assert.Empty((await files.FindOwn(_attempt.Browser, _key, Later))!.LiveInterviews);
 
@@ -229,7 +298,7 @@ public abstract class InterviewDecisionTests(Database database)
         LiveInterview[] after = [await Read(first.Id), await Read(second.Id), await Read(third.Id)];
         Assert.Equal([Decision.Advance, Decision.Decline, Decision.Open], after.Select(held => held.Decision));
         Assert.Equal([null, Decision.Decline, null], after.Select(held => held.SentDecision));
-        Assert.Empty((await Messages.CountUnsent(Team.Owner, Team.Id, canEmail: true, Later))!);
+        Assert.DoesNotContain((await Messages.CountUntold(Team.Owner, Team.Id, Later))!.Keys, source => !source.IsTest);
     }
 
     private async Task AssertOwnerIsBlind(LiveInterview interview, TeamOutcome refusal)
@@ -237,11 +306,12 @@ public abstract class InterviewDecisionTests(Database database)
         Assert.Empty(await CountUndecided(Team.Owner));
         Assert.Equal(TeamOutcome.Succeeded, await Decide(Team.Curator, interview, Decision.Decline));
 
-        var seen = await Read(interview.Id);
-        Assert.Equal((null, false), (seen.Decision, seen.HasUnsentDecision));
+        Assert.Null((await Read(interview.Id)).Decision);
         Assert.Empty((await Decisions.ListForInterview(Team.Owner, Team.Id, interview.Id, Later))!);
-        Assert.Empty((await Messages.ListForSet(Team.Owner, Team.Id, interview.Set, Later))!.Candidates);
-        Assert.Empty((await Messages.CountUnsent(Team.Owner, Team.Id, canEmail: true, Later))!);
+        Assert.Null(await Messages.ListRecipients(Team.Owner, Team.Id, [interview.Id], Later));
+        Assert.Equal(
+            TeamOutcome.NotFound, await Messages.Dismiss(Team.Owner, Team.Id, [interview.Id], Decision.Decline, Later));
+        Assert.Empty((await Messages.CountUntold(Team.Owner, Team.Id, Later))!);
         Assert.Equal(0, (await SendRejection(interview)).Value);
         Assert.Equal(refusal, await Decide(Team.Owner, interview, Decision.Advance));
         Assert.Equal(refusal, await _test.Service<CandidateDecisions>()
@@ -278,8 +348,14 @@ public abstract class InterviewDecisionTests(Database database)
         {
             Write = to => new Email(to.Person.Email, "Your interview", "Sorry, Ann"),
         };
-        return Messages.Send(Team.Owner, Team.Id, interview.Set, letter, Later);
+        return Messages.Send(Team.Owner, Team.Id, letter, Later);
     }
+
+    private async Task<int> Copy(Guid round, Decision decision) =>
+        (await Messages.Send(Team.Owner, Team.Id, new(decision, "Our news", [round]) { IsCopied = true }, Later)).Value;
+
+    private async Task<DecisionStatus> ReadStatus(Guid round) =>
+        (await Messages.ListRecipients(Team.Owner, Team.Id, [round], Later))![0].Status;
 
     private async Task<IReadOnlyList<InterviewCount>> CountUndecided(Guid user) =>
         (await Decisions.CountUndecided(user, Team.Id, Later))!;

@@ -75,12 +75,12 @@ public abstract class LiveInterviewTests(Database database)
             (await Get<ReportLinks>().Open(link.Value!, user, Cancel))!.Ranking,
             await Get<CandidateProfiles>().Find(user, _team.Id, candidate, Cancel),
             await _team.ListCandidates(user),
-            await Get<DecisionMessages>().ListForAssessment(user, _team.Id, assessment, Cancel),
+            await Get<DecisionMessages>().ListRecipients(user, _team.Id, [candidate], Cancel),
             await Get<AuditLog>().Export(user, _team.Id, assessment: null, Cancel),
         ];
 
         Assert.DoesNotMatch("\"Decline\"|Weak\"", JsonSerializer.Serialize(seen, EnumsAsText));
-        Assert.Empty((await Get<DecisionMessages>().CountUnsent(user, _team.Id, Cancel))!);
+        Assert.Empty((await Get<DecisionMessages>().CountUntold(user, _team.Id, Cancel))!);
         Assert.Equal(
             TeamOutcome.ScorecardRequired,
             await Get<CandidateDecisions>().Decide(user, _team.Id, candidate, Decision.Advance, "Fine", Cancel));

@@ -3,6 +3,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Tests.Databases;
 using Interview.Questions;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Items;
 
@@ -88,8 +89,9 @@ public abstract class TeamItemTests(Database database)
             await Take(team, team.Reviewer, question, ItemStep.Commented, "I read the old text."));
         var item = Assert.Single((await Items.ListForTeam(team.Viewer, team.Id, Learner.Cancel))!);
         Assert.Equal((changed, ItemState.Draft), (item.Question, item.State));
-        Assert.Equal(question.Source, await Items.FindSource(
-            team.Viewer, team.Id, question.Id, question.ContentHash, Learner.Cancel));
+        var texts = await database.Services.GetRequiredService<ItemHistories>()
+            .ListTexts(team.Viewer, team.Id, question.Id, Learner.Cancel);
+        Assert.Equal(question.Source, texts![question.ContentHash]);
     }
 
     [Fact]
@@ -133,8 +135,9 @@ public abstract class TeamItemTests(Database database)
 
         await database.Data.Delete(team.Reviewer, Learner.Cancel);
 
-        Assert.Equal(question.Source, await Items.FindSource(
-            team.Viewer, team.Id, question.Id, question.ContentHash, Learner.Cancel));
+        var texts = await database.Services.GetRequiredService<ItemHistories>()
+            .ListTexts(team.Viewer, team.Id, question.Id, Learner.Cancel);
+        Assert.Equal(question.Source, texts![question.ContentHash]);
     }
 
     private async Task<Question> Written(TestTeam team)

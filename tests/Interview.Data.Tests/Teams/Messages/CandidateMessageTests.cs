@@ -116,16 +116,18 @@ public abstract class CandidateMessageTests(Database database)
         };
 
         var sent = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ =>
-            Messages.Send(team.Curator, team.Id, assessment, letter, Cancel)));
+            Messages.Send(team.Curator, team.Id, letter, Cancel)));
 
         Assert.Equal([0, 1], sent.Select(result => result.Value).Order());
         Assert.All(sent, result => Assert.True(result.Succeeded));
         Assert.Equal(links[0].Key, Assert.Single(await database.Delivers(EmailState.Refused)).Text);
         Assert.Equal("Thank you.", (await database.Links.Open(links[0].Key, null, Cancel))!.Decision!.Message);
         Assert.Null((await database.Links.Open(links[1].Key, null, Cancel))!.Decision);
-        var list = (await Messages.ListForAssessment(team.Curator, team.Id, assessment, Cancel))!;
-        Assert.Equal([EmailState.Refused, null], list.Candidates.Select(candidate => candidate.Sent?.Email));
-        Assert.Equal(1, (await Messages.CountUnsent(team.Curator, team.Id, Cancel))![assessment]);
+        var ann = (await Messages.ListRecipients(team.Curator, team.Id, [links[0].Candidate], Cancel))![0];
+        Assert.Equal((EmailState.Refused, null), (ann.Status.Sent!.Email, ann.To.Key));
+
+        // The email was refused, so Ann is still to be told.
+        Assert.Equal(2, Assert.Single((await Messages.CountUntold(team.Curator, team.Id, Cancel))!).Value);
         var invited = (await database.Candidates.ListForAssessment(team.Curator, team.Id, assessment, Cancel))!;
         Assert.Equal(EmailState.Sent, invited[0].EmailState);
     }

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
@@ -53,16 +52,20 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_unsent_advance_is_pointed_out_once_the_interview_is_declined()
+    public async Task Only_the_latest_decision_of_each_person_is_listed_as_untold()
     {
         await Decide(await TakeTest("Ana", answer: null), Decision.Advance);
         await Decide(await TakeTest("Bo", answer: null), Decision.Advance);
         var interview = await StartInterview("Ana", _team.Owner);
         await Get<InterviewDecisions>().Decide(_team.Curator, _team.Id, [interview], Decision.Decline, "Weak", Cancel);
 
-        var unsent = await Get<DecisionMessages>().ListForAssessment(_team.Curator, _team.Id, _test, Cancel);
+        var query = new CandidateQuery { IsUntold = true, Order = CandidateOrder.Name };
+        var list = (await Get<CandidateLists>().ListPage(_team.Curator, _team.Id, query, Cancel))!;
 
-        Assert.Equal([true, false], unsent!.Candidates.Select(candidate => candidate.WasDeclinedLater));
+        Assert.Equal(2, list.UntoldCount);
+        Assert.Equal(
+            [("Ana", Decision.Decline), ("Bo", Decision.Advance)],
+            list.Rows.Select(row => (row.Main.Name, row.Main.Decision!.Value)));
     }
 
     [Fact]
@@ -120,6 +123,7 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         CandidateQuery[] lists = [new(), new() { Test = _test }, new() { Set = _set }];
         var queries = lists.SelectMany(list => Enum.GetValues<RoundStage>()
             .Select(stage => list with { Stage = stage })
+            .Append(list with { IsUntold = true })
             .Concat(Enum.GetValues<CandidateOrder>().Select(order => list with { Order = order })));
         var views = new List<object>();
         foreach (var query in queries)

@@ -74,7 +74,7 @@ internal sealed record Round(TestTeam Team, Guid Assessment, Question Question)
     {
         await Decides(decision, candidates);
         Assert.Equal(TeamOutcome.Succeeded, (await Service<DecisionMessages>()
-            .Send(Team.Owner, Team.Id, Assessment, new(decision, "Thank you", candidates), Later)).Outcome);
+            .Send(Team.Owner, Team.Id, new(decision, "Thank you", candidates), Later)).Outcome);
     }
 
     public async Task<IReadOnlyList<AuditEntry>> Log() =>

@@ -112,7 +112,7 @@ public abstract class DecisionTests(Database database)
         var (round, first) = await Play("1000", "0000", "0111", "1111");
         await Decide(round, Decision.Advance, 0, 1);
         await Decide(round, Decision.Decline, 2, 3);
-        await SendRejection(round, round.Id, round.Attempts[3].Candidate);
+        await SendRejection(round, round.Attempts[3].Candidate);
         var correction = new CorrectionRequest(first.ContentHash, "") { Key = new HashSet<int> { 1 } };
 
         Assert.Equal(
@@ -161,7 +161,7 @@ public abstract class DecisionTests(Database database)
         var link = await team.Invites(assessment);
         await round.Service<CandidateDecisions>()
             .Decide(team.Owner, team.Id, link.Candidate, Decision.Decline, "Why", round.Later);
-        await SendRejection(round, assessment, link.Candidate);
+        await SendRejection(round, link.Candidate);
 
         Assert.Equal(
             isWanted, await round.Service<DemographicSurveys>().HasAnswered(link.Key, round.Later) is not null);
@@ -177,9 +177,9 @@ public abstract class DecisionTests(Database database)
             .DecideRounds(round.Team.Owner, round.Team.Id, ids, [], decision, "Why", round.Later);
     }
 
-    private static Task<TeamResult<int>> SendRejection(ScriptedRound round, Guid assessment, Guid candidate) =>
+    private static Task<TeamResult<int>> SendRejection(ScriptedRound round, Guid candidate) =>
         round.Service<DecisionMessages>().Send(
-            round.Team.Owner, round.Team.Id, assessment, new(Decision.Decline, "Sorry", [candidate]), round.Later);
+            round.Team.Owner, round.Team.Id, new(Decision.Decline, "Sorry", [candidate]), round.Later);
 
     private static async Task<string> LoadDecisions(ScriptedRound round) =>
         string.Join(' ', (await round.Overview()).Ranking.OrderBy(row => row.Number).Select(row => row.Decision));

@@ -197,8 +197,8 @@ public abstract class LatestDecisionTests(Database database) : IAsyncLifetime
         await Decide(interview, Decision.Decline);
         Assert.Equal(Decision.Advance, (await ReadResult(Team.Owner, _test, _ann)).SentDecision);
 
-        await _test.Service<InterviewDecisionMessages>()
-            .Send(Team.Owner, Team.Id, interview.Set, new(Decision.Decline, "Sorry", [interview.Id]), Later);
+        await _test.Service<DecisionMessages>()
+            .Send(Team.Owner, Team.Id, new(Decision.Decline, "Sorry", [interview.Id]), Later);
 
         Assert.Equal(Decision.Decline, (await ReadResult(Team.Owner, _test, _ann)).SentDecision);
     }

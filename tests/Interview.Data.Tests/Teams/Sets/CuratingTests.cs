@@ -1,5 +1,7 @@
 using Interview.Data.Teams;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Updates;
@@ -25,6 +27,53 @@ public abstract class CuratingTests(Database database)
     }
 
     [Fact]
+    public async Task An_earlier_text_can_be_restored_and_so_can_the_one_that_it_replaced()
+    {
+        var test = await OpenTest.Create(database);
+        var (user, team, histories) = (test.Team.Curator, test.Team.Id, test.Get<ItemHistories>());
+        var second = await test.Edit(OpenTest.Fixed);
+        var third = await test.Edit("Which one?\n\n- [x] Zab\n- [ ] FTP");
+
+        var stale = await histories.Restore(user, team, third.Id, "an older text", second.ContentHash, Cancel);
+        var restored = await histories.Restore(user, team, third.Id, third.Source, second.ContentHash, Cancel);
+
+        var item = await test.FindItem();
+        Assert.Equal((TeamOutcome.EditConflict, TeamOutcome.Succeeded), (stale, restored));
+        Assert.Equal((second.Source, ItemState.Draft), (item.LatestSource, item.State));
+        Assert.Equal(third.Source, (await histories.ListTexts(user, team, third.Id, Cancel))![third.ContentHash]);
+        Assert.Equal(
+            TeamOutcome.NotFound,
+            await histories.Restore(user, team, test.Second.Question, "", second.ContentHash, Cancel));
+    }
+
+    [Theory]
+    [InlineData("Which one elcts?\n\n- [x] Rafft\n- [ ] FTP\n\n## Why\n\nBy votes.", false, false)]
+    [InlineData("What is a variable?\n\n- [x] Rafft\n- [ ] FTP", false, true)]
+    [InlineData("Which 2 elect?\n\n- [x] Rafft\n- [ ] FTP", true, false)]
+    [InlineData("Which one elcts?\n\n- [x] Rafft\n- [ ] FTP\n- [ ] DNS", true, false)]
+    public async Task An_interview_before_an_edit_is_ranked_as_a_test_would_be(string body, bool isApart, bool hasNote)
+    {
+        var test = await OpenTest.Create(database);
+        await Interview("Earlier", Recommendation.StrongYes);
+        await test.Edit(body);
+        await Interview("Later", Recommendation.No);
+
+        var list = await test.Team.ListCandidates(test.Team.Owner, new() { Set = test.Set });
+
+        var earlier = (InterviewRound)list.Rows.Single(row => row.Main.Name == "Earlier").Main;
+        Assert.Equal((isApart, hasNote), (earlier.QuestionsChangedAt is not null, earlier.HasEarlierWording));
+        Assert.Equal(isApart ? "Later" : "Earlier", list.Rows[0].Main.Name);
+
+        async Task Interview(string name, Recommendation recommendation)
+        {
+            var (user, team) = (test.Team.Curator, test.Team.Id);
+            var id = await test.Get<LiveInterviews>().Start(user, team, test.Set, new([user]) { Name = name }, Cancel);
+            await test.Get<Scorecards>()
+                .Submit(user, team, id.Value, new([new([0]), new([0])], recommendation, ""), Cancel);
+        }
+    }
+
+    [Fact]
     public async Task Only_one_of_two_simultaneous_edits_is_saved()
     {
         var test = await OpenTest.Create(database);
@@ -38,7 +87,8 @@ public abstract class CuratingTests(Database database)
         {
             var text = question.Source.Replace("Raft", option, StringComparison.Ordinal);
             var edited = database.Own.Parse(question.Id, text).Question!;
-            return test.Get<ItemAutosave>().Save(test.Team.Curator, test.Team.Id, question.Source, edited, [], Cancel);
+            var edit = new AutosaveEdit(question.Source, edited, DateTimeOffset.MinValue);
+            return test.Get<ItemAutosave>().Save(test.Team.Curator, test.Team.Id, edit, Cancel);
         }
     }
 

@@ -130,20 +130,19 @@ public sealed class InvitationPageTests(SmallApp app)
         var url = isOnReport ? report : GetListUrl(team);
         using var started = await _browser.Submit($"/assess/{invited.Key}", Form);
         await Finish(team);
-        const string DecisionForm = "form:has([name=decision])";
         (string, string)[] fields = [("selected", $"{invited.Candidate}"), ("decision", "Decline"), ("reason", "Low")];
 
         // The page showed the candidate with 1 point, but they now have none.
         var id = $"{invited.Candidate:n}";
-        using var refused = await owner.Submit(url, DecisionForm, [.. fields, ("shown", $"{id}:1 {id}:Open")]);
+        using var refused = await owner.SubmitEarlierForm(url, "decide", [.. fields, ("shown", $"{id}:1 {id}:Open")]);
 
         Assert.Contains("score has changed", (await refused.Page()).Body!.TextContent, StringComparison.Ordinal);
         Assert.Empty((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
-        using var accepted = await owner.Submit(url, DecisionForm, fields);
+        using var accepted = await owner.SubmitEarlierForm(url, "decide", fields);
         Assert.Equal("Low", (await owner.Page(report)).QuerySelector("blockquote.typed")?.TextContent);
 
         fields[1] = ("decision", "Advance");
-        using var late = await owner.Submit(url, DecisionForm, [.. fields, ("shown", $"{id}:0 {id}:Open")]);
+        using var late = await owner.SubmitEarlierForm(url, "decide", [.. fields, ("shown", $"{id}:0 {id}:Open")]);
         var alert = (await late.Page()).QuerySelector("[role=alert][autofocus]");
         Assert.Contains("has a newer decision", alert?.TextContent, StringComparison.Ordinal);
         Assert.Single((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));

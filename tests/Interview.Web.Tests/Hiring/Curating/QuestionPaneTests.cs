@@ -3,6 +3,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Questions.Kinds.Numeric;
 using Interview.Web.Hiring.TeamQuestions;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -25,7 +26,103 @@ public sealed class QuestionPaneTests(SmallApp app)
         await set.Fill("Question", "Which lock times out?");
 
         await set.Expect(".set-row b", "Which lock times out?");
-        Assert.Single((await set.LoadOnlyItem()).Events);
+        Assert.Equal(2, (await set.LoadOnlyItem()).Events.Length); // the first has the text before the typing
+    }
+
+    [Fact]
+    public async Task A_removed_option_comes_back_in_its_place_with_Undo()
+    {
+        await using var set = await Workspace.Open(app, $"{Own}\n- [ ] A latch");
+
+        await set.Press("Remove option 2");
+        await set.Press("Undo");
+
+        await set.Expect(".save-status", "Saved");
+        await set.Page.WaitForAssertionAsync(() => Assert.Empty(set.Page.FindAll(".pane-notices .callout")));
+        Assert.Contains("- [ ] A mutex\n- [x] A lease\n- [ ] A latch", await LoadText(set), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_history_shows_the_text_before_an_edit_and_restores_it()
+    {
+        await using var set = await Workspace.Open(app, Own);
+        await set.Fill("Question", "Oops");
+        await set.Press("More for this question");
+        await set.OpenDialog("History and comments");
+
+        await set.Expect(".item-history li:last-child pre", "Which lock expires?");
+        await set.CloseDialog("Restore");
+
+        await set.Expect(".question-text .rendered", "Which lock expires?");
+        Assert.Equal("Which lock expires?", (await set.LoadOnlyItem()).Question.Prompt.Plain);
+    }
+
+    [Theory]
+    [InlineData("Question", "Theirs?", "Theirs?\n\n- [ ] A mutex\n- [x] Mine")]
+    [InlineData("Option 1", "Theirs", "- [ ] Theirs\n- [x] Mine")]
+    [InlineData("Explanation", "Theirs.", "- [x] Mine\n\n## Why\n\nTheirs.")]
+    public async Task Edits_to_different_fields_both_survive(string field, string text, string merged)
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+
+        await theirs.Fill(field, text);
+        await mine.Fill("Option 2", "Mine");
+        Assert.Contains(merged, await LoadText(mine), StringComparison.Ordinal);
+
+        await theirs.Fill("Title", "Locks");
+        Assert.Contains(merged, await LoadText(mine), StringComparison.Ordinal);
+        Assert.Equal("Locks", (await mine.LoadOnlyItem()).Question.Title);
+    }
+
+    [Fact]
+    public async Task An_edit_to_an_option_that_a_colleague_removed_is_a_conflict()
+    {
+        await using var mine = await Workspace.Open(app, $"{Own}\n- [ ] A latch");
+        await using var theirs = mine.OpenAgain();
+
+        await theirs.Press("Remove option 1");
+        await mine.Fill("Option 1", "Mine");
+
+        await mine.Expect(".pane-notices", "Not saved");
+    }
+
+    [Theory]
+    [InlineData("Only this set", "Which lock expires?")]
+    [InlineData("Change all three", "Mine?")]
+    public async Task The_first_edit_of_a_shared_question_asks_which_sets_it_is_for(string choice, string inOthers)
+    {
+        await using var original = await Workspace.Open(app, Own);
+        var (user, shared) = (original.Member.Id, (await original.LoadOnlyItem()).Question.Id);
+        await app.Services.GetRequiredService<SetLifecycle>().Duplicate(user, original.Team, original.Set, Cancel);
+        await app.Services.GetRequiredService<SetLifecycle>().Duplicate(user, original.Team, original.Set, Cancel);
+        await using var set = original.OpenAgain();
+
+        await set.Fill("Question", "Mine");
+        await set.Expect(".pane-notices", "Only this set, or all three?");
+        Assert.Equal("Which lock expires?", await LoadPrompt(shared));
+        await set.Press(choice);
+        await set.Expect(".set-row b", "Mine");
+        await set.Fill("Question", "Mine?");
+
+        Assert.Equal("Mine?", await LoadPrompt(((FixedPart)(await set.LoadSet()).Sections[0].Parts[0]).Question));
+        Assert.Equal(inOthers, await LoadPrompt(shared));
+
+        async Task<string> LoadPrompt(string id) => (await app.Services.GetRequiredService<TeamItems>()
+            .Find(user, set.Team, id, Cancel))!.Question.Prompt.Plain;
+    }
+
+    [Fact]
+    public async Task A_written_question_that_becomes_a_number_keeps_its_answer_but_not_its_points()
+    {
+        await using var set = await Workspace.Open(app, "How many a day?\n\n## Model answer\n\n4,320,000");
+        await set.Fill($"points-{(await set.LoadOnlyItem()).Question.Id}", "4", ".set-rows");
+
+        await set.Change(".question-settings select", "numeric");
+        await set.Change(".question-pane", "");
+
+        Assert.Equal(4_320_000, Assert.IsType<NumericQuestion>((await set.LoadOnlyItem()).Question).Answer.Value);
+        Assert.Equal(1, (await set.LoadSet()).Sections[0].Parts[0].Points);
     }
 
     [Fact]
@@ -160,6 +257,8 @@ public sealed class QuestionPaneTests(SmallApp app)
         var copy = new FixedPart((await set.LoadOnlyItem()).Question.Id) { CopyOf = "replication/overlap", Points = 2 };
         Assert.Equal(copy, Assert.Single((await set.LoadSet()).Sections[0].Parts));
     }
+
+    private static async Task<string> LoadText(Workspace set) => (await set.LoadOnlyItem()).LatestSource;
 
     private async Task Retire(Workspace set)
     {

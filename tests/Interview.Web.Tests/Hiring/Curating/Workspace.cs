@@ -1,45 +1,30 @@
-using AngleSharp.Dom;
 using Bunit;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
-using Interview.Web.Accounts.Access;
 using Interview.Web.Hiring.Sets.Workspace;
 using Interview.Web.Tests.Hosting;
-using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
-using MudBlazor.Services;
 
 namespace Interview.Web.Tests.Hiring.Curating;
 
 /// <summary>One member's open page of a set, on the app's real services.</summary>
-internal sealed class Workspace : IAsyncDisposable
+internal sealed class Workspace : LivePage<SetWorkspace>
 {
-    private readonly BunitContext _context = new();
-    private readonly AsyncServiceScope _scope;
     private readonly App _app;
-    private Task _dialog = Task.CompletedTask;
 
     private Workspace(App app, Member member, Guid team, Guid set)
+        : base(app, context => context.Render<SetWorkspace>(parameters => parameters
+            .Add(page => page.TeamId, team).Add(page => page.SetId, set).Add(page => page.User, member.Id)))
     {
         _app = app;
-        _scope = app.Services.CreateAsyncScope();
         Member = member;
         Team = team;
         Set = set;
-        _context.AddAuthorization();
-        _context.Services.AddScoped<CircuitTeamAccess>().AddMudServices();
-        _context.Services.AddFallbackServiceProvider(_scope.ServiceProvider);
-        _context.JSInterop.Mode = JSRuntimeMode.Loose;
-        _context.SetRendererInfo(new RendererInfo("Server", isInteractive: true));
-        Page = _context.Render<SetWorkspace>(parameters => parameters
-            .Add(page => page.TeamId, team).Add(page => page.SetId, set).Add(page => page.User, member.Id));
         Page.WaitForElement(".empty-set, .pane-body");
 
         // The page's script reports that the browser keeps no unsaved edit.
         Page.Find("unsaved-edits").Change("");
     }
-
-    public IRenderedComponent<SetWorkspace> Page { get; }
 
     public Member Member { get; }
 
@@ -85,42 +70,5 @@ internal sealed class Workspace : IAsyncDisposable
     {
         await Change($"{region} :is([aria-label='{label}'], [name='{label}'])", value);
         await Change(region, "");
-    }
-
-    public Task Change(string selector, object value) =>
-        Act(() => Page.Nodes.QuerySelector(selector), field => field.ChangeAsync(new() { Value = value }));
-
-    public Task Click(string selector) =>
-        Act(() => Page.Nodes.QuerySelector(selector), element => element.ClickAsync());
-
-    public Task Press(string label) => Act(
-        () => Page.FindAll("button, .mud-menu-item, [role=tab]").LastOrDefault(button =>
-            (button.GetAttribute("aria-label") ?? button.TextContent.Trim())
-                .StartsWith(label, StringComparison.Ordinal)),
-        button => button.ClickAsync());
-
-    /// <summary>The button's handler runs until the dialog closes.</summary>
-    public async Task OpenDialog(string button)
-    {
-        _dialog = Press(button);
-        await Page.WaitForElementAsync(".mud-dialog .mud-dialog-actions");
-    }
-
-    public Task CloseDialog(string button) => Task.WhenAll(Press(button), _dialog);
-
-    public Task Expect(string selector, string text) => Page.WaitForAssertionAsync(
-        () => Assert.Contains(text, Page.Find(selector).TextContent, StringComparison.Ordinal));
-
-    public async ValueTask DisposeAsync()
-    {
-        await _context.DisposeAsync();
-        await _scope.DisposeAsync();
-    }
-
-    /// <summary>Finds and uses an element in one dispatch, because a save can render the page at any time.</summary>
-    private async Task Act(Func<IElement?> find, Func<IElement, Task> act)
-    {
-        await Page.WaitForStateAsync(() => find() is not null);
-        await Page.InvokeAsync(() => act(find()!));
     }
 }

@@ -134,18 +134,14 @@ public sealed class DecidingPageTests(TeamApp app)
     }
 
     [Fact]
-    public async Task A_refused_passing_score_or_decision_keeps_what_was_entered()
+    public async Task A_refused_passing_score_keeps_what_was_entered()
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice);
-        var id = (await team.AddAttempt(assessment, "Some Name", "0")).Split('/')[^2];
 
         using var score = await team.Browser.Submit(assessment, ".passing-score", ("points", "70"));
-        using var decision = await team.Browser.Submit(
-            assessment, ".decision-form", ("selected", id), ("decision", "Advance"), ("reason", " "));
 
         Assert.Equal("70", (await score.Page()).QuerySelector("[aria-invalid]")!.GetAttribute("value"));
-        Assert.Equal(id, (await decision.Page()).QuerySelector("[name=selected][checked]")!.GetAttribute("value"));
     }
 
     [Fact]
@@ -153,9 +149,10 @@ public sealed class DecidingPageTests(TeamApp app)
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice, Claim);
-        var id = (await team.AddAttempt(assessment, "Some Name", "0")).Split('/')[^2];
-        using var decided = await team.Browser.Submit(
-            assessment, ".decision-form", ("selected", id), ("decision", "Advance"), ("reason", "Good"));
+        var report = await team.AddAttempt(assessment, "Some Name", "0");
+        var id = report.Split('/')[^2];
+        using var decided = await team.Browser.SubmitEarlierForm(
+            assessment, "decide", ("selected", id), ("decision", "Advance"), ("reason", "Good"));
         var field = (await team.Browser.Page(assessment)).QuerySelector("[name=__RequestVerificationToken]")!;
         var token = (field.GetAttribute("name")!, field.GetAttribute("value")!);
 
@@ -164,7 +161,9 @@ public sealed class DecidingPageTests(TeamApp app)
             $"{assessment}/decisions", token, ("_handler", "Advance"), ("candidate", id), ("message", "Welcome"));
 
         Assert.Equal(HttpStatusCode.TemporaryRedirect, shared.StatusCode);
-        Assert.Equal(["Welcome"], Texts(await team.Browser.Page(told.Target()!), "blockquote"));
+        Assert.Equal($"{assessment}?show=untold", told.Target());
+        Assert.Contains("Welcome", Texts(await team.Browser.Page(report), "blockquote"));
+        Assert.Equal(["Not emailed"], Texts(await Follow("decisions"), ".round-status .concern"));
         Assert.NotNull((await Follow("share")).QuerySelector("#share"));
         Assert.NotNull((await Follow("records")).QuerySelector("#records"));
         Assert.Equal(["Question 1 of 2"], Texts(await Follow("line"), "#estimate > .aside"));

@@ -66,7 +66,7 @@ public sealed class RecordPageTests(TeamApp app)
         Assert.Null((await browser.Page(link)).QuerySelector("#groups-heading"));
 
         await app.Services.GetRequiredService<DecisionMessages>().Send(
-            team.Owner, team.Id, Guid.Parse(Last(assessment)), new(Decision.Decline, "Sorry", [candidate]), Cancel);
+            team.Owner, team.Id, new(Decision.Decline, "Sorry", [candidate]), Cancel);
         using var counted = await browser.Submit(link, "form[action$=groups]", ("gender", "Woman"), ("origin", ""));
         var file = await Get(browser, (await browser.Page(link)).QuerySelector("a[download]")!.GetAttribute("href")!);
 

@@ -48,7 +48,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var shared = await app.CreateClient().Page($"{await team.Shares(assessment)}?page=2");
 
         Assert.Equal(50, byName.QuerySelectorAll("td.name-cell").Length);
-        Assert.Equal($"{assessment}?sort=name&page=2", byName.QuerySelector("a[rel=next]")!.GetAttribute("href"));
+        Assert.Equal("Last by score", Texts(byName, ".name-cell b").First());
         Assert.Equal(["Last by score"], Texts(second, ".name-cell b"));
         Assert.Equal(["Last by score"], Texts(shared, ".ranking tbody th"));
     }
@@ -82,14 +82,13 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         using var with = await Decide("Knows <quorums>.");
 
         var refused = await without.Page();
-        Assert.StartsWith("Enter a reason", Assert.Single(Texts(refused, "form .callout p")), StringComparison.Ordinal);
-        Assert.Equal("Advance", refused.QuerySelector("[name=decision] [selected]")!.GetAttribute("value"));
+        Assert.StartsWith("Enter a reason", Assert.Single(Texts(refused, "main [role=alert] p")), StringComparison.Ordinal);
         Assert.Equal(report, with.Target());
         Assert.Contains("Knows <quorums>.", Texts(await team.Browser.Page(report), "blockquote"));
         Assert.Equal(["Advanced"], Texts(await team.Browser.Page(assessment), "[data-decision]"));
 
-        Task<HttpResponseMessage> Decide(string reason) => team.Browser.Submit(
-            report, "form:has([value=decide])", ("decision", "Advance"), ("reason", reason));
+        Task<HttpResponseMessage> Decide(string reason) => team.Browser.SubmitEarlierForm(
+            report, "decide", ("decision", "Advance"), ("reason", reason));
     }
 
     [Fact]

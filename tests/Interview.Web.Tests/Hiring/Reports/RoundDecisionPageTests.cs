@@ -1,7 +1,12 @@
 using AngleSharp.Dom;
+using Bunit;
+using Bunit.Rendering;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Rounds;
 using Interview.Questions.Kinds.Open;
+using Interview.Web.Hiring.People.Table;
+using Interview.Web.Shared.Mud;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -13,7 +18,7 @@ namespace Interview.Web.Tests.Hiring.Reports;
 public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
 {
     private const string Choice = "replication/overlap";
-    private const string Labels = ".round-decision strong, .undecided > summary";
+    private const string Labels = ".round-decision strong";
 
     private HiringTeam _team = null!;
     private Guid _otherTest;
@@ -21,8 +26,9 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
     private Guid _interview;
     private string _page = "";
     private string _key = "";
+    private BunitJSModuleInterop? _script;
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     private string Home => $"/teams/{_team.Id}";
 
@@ -45,7 +51,7 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
-    public async Task Each_round_has_its_own_decision_and_form()
+    public async Task Each_round_has_its_own_decision()
     {
         await Decide("decide", "Advance");
         Assert.Equal(["To decide", "Advance", "To decide"], Texts(await _team.Browser.Page(_page), Labels));
@@ -55,16 +61,53 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
 
         var asViewer = await (await _team.Gets(TeamRole.Viewer)).Page(_page);
         Assert.Equal(["Decline", "Advance", "Decline"], Texts(asViewer, Labels));
-        Assert.Empty(asViewer.QuerySelectorAll(".round-decision form"));
+        Assert.Empty(asViewer.QuerySelectorAll(".round-decision a"));
     }
 
     [Fact]
-    public async Task A_refused_reason_stays_in_its_own_form()
+    public async Task The_dialog_declines_and_copies_in_one_step_and_the_table_says_copied()
     {
-        using var refused = await _team.Browser.Submit(
-            _page, $"form:has([value=decide-{_interview}])", ("decision", "Decline"), ("reason", new('x', 2001)));
+        await using var table = OpenTable();
+        await table.OpenDialog("Decline Ines: Senior");
+        await table.Change("[name=message]", "Not this time.");
 
-        Assert.Equal([2001, 0, 0], Texts(await refused.Page(), ".round-decision textarea").Select(text => text.Length));
+        await table.Press("Copy message");
+        await table.Expect(".decision-dialog .callout", "Enter a reason");
+        await table.Change("[name=reason]", "Vague");
+        await table.CloseDialog("Copy message");
+
+        await table.Expect(".round-cell:not(.test-cell) .round-status", "Copied");
+        Assert.Equal("Hi Ines,\n\nNot this time.\n", Assert.Single(_script!.Invocations["copy"]).Arguments[0]);
+        Assert.Contains("Not this time.", Texts(await app.CreateClient().Page($"/assess/{_key}"), ".typed"));
+    }
+
+    [Fact]
+    public async Task A_message_that_the_browser_did_not_copy_is_still_to_be_told_until_it_is_dismissed()
+    {
+        await Decide($"decide-{_interview}", "Decline");
+        await using var table = OpenTable(canCopy: false);
+        await table.OpenDialog("Tell Ines");
+
+        await table.Press("Copy message");
+        await table.Expect(".decision-dialog .callout", "didn't allow copying");
+        await table.Expect(".decided-rounds", "Declined · Not told");
+        await table.CloseDialog("Dismiss");
+
+        await table.Expect(".round-cell:not(.test-cell) .round-status", "Not sent from here");
+    }
+
+    [Fact]
+    public async Task The_dialog_refuses_a_decision_over_a_colleagues_newer_one()
+    {
+        await using var table = OpenTable();
+        await table.OpenDialog("Advance Ines: Senior");
+        await table.Change("[name=reason]", "Curious");
+        await Decide($"decide-{_interview}", "Decline");
+
+        await table.Press("Advance only");
+
+        await table.Expect(".decision-dialog .callout", "Ines has a newer decision");
+        await table.Expect(".decided-rounds", "Declined");
     }
 
     [Fact]
@@ -78,24 +121,38 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_home_page_asks_to_decide_and_then_to_send()
+    public async Task The_home_page_asks_to_decide_and_then_to_tell_only_the_latest_decision()
     {
-        var toDecide = $"a[href='{Home}/sets/{_set}/interviews?show=decide']";
-        var sending = $"{Home}/sets/{_set}/decisions";
-        Assert.Equal(["Decide on 1 interview"], Texts(await _team.Browser.Page(Home), toDecide));
+        var interviews = $"{Home}/sets/{_set}/interviews";
+        Assert.Equal(["Decide on 1 interview"], Texts(await _team.Browser.Page(Home), $"a[href^='{interviews}?']"));
 
+        await Decide("decide", "Advance");
         await Decide($"decide-{_interview}", "Decline");
-        var links = Texts(await _team.Browser.Page(Home), $"{toDecide}, a[href='{sending}']");
-        using var sent = await _team.Browser.Submit(
-            sending, "form:has([value=send])", ("Decline", $"{_interview}"), ("DeclineMessage", "Not this time."));
 
-        Assert.Equal(["Send 1 interview decision"], links);
-        Assert.Equal($"{sending}?told=1", sent.Target());
-        Assert.Contains("Not this time.", Texts(await app.CreateClient().Page($"/assess/{_key}"), ".typed"));
+        var link = Assert.Single((await _team.Browser.Page(Home)).QuerySelectorAll("a[href$='show=untold']"));
+        Assert.Equal("Tell 1 candidate", link.TextContent.Trim());
+        Assert.Equal($"{interviews}?show=untold", link.GetAttribute("href"));
     }
 
     private static List<string> Texts(IParentNode parent, string selector) =>
         [.. parent.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
+
+    private LivePage<ContainerFragment> OpenTable(bool canCopy = true) => new(app, context =>
+    {
+        _script = context.JSInterop.SetupModule(invocation => invocation.Identifier == "import");
+        _script.Mode = JSRuntimeMode.Loose;
+        _script.Setup<bool>("copy", _ => true).SetResult(canCopy);
+        return context.Render(builder =>
+        {
+            builder.OpenComponent<MudProviders>(0);
+            builder.CloseComponent();
+            builder.OpenComponent<CandidateGrid>(1);
+            builder.AddComponentParameter(2, nameof(CandidateGrid.TeamId), _team.Id);
+            builder.AddComponentParameter(3, nameof(CandidateGrid.User), _team.Owner);
+            builder.AddComponentParameter(4, nameof(CandidateGrid.Query), new CandidateQuery());
+            builder.CloseComponent();
+        });
+    });
 
     private async Task Score(Guid member, Scorecard card) => Assert.Equal(
         TeamOutcome.Succeeded,
@@ -103,8 +160,8 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
 
     private async Task Decide(string form, string decision)
     {
-        using var decided = await _team.Browser.Submit(
-            _page, $"form:has([value={form}])", ("decision", decision), ("reason", "See the second answer."));
+        using var decided = await _team.Browser.SubmitEarlierForm(
+            _page, form, ("decision", decision), ("reason", "See the second answer."));
         Assert.Equal(_page, decided.Target());
     }
 }

@@ -1,5 +1,6 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Rounds;
 using Interview.Web.Shared.Controls;
 
@@ -28,8 +29,13 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
     public string GetBaseUrl(RoundSource source) =>
         source.IsTest ? $"{TeamUrl}/assessments/{source.Id}" : $"{TeamUrl}/sets/{source.Id}";
 
-    public string GetRankingUrl(RoundSource source) =>
-        source.IsTest ? GetBaseUrl(source) : $"{GetBaseUrl(source)}/interviews";
+    public string GetRankingUrl(RoundSource? source) =>
+        source is null ? $"{TeamUrl}/candidates" : CandidateUrls.GetRanking(Team.Id, source);
+
+    public string GetUrl(CandidateQuery query) => $"{GetRankingUrl(Source)}{query.ToQueryString()}";
+
+    /// <summary>Returns what a round's candidate was told, or null if that's hidden.</summary>
+    public DecisionStatus? FindStatus(CandidateRound round) => List.Statuses.GetValueOrDefault(round.Id);
 
     public string GetReportUrl(CandidateRound round) => CandidateUrls.GetPage(Team.Id, round.Assessment, round.Record);
 
@@ -55,6 +61,6 @@ public sealed record CandidateTable(Team Team, CandidateQuery Query, CandidateLi
         }
 
         var undecided = row.Rounds.Where(round => round.Stage == RoundStage.ToDecide).ToList();
-        return Query.IsRanking || (undecided is [var only] && only.Id == row.Main.Id);
+        return Query.IsRanking || row.Main.IsUntold || (undecided is [var only] && only.Id == row.Main.Id);
     }
 }

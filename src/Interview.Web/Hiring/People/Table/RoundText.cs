@@ -14,6 +14,21 @@ namespace Interview.Web.Hiring.People.Table;
 /// <summary>The text in the candidates table.</summary>
 internal static class RoundText
 {
+    /// <summary>Returns the heading of a round's part of its ranking.</summary>
+    public static string GetGroup(CandidateRound round) => round switch
+    {
+        InterviewRound { QuestionsChangedAt: { } at } => $"Before the questions changed, {TimeText.FormatDateTime(at)}",
+        InterviewRound => "Latest questions",
+        _ => GetLabel(RankingGroups.Of(round)),
+    };
+
+    public static string? DescribeQuestions(InterviewRound round) => round switch
+    {
+        { QuestionsChangedAt: not null } => "Got different questions",
+        { HasEarlierWording: true } => "Questions edited since, so this may not compare",
+        _ => null,
+    };
+
     public static string GetLabel(RankingGroup group) => group switch
     {
         RankingGroup.Above => ScoreScaleText.GetLabel(ScoreGroup.Above),

@@ -66,16 +66,39 @@ internal sealed class SetCommands(
         _isCopying = true;
         var draft = new QuestionDraft(CopiedRuns.Copy(row.Question!));
         var (copy, problem) = await writer.Add(state.User, state.Team.Id, draft);
-        await state.ReloadQuestions();
-        _isCopying = false;
         if (copy is null)
         {
             snackbar.Add($"This question can't be copied. {problem}", Severity.Error);
         }
-        else if (FindAgain(row) is { } current)
+        else
+        {
+            await UseCopy(row.Key, copy);
+        }
+
+        _isCopying = false;
+    }
+
+    public async Task UseCopy(string original, Question copy)
+    {
+        await state.ReloadQuestions();
+        if (state.Rows.Find(row => row.Key == original) is { } current)
         {
             state.Selection.NeedsFocus = true;
             await state.Change(state.Set.ReplaceWithCopy(current, copy.Id));
+        }
+    }
+
+    /// <summary>Shows a saved question. If its kind has changed, its row's default points change with it.</summary>
+    public async Task FollowEdit(string id)
+    {
+        var before = state.Rows.Find(row => row.Key == id)?.Question;
+        await state.ReloadQuestions();
+        if (state.Rows.Find(row => row.Key == id) is { Question: { } after } row
+            && before is not null
+            && before.Kind != after.Kind
+            && row.Points.Equals(RowDefaults.CreatePart(before).Points))
+        {
+            await state.Change(state.Set.Replace(row, row.Part with { Points = RowDefaults.CreatePart(after).Points }));
         }
     }
 

@@ -27,10 +27,11 @@ internal static class SetEdits
     public static SetDefinition Replace(this SetDefinition set, SetRow row, params IEnumerable<SetPart> parts) =>
         set.WithParts(row.Section, set.Sections[row.Section].Parts.RemoveAt(row.Index).InsertRange(row.Index, parts));
 
-    /// <summary>Puts a team's copy in the place of a public question, and keeps it apart from the original.</summary>
+    /// <summary>Puts a copy in the place of a public or shared question, and keeps it apart from the original.</summary>
     public static SetDefinition ReplaceWithCopy(this SetDefinition set, SetRow row, string copy)
     {
-        var replaced = set.Replace(row, (FixedPart)row.Part with { Question = copy, CopyOf = row.Key });
+        var part = (FixedPart)row.Part;
+        var replaced = set.Replace(row, part with { Question = copy, CopyOf = part.CopyOf ?? row.Key });
         var isInGroup = set.Apart.Any(group => group.Contains(row.Key, StringComparer.Ordinal));
         return isInGroup || replaced.MayAsk(row.Question!) ? replaced.KeepApart([row.Key, copy]) : replaced;
     }

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
+using Interview.Questions;
 using Interview.Web.Study.Quizzes;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
@@ -16,6 +17,7 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     private string _basis = "";
     private string _savedText = "";
     private bool _isRestoredFromOlderText;
+    private DateTimeOffset _openedAt;
 
     public DatabaseRetryPolicy Retries { get; } = new(time);
 
@@ -29,6 +31,12 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     /// <summary>The result of the last save.</summary>
     public TeamOutcome Outcome { get; private set; } = TeamOutcome.Succeeded;
 
+    /// <summary>Whether edits have to wait until the member has said which sets they're for.</summary>
+    public Func<bool> NeedsScope { get; set; } = () => false;
+
+    /// <summary>Whether an edit is waiting for that.</summary>
+    public bool IsHeld { get; private set; }
+
     /// <summary>Identifies the text that's being edited. The browser keeps it with what isn't saved yet.</summary>
     public string BasisHash { get; private set; } = "";
 
@@ -41,6 +49,8 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
         _team = team;
         Item = item;
         Outcome = TeamOutcome.Succeeded;
+        IsHeld = false;
+        _openedAt = time.GetUtcNow();
         Draft = new QuestionDraft(ItemText.WithoutId(item.LatestSource));
         _savedText = Draft.GetText();
 
@@ -69,19 +79,47 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
         _savedText = "";
     }
 
+    /// <summary>Saves the draft as an edit of a copy, which has the text that the member began with.</summary>
+    public async Task<TeamOutcome> SaveAs(Question copy)
+    {
+        var optionIds = Draft.ListOptionIds(Item);
+        var draft = await checker.Check(_user, copy.Id, Draft);
+        _openedAt = DateTimeOffset.MaxValue;
+        return await Retries.Run(() => Write(copy.Id, copy.Source, draft, optionIds));
+    }
+
     private async Task SaveAfter(Task previous)
     {
         await previous;
         var text = Draft.GetText();
+        IsHeld = text != _savedText && NeedsScope();
+        if (IsHeld)
+        {
+            return;
+        }
+
         if (text == _savedText && Item.IncompleteSource is null && Outcome == TeamOutcome.Succeeded)
         {
             _isRestoredFromOlderText = false;
             return;
         }
 
+        await SaveDraft();
+        if (Outcome == TeamOutcome.EditConflict && TryMerge())
+        {
+            await SaveDraft();
+        }
+    }
+
+    private async Task SaveDraft()
+    {
+        var text = Draft.GetText();
         var optionIds = Draft.ListOptionIds(Item);
         Checked = await checker.Check(_user, Item.Question.Id, Draft);
-        Outcome = await Retries.Run(() => Write(optionIds));
+
+        // No stored text is empty, so that basis conflicts with any text but the one that's being saved.
+        var basis = _isRestoredFromOlderText ? "" : _basis;
+        Outcome = await Retries.Run(() => Write(Item.Question.Id, basis, Checked, optionIds));
         if (Outcome == TeamOutcome.Succeeded)
         {
             _savedText = text;
@@ -91,14 +129,29 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
         Item = await Retries.Run(() => items.Find(_user, _team, Item.Question.Id)) ?? Item;
     }
 
-    private Task<TeamOutcome> Write(ImmutableArray<string> optionIds)
+    /// <summary>Takes a colleague's edits into the form, if they're to other fields than the member's.</summary>
+    private bool TryMerge()
     {
-        // No stored text is empty, so that basis conflicts with any text but the one that's being saved.
-        var basis = _isRestoredFromOlderText ? "" : _basis;
-        return Checked.Question is { } question
-            ? autosave.Save(_user, _team, basis, question, optionIds)
-            : autosave.SaveIncomplete(_user, _team, Item.Question.Id, basis, Checked.Source);
+        var basis = new QuestionDraft(ItemText.WithoutId(_basis)).Form;
+        var theirs = new QuestionDraft(ItemText.WithoutId(Item.LatestSource)).Form;
+        if (_isRestoredFromOlderText || basis is null || theirs is null || Draft.Form is null)
+        {
+            return false;
+        }
+
+        var isMerged = new QuestionFormMerge(basis, theirs, Draft.Form).TryApply();
+        if (isMerged)
+        {
+            SetBasis(Item.LatestSource);
+        }
+
+        return isMerged;
     }
+
+    private Task<TeamOutcome> Write(string id, string basis, CheckedDraft draft, ImmutableArray<string> optionIds) =>
+        draft.Question is { } question
+            ? autosave.Save(_user, _team, new AutosaveEdit(basis, question, _openedAt) { OptionIds = optionIds })
+            : autosave.SaveIncomplete(_user, _team, id, basis, draft.Source);
 
     private void SetBasis(string source)
     {

@@ -1,15 +1,16 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
+using Interview.Exchange.OwnMarkdown;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
-/// <summary>A question's history, where members comment on it, send it back, or retire it.</summary>
-public sealed partial class ItemHistoryDialog(TeamItems items)
+/// <summary>A question's history, where members restore a text, comment, send it back, or retire it.</summary>
+public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories histories)
 {
-    private string? _reviewedSource;
+    private IReadOnlyDictionary<string, string> _texts = new Dictionary<string, string>(StringComparer.Ordinal);
     private string? _problem;
     private string _comment = "";
 
@@ -21,6 +22,8 @@ public sealed partial class ItemHistoryDialog(TeamItems items)
 
     [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
 
+    private bool CanRestore => Team.Role.Allows(TeamRight.Curate) && Item.State != ItemState.Retired;
+
     /// <summary>Opens the dialog, and waits until it's closed.</summary>
     internal static async Task Show(IDialogService dialogs, Team team, Guid user, TeamItem item)
     {
@@ -31,19 +34,32 @@ public sealed partial class ItemHistoryDialog(TeamItems items)
     }
 
     /// <inheritdoc/>
-    protected override async Task OnInitializedAsync()
+    protected override async Task OnInitializedAsync() =>
+        _texts = await histories.ListTexts(User, Team.Id, Item.Question.Id) ?? _texts;
+
+    /// <summary>Leaves out the keys that say nothing about what's asked.</summary>
+    private static string Summarize(string source)
+    {
+        var (keys, body) = FrontMatter.Split(source);
+        var answer = keys?.Get("answer") is { Length: > 0 } key ? $"\n\nAnswer: {key}" : "";
+        return $"{keys?.Get("title")}\n\n{body.Trim()}{answer}".Trim();
+    }
+
+    private string? FindReviewedText()
     {
         var earlierRequest = Item.Events.LastOrDefault(itemEvent =>
             itemEvent.Step == ItemStep.SentToReview && itemEvent.ContentHash != Item.Question.ContentHash);
-        if (earlierRequest is not null)
-        {
-            _reviewedSource = await items.FindSource(User, Team.Id, Item.Question.Id, earlierRequest.ContentHash);
-        }
+        return _texts.GetValueOrDefault(earlierRequest?.ContentHash ?? "");
     }
 
-    private async Task Apply(ItemStep step)
+    private async Task Restore(ItemEvent written) =>
+        Finish(await histories.Restore(User, Team.Id, Item.Question.Id, Item.LatestSource, written.ContentHash));
+
+    private async Task Apply(ItemStep step) =>
+        Finish(await items.ApplyStep(User, Team.Id, Item.Question.Id, Item.Question.ContentHash, step, _comment));
+
+    private void Finish(TeamOutcome outcome)
     {
-        var outcome = await items.ApplyStep(User, Team.Id, Item.Question.Id, Item.Question.ContentHash, step, _comment);
         if (outcome == TeamOutcome.Succeeded)
         {
             Dialog.Close();

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
@@ -6,13 +7,6 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 public sealed partial class OptionListEditor
 {
     private const int InitialCount = 3;
-
-    private int _count;
-    private int? _addedIndex;
-
-    [Parameter, EditorRequired] public required QuestionForm Form { get; set; }
-
-    [Parameter] public EventCallback Changed { get; set; }
 
     [Parameter] public RenderFragment<int>? AfterOption { get; set; }
 
@@ -27,12 +21,14 @@ public sealed partial class OptionListEditor
         set => Form.KeepsOrder = !value;
     }
 
-    /// <inheritdoc/>
-    protected override void OnInitialized()
+    private protected override ImmutableArray<QuestionFormRow> Rows
     {
-        var used = Form.Options.ToList().FindLastIndex(option => option.HasContent) + 1;
-        _count = used < 2 ? InitialCount : used;
+        get => Form.Options;
+        set => Form.Options = value;
     }
+
+    /// <inheritdoc/>
+    protected override void OnInitialized() => Count = Rows.Count(option => option.HasContent) < 2 ? InitialCount : 0;
 
     private Task SetOnlyCorrect(int? index)
     {
@@ -43,19 +39,6 @@ public sealed partial class OptionListEditor
         }
 
         Form.SetCorrectOptions([index.Value]);
-        return Changed.InvokeAsync();
-    }
-
-    private void Add()
-    {
-        _addedIndex = _count;
-        _count++;
-    }
-
-    private Task Remove(int index)
-    {
-        Form.RemoveOption(index);
-        _count--;
         return Changed.InvokeAsync();
     }
 }

@@ -30,7 +30,7 @@ public sealed class QuestionForm
         new(Open, "In your own words"),
     ];
 
-    internal FrontMatter Keys { get; init; } = new([]);
+    internal FrontMatter Keys { get; set; } = new([]);
 
     internal string Title { get; set; } = "";
 
@@ -69,12 +69,12 @@ public sealed class QuestionForm
     internal bool RefersToPositions => OptionReferences.Any(
         Options.Select(option => option.Text), [Prompt, Explanation, .. Options.Select(option => option.Note)]);
 
-    internal ImmutableArray<QuestionFormRow> Options { get; private set; } = CreateRows(MaxOptions);
+    internal ImmutableArray<QuestionFormRow> Options { get; set; } = CreateRows(MaxOptions);
 
-    internal ImmutableArray<QuestionFormRow> Rubric { get; private set; } = CreateRows(MaxRubricPoints);
+    internal ImmutableArray<QuestionFormRow> Rubric { get; set; } = CreateRows(MaxRubricPoints);
 
     /// <summary>Sections such as hints, each with its heading.</summary>
-    internal List<string> OtherSections { get; } = [];
+    internal List<string> OtherSections { get; private set; } = [];
 
     internal bool HasOptions => Kind is SingleChoice or MultipleChoice;
 
@@ -126,9 +126,15 @@ public sealed class QuestionForm
         }
     }
 
-    internal void RemoveOption(int index) => Options = Options.RemoveAt(index).Add(new QuestionFormRow());
+    /// <summary>The keys and sections that only the Markdown shows.</summary>
+    internal string DescribeHiddenParts() =>
+        $"{new QuestionForm { Keys = Keys }.BuildFrontMatter()}{string.Join('\n', OtherSections)}";
 
-    internal void RemoveRubricPoint(int index) => Rubric = Rubric.RemoveAt(index).Add(new QuestionFormRow());
+    internal void TakeHiddenParts(QuestionForm other)
+    {
+        Keys = other.Keys;
+        OtherSections = other.OtherSections;
+    }
 
     /// <summary>Clears a title that only repeats the prompt's start, so that it follows the prompt again.</summary>
     internal void ClearDerivedTitle()

@@ -16,6 +16,8 @@ namespace Interview.Web.Hiring.TeamQuestions.Editing;
 public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs, ISnackbar snackbar)
 {
     private bool _isOwn;
+    private bool _editsAllSets;
+    private bool _isCopying;
     private TeamItem _opened = null!;
 
     [Parameter, EditorRequired] public required Team Team { get; set; }
@@ -29,6 +31,9 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
 
     /// <summary>The team's sets, except for the one that's open.</summary>
     [Parameter] public IEnumerable<SetOverview> OtherSets { get; set; } = [];
+
+    /// <summary>Puts a copy in the question's place in the open set. Without it, an edit is for all sets.</summary>
+    [Parameter] public EventCallback<Question> Copied { get; set; }
 
     [Parameter] public ItemReport? Report { get; set; }
 
@@ -44,9 +49,11 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     [Parameter] public EventCallback Saved { get; set; }
 
     /// <summary>Whether the editor holds an edit that couldn't be saved.</summary>
-    internal bool IsRefused => Session.Outcome != TeamOutcome.Succeeded;
+    internal bool IsRefused => Session.Outcome != TeamOutcome.Succeeded || Session.IsHeld;
 
     [Inject] private ItemEditSession Session { get; set; } = null!;
+
+    [Inject] private QuestionWriter Writer { get; set; } = null!;
 
     [Inject] private QuestionBank Bank { get; set; } = null!;
 
@@ -61,14 +68,18 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
 
     private Question? Runnable => _isOwn ? Session.Checked.Runnable : Question;
 
-    private string EditingHint
+    private List<string> OtherTitles =>
+        [.. OtherSets.Where(set => set.Draft.MayAsk(Shown)).Select(set => $"“{set.Title}”")];
+
+    private string EditingHint =>
+        OtherTitles.Count == 0 ? "Click any text to edit" : $"Also in {Prose.FormatList(OtherTitles)}";
+
+    private string AllSets => OtherTitles.Count switch
     {
-        get
-        {
-            var titles = OtherSets.Where(set => set.Draft.MayAsk(Shown)).Select(set => $"“{set.Title}”").ToList();
-            return titles.Count == 0 ? "Click any text to edit" : $"Edits also change {Prose.FormatList(titles)}";
-        }
-    }
+        1 => "both",
+        2 => "all three",
+        var others => $"all {others + 1}",
+    };
 
     /// <summary>Waits for pending saves. Returns false if the member has to resolve a refused one first.</summary>
     public async Task<bool> Flush()
@@ -76,7 +87,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
         await Session.Saving;
 
         // No edit can fix a question that's retired or gone, so that mustn't block the page.
-        return Session.Outcome is TeamOutcome.Succeeded or TeamOutcome.NotFound;
+        return Session is { IsHeld: false, Outcome: TeamOutcome.Succeeded or TeamOutcome.NotFound };
     }
 
     /// <summary>With a question's ID, this is the key under which the browser keeps a member's unsaved text.</summary>
@@ -86,6 +97,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     protected override Task OnInitializedAsync()
     {
         Session.Retries.Slowed = StateHasChanged;
+        Session.NeedsScope = () => !_editsAllSets && Copied.HasDelegate && OtherTitles.Count > 0;
         return OwnQuestions.IsOwn(Question.Id) ? Load() : Task.CompletedTask;
     }
 
@@ -113,10 +125,10 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
             return true;
         }
 
-        var before = (Session.Item.LatestSource, Session.Item.State, Session.Outcome);
+        var before = (Session.Item.LatestSource, Session.Item.State, Session.Outcome, IsRefused);
         await Session.Save();
         StateHasChanged();
-        if ((Session.Item.LatestSource, Session.Item.State, Session.Outcome) != before)
+        if ((Session.Item.LatestSource, Session.Item.State, Session.Outcome, IsRefused) != before)
         {
             await Saved.InvokeAsync();
         }
@@ -136,6 +148,36 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
 
     /// <summary>Shows the question's new state. Reloading would drop a refused edit, so that's saved again.</summary>
     private Task Refresh() => IsRefused ? Save() : Reload();
+
+    private Task<bool> EditAllSets()
+    {
+        _editsAllSets = true;
+        return Save();
+    }
+
+    private async Task EditOnlyThisSet()
+    {
+        // Ignore the second half of a double click.
+        if (_isCopying)
+        {
+            return;
+        }
+
+        _isCopying = true;
+        var (copy, problem) = await Writer.Add(User, Team.Id, new QuestionDraft(ItemText.WithoutId(Shown.Source)));
+        var outcome = copy is null ? TeamOutcome.NotFound : await Session.SaveAs(copy);
+        if (outcome == TeamOutcome.Succeeded)
+        {
+            await Load();
+            await Copied.InvokeAsync(copy);
+        }
+        else
+        {
+            snackbar.Add($"This question can't be copied. {problem ?? TeamRefusals.DescribeForTeam(outcome)}");
+        }
+
+        _isCopying = false;
+    }
 
     private Task<bool> KeepMine()
     {

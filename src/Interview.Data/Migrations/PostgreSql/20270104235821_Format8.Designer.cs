@@ -13,7 +13,7 @@ using Npgsql.EntityFrameworkCore.PostgreSQL.Metadata;
 namespace Interview.Data.Migrations.PostgreSql
 {
     [DbContext(typeof(PostgreSqlDb))]
-    [Migration("20270104103703_Format8")]
+    [Migration("20270104235821_Format8")]
     partial class Format8
     {
         /// <inheritdoc />
@@ -609,6 +609,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<DateTimeOffset?>("DeletionAskedAt")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("deletion_asked_at");
+
+                    b.Property<string>("DismissedDecision")
+                        .HasColumnType("text")
+                        .HasColumnName("dismissed_decision");
 
                     b.Property<string>("Email")
                         .HasColumnType("text")
@@ -1218,6 +1222,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("uuid")
                         .HasColumnName("organization_id");
 
+                    b.Property<string>("Source")
+                        .HasColumnType("text")
+                        .HasColumnName("source");
+
                     b.Property<string>("Step")
                         .IsRequired()
                         .HasColumnType("text")
@@ -1341,6 +1349,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<DateTimeOffset?>("DecisionSentAt")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("decision_sent_at");
+
+                    b.Property<string>("DismissedDecision")
+                        .HasColumnType("text")
+                        .HasColumnName("dismissed_decision");
 
                     b.Property<DateTimeOffset?>("EndedAt")
                         .HasColumnType("timestamp with time zone")

@@ -2,7 +2,7 @@ using Microsoft.EntityFrameworkCore.Migrations;
 
 #nullable disable
 
-namespace Interview.Data.Migrations.Sqlite
+namespace Interview.Data.Migrations.PostgreSql
 {
     /// <inheritdoc />
     public partial class Format8 : Migration
@@ -13,19 +13,37 @@ namespace Interview.Data.Migrations.Sqlite
             migrationBuilder.AddColumn<string>(
                 name: "option_ids",
                 table: "own_questions",
-                type: "TEXT",
+                type: "text",
+                nullable: true);
+
+            migrationBuilder.AddColumn<string>(
+                name: "dismissed_decision",
+                table: "live_interviews",
+                type: "text",
+                nullable: true);
+
+            migrationBuilder.AddColumn<string>(
+                name: "source",
+                table: "item_events",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.AddColumn<string>(
                 name: "previous_revised_source",
                 table: "contents",
-                type: "TEXT",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.AddColumn<string>(
                 name: "revised_source",
                 table: "contents",
-                type: "TEXT",
+                type: "text",
+                nullable: true);
+
+            migrationBuilder.AddColumn<string>(
+                name: "dismissed_decision",
+                table: "candidates",
+                type: "text",
                 nullable: true);
 
             migrationBuilder.CreateIndex(
@@ -46,12 +64,24 @@ namespace Interview.Data.Migrations.Sqlite
                 table: "own_questions");
 
             migrationBuilder.DropColumn(
+                name: "dismissed_decision",
+                table: "live_interviews");
+
+            migrationBuilder.DropColumn(
+                name: "source",
+                table: "item_events");
+
+            migrationBuilder.DropColumn(
                 name: "previous_revised_source",
                 table: "contents");
 
             migrationBuilder.DropColumn(
                 name: "revised_source",
                 table: "contents");
+
+            migrationBuilder.DropColumn(
+                name: "dismissed_decision",
+                table: "candidates");
         }
     }
 }

@@ -12,7 +12,7 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 namespace Interview.Data.Migrations.Sqlite
 {
     [DbContext(typeof(SqliteDb))]
-    [Migration("20270104103659_Format8")]
+    [Migration("20270104235817_Format8")]
     partial class Format8
     {
         /// <inheritdoc />
@@ -604,6 +604,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<long?>("DeletionAskedAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("deletion_asked_at");
+
+                    b.Property<string>("DismissedDecision")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("dismissed_decision");
 
                     b.Property<string>("Email")
                         .HasColumnType("TEXT")
@@ -1213,6 +1217,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("organization_id");
 
+                    b.Property<string>("Source")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("source");
+
                     b.Property<string>("Step")
                         .IsRequired()
                         .HasColumnType("TEXT")
@@ -1336,6 +1344,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<long?>("DecisionSentAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("decision_sent_at");
+
+                    b.Property<string>("DismissedDecision")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("dismissed_decision");
 
                     b.Property<long?>("EndedAt")
                         .HasColumnType("INTEGER")

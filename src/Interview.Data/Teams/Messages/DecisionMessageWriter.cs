@@ -1,0 +1,88 @@
+using Interview.Data.Emails;
+using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+using Interview.Data.Teams.Sets;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Messages;
+
+/// <summary>Stores a decision's message with its round: a candidate's row for a test, or an interview's.</summary>
+internal static class DecisionMessageWriter
+{
+    /// <summary>Saves a message, queues its email if it has one, and logs it.</summary>
+    public static async Task Save(TeamContext work, DecisionStatus round, DecisionMailing letter, byte[]? email)
+    {
+        var withoutEmail = letter.IsCopied ? (EmailState?)null : EmailState.NoServer;
+        var state = email is null ? withoutEmail : EmailState.Waiting;
+        if (round.Source.IsTest)
+        {
+            await InvitationStore.SetSentDecision(work.QueryCandidate(round.Id), letter, state, work.Now);
+        }
+        else
+        {
+            await QueryInterview(work, round).ExecuteUpdateAsync(rows => rows
+                .SetProperty(row => row.SentDecision, letter.Decision)
+                .SetProperty(row => row.DecisionMessage, letter.Message)
+                .SetProperty(row => row.DecisionSentAt, work.Now)
+                .SetProperty(row => row.DecisionEmailState, state)
+                .SetProperty(row => row.DismissedDecision, (Decision?)null));
+        }
+
+        await ReplaceQueuedEmail(work, round, email);
+        var sent = round.Source.IsTest ? TeamAction.SentDecision : TeamAction.SentInterviewDecision;
+        await Log(work, letter.IsCopied ? TeamAction.CopiedDecision : sent, round);
+    }
+
+    public static async Task Dismiss(TeamContext work, DecisionStatus round)
+    {
+        if (round.Source.IsTest)
+        {
+            await InvitationStore.DismissDecision(work.QueryCandidate(round.Id));
+        }
+        else
+        {
+            await QueryInterview(work, round)
+                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DismissedDecision, round.Decision));
+        }
+
+        await Log(work, TeamAction.DismissedDecision, round);
+    }
+
+    public static Task<int> SaveAsTemplate(TeamContext work, RoundSource source, DecisionMailing letter)
+    {
+        var test = work.QueryAssessment(source.Id);
+        var set = QuestionSets.QuerySet(work, source.Id);
+        var message = letter.Message;
+        return (source.IsTest, letter.Decision == Decision.Advance) switch
+        {
+            (true, true) => test.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AdvanceMessage, message)),
+            (true, false) => test.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeclineMessage, message)),
+            (false, true) => set.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.AdvanceMessage, message)),
+            (false, false) => set.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeclineMessage, message)),
+        };
+    }
+
+    private static IQueryable<LiveInterviewRow> QueryInterview(TeamContext work, DecisionStatus round) =>
+        work.Db.LiveInterviews.Where(row => row.Id == round.Id);
+
+    private static Task Log(TeamContext work, TeamAction action, DecisionStatus round) => work.WriteAuditEntry(
+        action,
+        round.Record,
+        new AuditDetails { Detail = round.Source.IsTest ? "" : round.Source.Title, After = $"{round.Decision}" });
+
+    private static async Task ReplaceQueuedEmail(TeamContext work, DecisionStatus round, byte[]? email)
+    {
+        // Cancel the round's queued follow-up emails, because an earlier decision must not arrive after this one.
+        await work.Db.Emails
+            .Where(row => row.CandidateId == round.Record && row.InterviewId == round.InterviewId && row.Later != null)
+            .ExecuteDeleteAsync();
+        if (email is not null)
+        {
+            var queued = EmailQueue.CreateRow(
+                email, work.Now, EmailQueue.MaxLifetime, candidate: round.Record, later: FollowUpEmailKind.Decision);
+            work.Db.Emails.Add(queued with { InterviewId = round.InterviewId });
+        }
+    }
+}

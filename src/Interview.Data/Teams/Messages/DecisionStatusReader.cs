@@ -1,0 +1,89 @@
+using Interview.Data.Emails;
+using Interview.Data.Model;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Teams.Messages;
+
+/// <summary>Loads what candidates were told, during one request.</summary>
+/// <remarks>It leaves out those who withdrew, and those whom the member must grade or score first.</remarks>
+internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers written, CancellationToken cancel)
+{
+    private Dictionary<Guid, LatestDecision>? _roles;
+
+    /// <summary>Lists the given tests and interviews, decided or not.</summary>
+    public Task<List<DecisionStatus>> List(List<Guid> ids) => Load(
+        work.Db.Candidates.Where(row => ids.Contains(row.Id)),
+        work.QueryInterviews().Where(row => ids.Contains(row.Id)));
+
+    public async Task<List<DecisionStatus>> ListWaiting()
+    {
+        // These filters only keep a large test's told candidates, and their messages, out of memory.
+        var interviewed = (await LoadRoles()).Keys.ToList();
+        var tests = work.Db.Candidates.Where(row => row.Decision != Decision.Open).Where(row =>
+            row.SentDecision == null
+            || row.SentDecision != row.Decision
+            || (row.DecisionEmailState != null && row.DecisionEmailState != EmailState.Sent)
+            || interviewed.Contains(row.Id));
+        var statuses = await Load(tests, work.QueryInterviews().Where(row => row.Decision != Decision.Open));
+        return statuses.FindAll(status => status.IsWaiting);
+    }
+
+    private static SentDecision? ToSent(Decision? sent, string? message, DateTimeOffset? at, EmailState? email) =>
+        sent is null || message is null || at is null ? null : new(sent.Value, message, at.Value, email);
+
+    private async Task<Dictionary<Guid, LatestDecision>> LoadRoles() =>
+        _roles ??= await LatestDecisions.LoadByRound(work, cancel);
+
+    private async Task<List<DecisionStatus>> Load(
+        IQueryable<CandidateRow> tests, IQueryable<LiveInterviewRow> interviews)
+    {
+        List<DecisionStatus> statuses =
+        [
+            .. await QueryTests(tests).ToListAsync(cancel),
+            .. await QueryInterviews(interviews).ToListAsync(cancel),
+        ];
+        if (statuses.Count == 0)
+        {
+            return [];
+        }
+
+        var ids = statuses.ConvertAll(status => status.Record);
+        var records = work.Db.Candidates.Where(row => ids.Contains(row.Id));
+        var hidden = await written.ListBlindCandidates(work, records, cancel);
+        hidden.UnionWith(await LiveInterviewPanels.ListUnscoredCandidates(work, cancel));
+        statuses.RemoveAll(status => hidden.Contains(status.Record));
+        var roles = await LoadRoles();
+        return statuses.ConvertAll(status => status with { Role = roles.GetValueOrDefault(status.Id) });
+    }
+
+    private IQueryable<DecisionStatus> QueryTests(IQueryable<CandidateRow> records) =>
+        from row in records
+        join test in work.QueryAssessments() on row.AssessmentId equals test.Id
+        where !row.IsColleague && row.Name != null
+        orderby row.Id
+        select new DecisionStatus(
+            row.Id,
+            row.Id,
+            new RoundSource(test.Id, test.Terms.Title, test.Terms.OpensAt),
+            row.Decision,
+            ToSent(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState),
+            row.DismissedDecision != null && row.DismissedDecision == row.Decision);
+
+    private IQueryable<DecisionStatus> QueryInterviews(IQueryable<LiveInterviewRow> interviews) =>
+        from row in interviews
+        join record in work.Db.Candidates on row.CandidateId equals record.Id
+        join set in work.Db.QuestionSets on row.SetId equals set.Id
+        where row.CanceledAt == null && record.Name != null
+        orderby row.Id
+        select new DecisionStatus(
+            row.Id,
+            record.Id,
+            new RoundSource(set.Id, set.Title, null),
+            row.Decision,
+            ToSent(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState),
+            (row.DismissedDecision != null && row.DismissedDecision == row.Decision) || row.HasLegacyDecision);
+}

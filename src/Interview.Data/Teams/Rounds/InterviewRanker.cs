@@ -1,0 +1,80 @@
+using Interview.Data.Sessions;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Updates;
+
+namespace Interview.Data.Teams.Rounds;
+
+/// <summary>Ranks a set's interviews. An edit that would give a test a separate ranking gives them one, too.</summary>
+/// <remarks>No one re-scores interviews or confirms that a meaning is the same, so other edits get a note.</remarks>
+internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapshots, CancellationToken cancel)
+{
+    /// <summary>Lists the newest ranking first, and each with its best recommendation first.</summary>
+    public async Task<List<CandidateRound>> Rank(IEnumerable<InterviewRound> rounds)
+    {
+        var marked = new List<InterviewRound>();
+        LiveInterview? newest = null;
+        DateTimeOffset? changedAt = null;
+        foreach (var version in rounds.GroupBy(round => round.Interview.Version).OrderByDescending(group => group.Key))
+        {
+            var interview = version.First().Interview;
+            newest ??= interview;
+            var effect = await Compare(interview, newest);
+            if (effect == EditEffect.Separate)
+            {
+                newest = interview;
+                changedAt = marked.Min(round => round.Interview.At);
+            }
+
+            var isEdited = effect is EditEffect.Comparable or EditEffect.Rescored;
+            marked.AddRange(
+                version.Select(round => round with { QuestionsChangedAt = changedAt, HasEarlierWording = isEdited }));
+        }
+
+        return
+        [
+            .. marked.OrderByDescending(round => round.QuestionsChangedAt ?? DateTimeOffset.MaxValue)
+                .ThenByDescending(round => round.Interview.AverageRecommendation)
+                .ThenByDescending(round => round.Interview.Share),
+        ];
+    }
+
+    private async Task<EditEffect> Compare(LiveInterview earlier, LiveInterview later)
+    {
+        var unmatched = earlier.Items.Where(item => !item.IsExtra).ToList();
+        var effects = new List<EditEffect> { EditEffect.None };
+        foreach (var after in later.Items.Where(item => !item.IsExtra))
+        {
+            // A set's own copy of a question has a new ID, but the same title.
+            var before = unmatched.Find(item => item.Id == after.Id)
+                ?? unmatched.Find(item => item.Title == after.Title);
+            if (before is null)
+            {
+                return EditEffect.Separate;
+            }
+
+            unmatched.Remove(before);
+            effects.Add(await Compare(before, after));
+            effects.Add(before.Points.Equals(after.Points) ? EditEffect.None : EditEffect.Rescored);
+        }
+
+        effects.Add(unmatched.Count == 0 ? EditEffect.None : EditEffect.Rescored);
+        return effects.Max();
+    }
+
+    private async Task<EditEffect> Compare(LiveInterviewItem before, LiveInterviewItem after)
+    {
+        if (before.ContentHash == after.ContentHash)
+        {
+            return EditEffect.None;
+        }
+
+        var edit = new QuestionEdit(
+            await snapshots.Load(work.Db, before.Id, before.ContentHash, cancel),
+            await snapshots.Load(work.Db, after.Id, after.ContentHash, cancel),
+            part: null,
+            await OptionIds.Load(work, after.Id, cancel),
+            confirmed: new Dictionary<int, int>()).Summary;
+        return edit.MayChangeMeaning ? EditEffect.Separate : edit.Effect;
+    }
+}

@@ -1,0 +1,123 @@
+using Interview.Data.Emails;
+using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+using Interview.Web.Hiring.People.Table;
+using Interview.Web.Hiring.Reports;
+using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
+using MudBlazor;
+
+namespace Interview.Web.Hiring.Deciding;
+
+/// <summary>Decides on tests and interviews, and tells their candidates.</summary>
+public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navigation)
+{
+    /// <summary>Mail programs on Windows cut or drop a longer link.</summary>
+    private const int MaxMailtoLength = 2000;
+
+    private IJSObjectReference? _module;
+    private string? _error;
+    private bool _isBusy;
+
+    [Parameter, EditorRequired] public required DecisionRequest Request { get; set; }
+
+    [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
+
+    [Inject] private DecisionSession Session { get; set; } = null!;
+
+    [Inject] private DecisionEmails Emails { get; set; } = null!;
+
+    private string Verb => Request.Decision == Decision.Open ? "Reopen" : $"{Request.Decision}";
+
+    private string Who =>
+        Session.Rounds is [var only] ? only.Name : PluralText.Format(Session.Rounds.Count, "candidate");
+
+    private string Title => (Session.IsNew, Request.Decision) switch
+    {
+        (true, Decision.Open) => $"Reopen the decision on {Who}?",
+        (true, _) => $"{Verb} {Who}?",
+        (false, Decision.Advance) => $"Tell {Who} that they advance",
+        _ => $"Tell {Who} that you declined",
+    };
+
+    private string DraftAddress => $"decision/{Request.User}/{Request.Decision}/{string.Join(',', Request.Rounds)}";
+
+    /// <summary>Opens the dialog, and returns whether it saved anything.</summary>
+    internal static async Task<bool> Show(IDialogService dialogs, DecisionRequest request)
+    {
+        var parameters = new DialogParameters { [nameof(Request)] = request };
+        var options = new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true };
+        var dialog = await dialogs.ShowAsync<DecisionDialog>("Decision", parameters, options);
+        return await dialog.Result is { Data: true };
+    }
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        await Session.Open(Request);
+        _error = Session.IsNew || Session.Untold.Count > 0 ? null : DecisionSession.Outdated;
+    }
+
+    /// <inheritdoc/>
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (firstRender)
+        {
+            _module = await js.InvokeAsync<IJSObjectReference>("import", $"./{Assets["hiring/candidates.js"]}");
+            await _module.InvokeVoidAsync("focusDialog");
+        }
+    }
+
+    private string Describe(CandidateRound round)
+    {
+        var status = Session.Recipients.FirstOrDefault(recipient => recipient.Status.Id == round.Id)?.Status;
+        var told = status is null ? "" : DecisionLabels.Describe(status);
+        return $"{RoundText.DescribeStage(round)} · {told}".Trim(' ', '·');
+    }
+
+    private string DescribeDelivery(List<DecisionRecipient> untold) => untold switch
+    {
+        _ when !Emails.CanSend => "This site doesn't send emails, so you send it.",
+        [{ HasEmail: true } only] => $"To {only.To.Person.Email}, after “Hi” and their name.",
+        _ when untold.TrueForAll(Session.CanEmail) => "Each email begins with “Hi” and the name.",
+        _ => "You send it to anyone without an email address.",
+    };
+
+    private void Close() => Dialog.Close(Session.HasChanged);
+
+    private async Task Run(Func<Task<string?>> command)
+    {
+        // Ignore the second half of a double click.
+        if (_isBusy)
+        {
+            return;
+        }
+
+        _isBusy = true;
+        _error = await command();
+
+        // After a refusal, this shows what has changed, so that the member can try again.
+        await Session.Load();
+        _isBusy = false;
+        if (_error is null && Session.Untold.Count == 0)
+        {
+            Close();
+        }
+    }
+
+    private async Task<string?> CopyText(Email email) =>
+        await _module!.InvokeAsync<bool>("copy", email.Text) ? null : "Your browser didn't allow copying. Try again.";
+
+    private async Task<string?> OpenMail(Email email)
+    {
+        var url = DecisionEmails.ToMailto(email);
+        if (url.Length > MaxMailtoLength)
+        {
+            return "This message is too long to open in your mail. Copy it instead.";
+        }
+
+        await _module!.InvokeVoidAsync("openMail", url);
+        return null;
+    }
+}

@@ -1,0 +1,32 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+
+namespace Interview.Web.Hiring.Deciding;
+
+/// <summary>Saves a decision, unless the results that it's based on have changed.</summary>
+internal sealed class DecisionSaver(CandidateLists lists, CandidateDecisions tests, InterviewDecisions interviews)
+{
+    /// <summary>Returns an error message, or null.</summary>
+    /// <param name="shown">What the member saw, from <see cref="ShownResults.Serialize"/>.</param>
+    public async Task<string?> Save(DecisionRequest request, string reason, string? shown)
+    {
+        var (team, user, ids, decision, _) = request;
+        var rounds = await lists.FindRounds(user, team, ids) ?? [];
+        if (ShownResults.FindChange(shown, rounds, decision) is { } conflict)
+        {
+            return conflict;
+        }
+
+        // A round that's decided by itself doesn't have to be finished: a candidate may not show up.
+        var interviewIds = rounds.OfType<InterviewRound>().Select(interview => interview.Id).ToList();
+        var outcome = await ((ids, interviewIds) switch
+        {
+            ([var test], []) => tests.Decide(user, team, test, decision, reason),
+            ([_], _) => interviews.Decide(user, team, ids, decision, reason),
+            _ => tests.DecideRounds(user, team, [.. ids.Except(interviewIds)], interviewIds, decision, reason),
+        });
+        return outcome == TeamOutcome.Succeeded ? null : TeamRefusals.DescribeForSelection(outcome);
+    }
+}

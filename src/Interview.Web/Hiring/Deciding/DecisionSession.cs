@@ -1,0 +1,152 @@
+using Interview.Data.Emails;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+
+namespace Interview.Web.Hiring.Deciding;
+
+/// <summary>The state of a <see cref="DecisionDialog"/>. Each command returns an error message, or null.</summary>
+internal sealed class DecisionSession(
+    CandidateLists lists, DecisionMessages messages, DecisionSaver saver, DecisionEmails emails)
+{
+    public const string Outdated = "No one was told: they already know, or there's a newer decision.";
+
+    private readonly HashSet<Guid> _done = [];
+    private DecisionRequest _request = null!;
+
+    public IReadOnlyList<CandidateRound> Rounds { get; private set; } = [];
+
+    public IReadOnlyList<DecisionRecipient> Recipients { get; private set; } = [];
+
+    public string Reason { get; set; } = "";
+
+    public string Message { get; set; } = "";
+
+    public bool SavesAsTemplate { get; set; }
+
+    /// <summary>Whether the decision is still to be saved.</summary>
+    public bool IsNew { get; private set; }
+
+    public bool HasChanged { get; private set; }
+
+    public List<DecisionRecipient> Untold => [.. Recipients.Where(IsUntold)];
+
+    public bool CanEmail(DecisionRecipient recipient) => emails.CanSend && recipient.HasEmail;
+
+    public async Task Open(DecisionRequest request)
+    {
+        _request = request;
+        IsNew = request.IsNew;
+        await Load();
+        if (request.Decision != Decision.Open && Rounds.All(round => round is TestRound))
+        {
+            Reason = "Based on the test results.";
+        }
+
+        // A selection can span roles, and one role's message may not fit another's candidates.
+        var drafts = Recipients.Select(recipient => recipient.Status.Sent?.Decision == request.Decision
+            ? recipient.Status.Sent.Message
+            : DecisionEmails.GetDefaultMessage(recipient, request.Decision));
+        Message = drafts.Distinct(StringComparer.Ordinal).ToList() is [var shared]
+            ? shared
+            : DecisionEmails.GetDefaultMessage(request.Decision, "applying");
+    }
+
+    public async Task Load()
+    {
+        Rounds = await lists.FindRounds(_request.User, _request.Team, _request.Rounds) ?? [];
+        Recipients = await messages.ListRecipients(_request.User, _request.Team, _request.Rounds) ?? [];
+    }
+
+    public async Task<string?> DecideOnly() => await Decide() ?? Finish(_request.Rounds);
+
+    public async Task<string?> Dismiss()
+    {
+        var outcome = await messages.Dismiss(_request.User, _request.Team, _request.Rounds, _request.Decision);
+        return outcome == TeamOutcome.Succeeded ? Finish(_request.Rounds) : TeamRefusals.DescribeForTeam(outcome);
+    }
+
+    /// <summary>Saves the decision if it's new, and emails everyone who has an address.</summary>
+    public async Task<string?> Send(string baseUri)
+    {
+        var letter = CreateLetter(Untold.FindAll(CanEmail));
+        if (await Prepare(letter) is { } error)
+        {
+            return error;
+        }
+
+        var sent = await emails.Send(_request.User, _request.Team, letter, baseUri);
+        if (!sent.Succeeded)
+        {
+            return $"The decision is saved, but nothing was sent. {TeamRefusals.DescribeForTeam(sent.Outcome)}";
+        }
+
+        return sent.Value == 0 ? Outdated : Finish(letter.Candidates);
+    }
+
+    /// <summary>Saves the decision if it's new, and gives the member one person's message.</summary>
+    /// <param name="handOver">Copies or opens the message. It's recorded as copied only if that works.</param>
+    public async Task<string?> Copy(DecisionRecipient recipient, Func<Email, Task<string?>> handOver)
+    {
+        var letter = CreateLetter([recipient]) with { IsCopied = true };
+        if (await Prepare(letter) is { } error)
+        {
+            return error;
+        }
+
+        await Load();
+        if (!Untold.Exists(other => other.Status.Id == recipient.Status.Id))
+        {
+            return Outdated;
+        }
+
+        if (await handOver(DecisionEmails.Build(recipient.To, letter.Message, link: null)) is { } failure)
+        {
+            return $"The decision is saved. {failure}";
+        }
+
+        var saved = await messages.Send(_request.User, _request.Team, letter);
+        return saved.Succeeded ? Finish(letter.Candidates) : TeamRefusals.DescribeForTeam(saved.Outcome);
+    }
+
+    private bool IsUntold(DecisionRecipient recipient)
+    {
+        var status = recipient.Status;
+        if (_request.Decision == Decision.Open || _done.Contains(status.Id))
+        {
+            return false;
+        }
+
+        return IsNew || (status.CanTell && status.Decision == _request.Decision);
+    }
+
+    private DecisionMailing CreateLetter(List<DecisionRecipient> recipients) =>
+        new(_request.Decision, Message.Trim(), recipients.ConvertAll(recipient => recipient.Status.Id))
+        {
+            SavesAsTemplate = SavesAsTemplate,
+        };
+
+    private async Task<string?> Prepare(DecisionMailing letter) =>
+        letter.IsValid ? await Decide() : TeamRefusals.DescribeForTeam(TeamOutcome.InvalidMessage);
+
+    private async Task<string?> Decide()
+    {
+        if (!IsNew)
+        {
+            return null;
+        }
+
+        var error = await saver.Save(_request, Reason, ShownResults.Serialize(Rounds));
+        IsNew = error is not null;
+        HasChanged = error is null;
+        return error;
+    }
+
+    private string? Finish(IEnumerable<Guid> rounds)
+    {
+        _done.UnionWith(rounds);
+        HasChanged = true;
+        return null;
+    }
+}

@@ -1,0 +1,151 @@
+using Interview.Data.Emails;
+using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Rounds;
+using Interview.Playback.Formatting;
+using Interview.Web.Hiring.Deciding;
+using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
+using MudBlazor;
+
+namespace Interview.Web.Hiring.People.Table;
+
+/// <summary>The candidates table, with its filters and its selection. It loads one page at a time.</summary>
+public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialogs, IJSRuntime js, TimeProvider time)
+    : IDisposable
+{
+    private static readonly TimeSpan EmailCheckInterval = TimeSpan.FromSeconds(2);
+
+    private readonly HashSet<Guid> _selected = [];
+    private readonly PeriodicTimer _timer = new(EmailCheckInterval, time);
+    private MudDataGrid<ListedCandidate> _grid = null!;
+    private CandidateTable? _table;
+    private int _loadCount;
+
+    [Parameter, EditorRequired] public Guid TeamId { get; set; }
+
+    [Parameter, EditorRequired] public Guid User { get; set; }
+
+    /// <summary>The query to start with.</summary>
+    [Parameter, EditorRequired] public required CandidateQuery Query { get; set; }
+
+    /// <summary>What the page has loaded. It doesn't reach the circuit.</summary>
+    [CascadingParameter] private CandidateTable? Prerendered { get; set; }
+
+    [Inject] private CandidateTableLoader Loader { get; set; } = null!;
+
+    private bool IsGrouped => _table!.List.GroupCounts.Count > 0
+        || (_table.List.HasSeveralRankings && _table.Query.Order == CandidateOrder.Default);
+
+    private string EmptyText => _table switch
+    {
+        { List.Total: > 0, Query.IsUntold: true } => "No one is waiting to be told.",
+        { List.Total: > 0 } => "No one is in this list.",
+        { Query.Search: not "" } => "No one matches that.",
+        _ => "No candidates yet.",
+    };
+
+    /// <inheritdoc/>
+    public void Dispose() => _timer.Dispose();
+
+    internal Task Decide(List<CandidateRound> rounds, Decision decision) => ShowDialog(rounds, decision, isNew: true);
+
+    internal Task Tell(List<CandidateRound> rounds, Decision decision) => ShowDialog(rounds, decision, isNew: false);
+
+    /// <summary>Posts one of the page's forms about an invitation.</summary>
+    internal async Task Post(string form, string url, Guid candidate) =>
+        await (await Import()).InvokeVoidAsync("post", form, url, candidate);
+
+    /// <inheritdoc/>
+    protected override async Task OnInitializedAsync()
+    {
+        _table = Prerendered;
+        if (_table is null && await teams.Find(User, TeamId) is { } team)
+        {
+            _table = await Loader.Load(User, team, Query);
+        }
+    }
+
+    /// <summary>Shows when an email has gone out.</summary>
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        while (firstRender && await _timer.WaitForNextTickAsync())
+        {
+            if (_table?.List.Statuses.Values.Any(status => status.Sent?.Email == EmailState.Waiting) == true)
+            {
+                await Load(_table.Query);
+                await _grid.ReloadServerData();
+            }
+        }
+    }
+
+    private ValueTask<IJSObjectReference> Import() =>
+        js.InvokeAsync<IJSObjectReference>("import", $"./{Assets["hiring/candidates.js"]}");
+
+    private async Task<GridData<ListedCandidate>> LoadPage(GridState<ListedCandidate> state, CancellationToken cancel)
+    {
+        if (RendererInfo.IsInteractive && state.Page + 1 != _table!.Query.Page)
+        {
+            await Load(_table.Query with { Page = state.Page + 1 });
+            await UpdateUrl();
+        }
+
+        return new GridData<ListedCandidate> { Items = _table!.List.Rows, TotalItems = _table.List.ListedCount };
+    }
+
+    private async Task Show(CandidateQuery query)
+    {
+        await Load(query);
+        await _grid.ReloadServerData();
+        await UpdateUrl();
+    }
+
+    private async Task Load(CandidateQuery query)
+    {
+        // A slow search mustn't replace a later one.
+        var count = ++_loadCount;
+        var table = await Loader.Load(User, _table!.Team, query);
+        if (table is not null && count == _loadCount)
+        {
+            _table = table;
+            _selected.IntersectWith(table.List.Rows.Where(table.CanSelect).Select(row => row.Main.Id));
+            StateHasChanged();
+        }
+    }
+
+    private async Task UpdateUrl() =>
+        await (await Import()).InvokeVoidAsync("replaceUrl", _table!.GetUrl(_table.Query));
+
+    private Task ToggleOrder()
+    {
+        var order = _table!.Query.Order == CandidateOrder.Name ? CandidateOrder.Default : CandidateOrder.Name;
+        return Show(_table.Query with { Order = order, Page = 1 });
+    }
+
+    private string CountGroup(CandidateRound round) =>
+        _table!.List.GroupCounts.TryGetValue(RankingGroups.Of(round), out var count) ? Numbers.FormatCount(count) : "";
+
+    private List<CandidateRound> ListSelected() =>
+        [.. _table!.List.Rows.Select(row => row.Main).Where(round => _selected.Contains(round.Id))];
+
+    private void Select(List<CandidateRound> rounds, bool isSelected)
+    {
+        _selected.ExceptWith(rounds.Select(round => round.Id));
+        _selected.UnionWith(rounds.Where(_ => isSelected).Select(round => round.Id));
+    }
+
+    private async Task ShowDialog(List<CandidateRound> rounds, Decision decision, bool isNew)
+    {
+        var person = rounds is [var only] ? _table!.List.Rows.FirstOrDefault(row => row.Rounds.Contains(only)) : null;
+        var request = new DecisionRequest(TeamId, User, rounds.ConvertAll(round => round.Id), decision, isNew)
+        {
+            OtherRounds = [.. person?.Rounds.Except(rounds) ?? []],
+        };
+        if (await DecisionDialog.Show(dialogs, request))
+        {
+            Select(rounds, isSelected: false);
+        }
+
+        await Show(_table!.Query);
+    }
+}
