@@ -15,6 +15,16 @@ export function post(id, action, candidate) {
   form.requestSubmit();
 }
 
+/** The button that opened the dialog may be gone, and so may its row. @param {string} round */
+export function restoreFocus(round) {
+  if (document.activeElement === document.body) {
+    const row = document.querySelector(`[data-round="${round}"]`)?.closest("tr");
+    /** @type {HTMLElement | null | undefined} */
+    const target = row?.querySelector(".name-cell a") ?? document.querySelector(".chip[aria-current]");
+    target?.focus();
+  }
+}
+
 /** Typing replaces the suggested reason, but not the message. */
 export function focusDialog() {
   /** @type {HTMLTextAreaElement | null} */

@@ -182,7 +182,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         await Expect(rows).ToHaveCountAsync(1);
         Assert.Empty(await Axe.Findings(Page, "one candidate found"));
         await Press(Page, "More for Guest 52");
-        await Press(Page, "Withdraw");
+        await Page.GetByRole(AriaRole.Menuitem, new() { Name = "Withdraw" }).ClickAsync();
         await Expect(rows).ToContainTextAsync("Withdrawn");
     }
 

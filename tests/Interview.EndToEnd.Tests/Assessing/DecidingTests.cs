@@ -32,19 +32,18 @@ public sealed class DecidingTests(Chromium chromium, AppProcess app) : BrowserTe
         await Page.GetByText("See the ranking").ClickAsync();
         await Page.GetByLabel("Passing score").FillAsync("60%");
         await Page.Keyboard.PressAsync("Enter");
-        await Page.GetByLabel("Select undecided: Below").CheckAsync();
+        await Page.GetByLabel("Select everyone to decide in “Below").CheckAsync();
         await Expect(Page.Locator(".decision-bar output")).ToHaveTextAsync("2 selected");
         Assert.Empty(await Axe.Findings(Page, "a group is selected"));
         await Page.Locator(".decision-bar").GetByText("Decline").ClickAsync();
         var dialog = Page.GetByRole(AriaRole.Dialog, new() { Name = "Decline 2 candidates?" });
         Assert.Empty(await Axe.Findings(Page, "a reason is asked"));
-        await dialog.GetByRole(AriaRole.Button, new() { Name = "Decline" }).ClickAsync();
-        await Page.GetByText("Send 2 decisions").ClickAsync();
-        await Page.GetByRole(AriaRole.Button, new() { Name = "Send decisions" }).ClickAsync();
-        await Page.GetByText("See the ranking").ClickAsync();
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Decline and send" }).ClickAsync();
 
         await Expect(Page.Locator(".ranked + .round-status > *"))
-            .ToHaveTextAsync(["Declined", "sent", "Declined", "sent"]);
+            .ToHaveTextAsync(["Declined", "Sent", "Declined", "Sent"]);
+        await Page.GetByRole(AriaRole.Link, new() { Name = "To decide" }).ClickAsync();
+        await Expect(Page).ToHaveURLAsync($"{team.Address}/assessments/{team.Assessment}?show=decide");
     }
 
     private async Task<HiringTeam> CreateTeamWithTwoAnswers()

@@ -263,7 +263,6 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/teams/{}/sets/{}/interviews"] = [$"/teams/{_team}/sets/{set}/interviews"];
         _samples["/teams/{}/candidates"] = [$"/teams/{_team}/candidates"];
         _samples["/teams/{}/sets/{}/kit"] = [$"/teams/{_team}/sets/{set}/kit"];
-        _samples["/teams/{}/sets/{}/decisions"] = [$"/teams/{_team}/sets/{set}/decisions"];
         _samples["/assess/live/{}"] = [$"/assess/live/{key}"];
     }
 

@@ -28,7 +28,7 @@ internal sealed class ActionItems(
         return untold?.Select(source => new ActionItem(
             NoticeKinds.None,
             source.Key.Id,
-            $"Tell {PluralText.Format(source.Value, "candidate")}",
+            $"Tell {PluralText.Format(source.Value, source.Key.IsTest ? "candidate" : "interviewee")}",
             source.Key.Title,
             $"{CandidateUrls.GetRanking(team, source.Key)}?show={CandidateUrls.Untold}")) ?? [];
     }

@@ -130,7 +130,7 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
         await Decide($"decide-{_interview}", "Decline");
 
         var link = Assert.Single((await _team.Browser.Page(Home)).QuerySelectorAll("a[href$='show=untold']"));
-        Assert.Equal("Tell 1 candidate", link.TextContent.Trim());
+        Assert.Equal("Tell 1 interviewee", link.TextContent.Trim());
         Assert.Equal($"{interviews}?show=untold", link.GetAttribute("href"));
     }
 

@@ -21,6 +21,7 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
     private MudDataGrid<ListedCandidate> _grid = null!;
     private CandidateTable? _table;
     private int _loadCount;
+    private int _gridPage;
 
     [Parameter, EditorRequired] public Guid TeamId { get; set; }
 
@@ -84,9 +85,12 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
 
     private async Task<GridData<ListedCandidate>> LoadPage(GridState<ListedCandidate> state, CancellationToken cancel)
     {
-        if (RendererInfo.IsInteractive && state.Page + 1 != _table!.Query.Page)
+        // After a new filter, the grid asks once more for the page that it had.
+        var isTurned = state.Page != _gridPage && state.Page + 1 != _table!.Query.Page;
+        _gridPage = state.Page;
+        if (isTurned)
         {
-            await Load(_table.Query with { Page = state.Page + 1 });
+            await Load(_table!.Query with { Page = state.Page + 1 });
             await UpdateUrl();
         }
 
@@ -147,5 +151,6 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
         }
 
         await Show(_table!.Query);
+        await (await Import()).InvokeVoidAsync("restoreFocus", rounds[0].Id);
     }
 }
