@@ -16,6 +16,7 @@ internal static class TeamTables
         ConfigureSets(model);
         ConfigureAssessments(model);
         ConfigureCandidates(model);
+        ConfigureCandidateDetails(model);
         GradingTables.Configure(model);
         ConfigureReports(model);
         ConfigureLiveInterviews(model);
@@ -124,6 +125,10 @@ internal static class TeamTables
             candidates.HasIndex(candidate => new { candidate.PublishedStatus, candidate.AssessmentId });
             candidates.HasIndex(candidate => new { candidate.AssessmentId, candidate.Name }).HasFilter("name IS NULL");
         });
+    }
+
+    private static void ConfigureCandidateDetails(ModelBuilder model)
+    {
         model.Entity<EvidenceRow>(evidence =>
         {
             evidence.HasKey(row => new { row.CandidateId, row.Id });

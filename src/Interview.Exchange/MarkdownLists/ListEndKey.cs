@@ -9,7 +9,10 @@ internal sealed class ListEndKey
 {
     private readonly Dictionary<int, (int Line, List<string> Text)> _answers = [];
 
-    private ListEndKey(int start) => Start = start;
+    private ListEndKey(int start)
+    {
+        Start = start;
+    }
 
     /// <summary>The index of its first line, or the number of lines if the list has no such key.</summary>
     public int Start { get; }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Interview.Data.Model;
-using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Interviews;
