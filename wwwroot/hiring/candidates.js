@@ -19,9 +19,10 @@ export function post(id, action, candidate) {
 export function restoreFocus(round) {
   if (document.activeElement === document.body) {
     const row = document.querySelector(`[data-round="${round}"]`)?.closest("tr");
-    /** @type {HTMLElement | null | undefined} */
     const target = row?.querySelector(".name-cell a") ?? document.querySelector(".chip[aria-current]");
-    target?.focus();
+    if (target instanceof HTMLElement) {
+      target.focus();
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Bunit;
 using Interview.Web.Shared;
+using Interview.Web.Shared.Mud;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Rendering;
 
@@ -24,6 +25,7 @@ public sealed class DeferredComponentTests : BunitContext
     public void Every_component_that_waits_for_data_is_such_a_component() => Assert.Empty(
         from type in typeof(Program).Assembly.GetTypes()
         where type.IsSubclassOf(typeof(ComponentBase)) && !type.IsSubclassOf(typeof(DeferredComponent))
+        where type != typeof(PrerenderedDataGrid<>) // Its base is MudBlazor's, and its parent has loaded the rows.
         where type.GetMethods(BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
             .Any(method => method.Name is "OnInitializedAsync" or "OnParametersSetAsync")
         select type.Name);
