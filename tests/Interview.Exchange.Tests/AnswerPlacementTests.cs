@@ -15,6 +15,8 @@ public sealed class AnswerPlacementTests
     [InlineData("Why lock? It stops races.", "Why lock?", "It stops races.")]
     [InlineData("Define a quorum. - a majority", "Define a quorum.", "a majority")]
     [InlineData("Name a protocol that blocks => 2PC", "Name a protocol that blocks", "2PC")]
+    [InlineData("Name the default level: read committed", "Name the default level", "read committed")]
+    [InlineData("Describe backpressure - slowing the sender", "Describe backpressure", "slowing the sender")]
     [InlineData("How long is a commit? 2 phases", "How long is a commit?", "2 phases")]
     public void An_answer_in_its_question_s_line_is_held_back(string line, string prompt, string answer)
     {
@@ -41,10 +43,22 @@ public sealed class AnswerPlacementTests
 
     [Theory]
     [InlineData("Is a lease a lock? Discuss.")]
+    [InlineData("Why lock? Be specific.")]
+    [InlineData("Why lock? (5 points)")]
+    [InlineData("Explain these terms: lease, lock, and latch")]
     [InlineData("How many nodes? Assume that two fail.")]
     [InlineData("What does this print? `1 + 1`")]
     public void A_task_after_the_question_is_not_an_answer(string line) =>
         Assert.DoesNotContain(Read($"1. {line}").Files, IsHeld);
+
+    [Fact]
+    public void A_truth_value_after_its_statement_is_its_key()
+    {
+        var file = Assert.Single(Read("1. True or false: TCP keeps order. True").Files);
+
+        Assert.Contains("answer: true\n", file.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("order. True", file.Text, StringComparison.Ordinal);
+    }
 
     [Fact]
     public void A_rubric_of_one_line_can_be_split()

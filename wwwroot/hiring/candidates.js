@@ -36,20 +36,36 @@ export function focusDialog() {
   }
 }
 
+/** @type {((text: string) => Promise<boolean>) | undefined} */
+let finishCopy;
+
+// Safari allows copying only during the click, but it accepts a promise of the text.
+document.addEventListener("click", ({ target }) => {
+  if (target instanceof Element && target.closest("[data-copies-message]") && "ClipboardItem" in window) {
+    /** @type {(blob: Blob) => void} */
+    let supply;
+    const item = new ClipboardItem({ "text/plain": new Promise((resolve) => { supply = resolve; }) });
+    const written = navigator.clipboard.write([item]).then(() => true, () => false);
+    finishCopy = (text) => {
+      supply(new Blob([text], { type: "text/plain" }));
+      return written;
+    };
+  }
+}, true);
+
 /** @param {string} text @returns {Promise<boolean>} Whether the text is on the clipboard. */
 export async function copy(text) {
-  try {
-    await navigator.clipboard.writeText(text);
+  if (await finishCopy?.(text)) {
     return true;
-  } catch {
-    // A site without HTTPS has only the older way.
-    const field = Object.assign(document.createElement("textarea"), { value: text, className: "visually-hidden" });
-    document.querySelector(".decision-dialog [data-draft]")?.append(field);
-    field.select();
-    const isCopied = document.execCommand("copy");
-    field.remove();
-    return isCopied;
   }
+
+  // A site without HTTPS has only the older way.
+  const field = Object.assign(document.createElement("textarea"), { value: text, className: "visually-hidden" });
+  document.querySelector(".decision-dialog [data-draft]")?.append(field);
+  field.select();
+  const isCopied = document.execCommand("copy");
+  field.remove();
+  return isCopied;
 }
 
 /** @param {string} url */

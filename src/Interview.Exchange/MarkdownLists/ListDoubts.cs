@@ -50,7 +50,7 @@ internal sealed class ListDoubts(ImportCollector collector)
         {
             foreach (var (line, name) in _answered)
             {
-                collector.Note(line, $"The text below {name} was read as its answer, but few others have one.");
+                collector.Note(line, $"The text after {name} was read as its answer, but few others have one.");
             }
         }
     }

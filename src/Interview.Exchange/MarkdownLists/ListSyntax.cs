@@ -63,9 +63,10 @@ internal static partial class ListSyntax
     [GeneratedRegex(@"^\W*" + TrueOrFalse + @"\b|[.(]\s*" + TrueOrFalse + @"\W*$", Options)]
     public static partial Regex TrueOrFalseRegex();
 
-    /// <summary>Matches a final "(false)", "[F]", or "- False", with the end of the sentence before it.</summary>
+    /// <summary>Matches a final "(false)", "[F]", "- False", or ". True", with the end of the sentence before it.</summary>
     [GeneratedRegex(
-        @"(?<end>[.?!])?\s+[*_]*([(\[](answer: ?)?(?<key>true|false|t|f)[)\]]|[-–—→] (?<key>true|false))[*_.\s]*$",
+        @"((?<end>[.?!])?\s+[*_]*([(\[](answer: ?)?(?<key>true|false|t|f)[)\]]|[-–—→] (?<key>true|false))"
+            + @"|(?<end>[.?!]) +[*_]*(?<key>true|false))[*_.\s]*$",
         Options)]
     public static partial Regex TrailingKeyRegex();
 

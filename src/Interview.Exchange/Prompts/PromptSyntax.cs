@@ -21,7 +21,7 @@ internal static partial class PromptSyntax
     /// <summary>Matches the start of text that adds to the question above it.</summary>
     [GeneratedRegex(
         @"\A\W*(assume|suppose|say|imagine|consider|include|hint|note|constraints?|requirements?|given|please"
-            + @"|provide|elaborate|if (so|not|yes))\b",
+            + @"|provide|elaborate|if (so|not|yes)|be (specific|brief|concise)|\d+ (points?|marks?|pts))\b",
         Options)]
     public static partial Regex Instruction { get; }
 
@@ -67,10 +67,12 @@ internal static partial class PromptSyntax
     [GeneratedRegex(@"\?[*_]*\\?\s+(?<text>[^?]+)\z", Options)]
     public static partial Regex TextAfterQuestion { get; }
 
-    /// <summary>Matches a final "- durability" or "[durability]" after a sentence, or any final "=> 5432".</summary>
+    /// <summary>Matches a final "- durability", "[durability]", or "True" after a task, or any "=> 5432".</summary>
     [GeneratedRegex(
         @"([.?][*_]* +(?<text>(-+|[–—→=]|\\?[-=]\\?>) +(?<answer>[^?\n]+)|\\?\[(?<answer>[^?\n\]]+?)\\?\]\.?)"
-            + @"| (?<text>=\\?> +(?<answer>[^?\n]+)))\z",
+            + @"|\A(name|define|describe|explain|list) [^:?\n]+? (?<text>[-–—] +(?<answer>[^?\n]+))"
+            + @"|\Aname [^:?\n]+(?<text>: +(?<answer>[^?\n]+))"
+            + @"|\. +(?<text>(?<answer>true|false)\.?)| (?<text>=\\?> +(?<answer>[^?\n]+)))\z",
         Options)]
     public static partial Regex SetOffAnswer { get; }
 

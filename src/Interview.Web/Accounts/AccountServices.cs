@@ -109,9 +109,14 @@ internal static class AccountServices
             return new SmtpEmailTransport(server);
         }
 
-        var defaultFolder = environment.IsDevelopment() ? "mails" : null;
-        var folder = configuration["Mail:Folder"] ?? defaultFolder;
-        return folder is null ? null : new FolderEmailTransport(configuration.ResolvePath(folder));
+        if (configuration["Mail:Folder"] is { } folder)
+        {
+            return new FolderEmailTransport(configuration.ResolvePath(folder));
+        }
+
+        return environment.IsDevelopment()
+            ? new FolderEmailTransport(configuration.ResolvePath("mails")) { IsDefault = true }
+            : null;
     }
 
     private static void ConfigureIdentity(IdentityOptions identity)

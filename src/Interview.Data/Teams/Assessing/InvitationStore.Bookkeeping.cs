@@ -54,6 +54,9 @@ internal static partial class InvitationStore
     public static Task<int> DismissDecision(IQueryable<CandidateRow> rows) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DismissedDecision, row => row.Decision));
 
+    public static Task<int> ClearDismissal(IQueryable<CandidateRow> rows) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DismissedDecision, (Decision?)null));
+
     public static Task<int> SetTracker(IQueryable<CandidateRow> rows, Application application) =>
         rows.ExecuteUpdateAsync(set => set
             .SetProperty(row => row.ExternalId, application.Id)

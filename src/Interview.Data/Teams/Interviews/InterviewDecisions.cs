@@ -1,5 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
@@ -82,6 +83,7 @@ public sealed class InterviewDecisions
         {
             await LiveInterviewControls.Query(work, interview).ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Decision, decision)
+                .SetProperty(row => row.DismissedDecision, (Decision?)null)
                 .SetProperty(row => row.HasLegacyDecision, false));
             work.Db.InterviewDecisions.Add(new InterviewDecisionRow
             {
@@ -102,6 +104,7 @@ public sealed class InterviewDecisions
             });
         }
 
+        await DecisionMessageWriter.CancelOutdatedEmails(work, records);
         await DecisionEvents.PublishForInterviews(work, interviews.ConvertAll(interview => interview.Id), decision);
     }
 

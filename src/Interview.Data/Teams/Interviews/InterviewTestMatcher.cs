@@ -14,8 +14,17 @@ namespace Interview.Data.Teams.Interviews;
 internal static class InterviewTestMatcher
 {
     /// <summary>Returns the ID of the test's record for each of a team's interviews that has one.</summary>
-    public static async Task<Dictionary<Guid, Guid>> Match(
-        TeamContext work, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel)
+    public static Task<Dictionary<Guid, Guid>> Match(
+        TeamContext work, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel) =>
+        Match(work, interviews, includesNextRound: false, cancel);
+
+    /// <summary>Also matches an interview that the person passed with a test that they were invited to later.</summary>
+    public static Task<Dictionary<Guid, Guid>> MatchWithNextRound(
+        TeamContext work, IQueryable<LiveInterviewRow> interviews, CancellationToken cancel) =>
+        Match(work, interviews, includesNextRound: true, cancel);
+
+    private static async Task<Dictionary<Guid, Guid>> Match(
+        TeamContext work, IQueryable<LiveInterviewRow> interviews, bool includesNextRound, CancellationToken cancel)
     {
         var found = await (
             from row in interviews
@@ -23,7 +32,7 @@ internal static class InterviewTestMatcher
             join assessment in work.Db.Assessments on record.AssessmentId equals assessment.Id
             let decidedAt = work.Db.InterviewDecisions.Where(entry => entry.InterviewId == row.Id)
                 .Min(entry => (DateTimeOffset?)entry.At)
-            select new { row.Id, row.CandidateId, row.SetId, assessment.IsInterviewOnly, DecidedAt = decidedAt })
+            select new { row.Id, row.CandidateId, row.SetId, row.Decision, assessment.IsInterviewOnly, decidedAt })
             .ToListAsync(cancel);
         var matches = found.Where(row => !row.IsInterviewOnly).ToDictionary(row => row.Id, row => row.CandidateId);
         if (matches.Count == found.Count)
@@ -34,8 +43,9 @@ internal static class InterviewTestMatcher
         var tests = await LoadTestsByRecord(work, cancel);
         foreach (var interview in found.Where(row => row.IsInterviewOnly))
         {
+            var allowsLater = includesNextRound && interview.Decision == Decision.Advance;
             var best = tests[interview.CandidateId]
-                .Where(test => DecisionIds.GetTime(test.Id) <= (interview.DecidedAt ?? work.Now))
+                .Where(test => allowsLater || DecisionIds.GetTime(test.Id) <= (interview.decidedAt ?? work.Now))
                 .MaxBy(test => (test.SetId == interview.SetId, test.Id < interview.Id, test.IsStarted, test.Id));
             if (best is not null)
             {

@@ -1,6 +1,7 @@
 using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
@@ -48,6 +49,27 @@ internal static class DecisionMessageWriter
         }
 
         await Log(work, TeamAction.DismissedDecision, round);
+    }
+
+    /// <summary>Cancels these people's queued emails about a decision that's no longer the latest.</summary>
+    public static async Task CancelOutdatedEmails(TeamContext work, List<Guid> candidates)
+    {
+        var records = await CandidateIdentity.ListRecords(work, candidates);
+        var queued = await work.Db.Emails
+            .Where(row => records.Contains(row.CandidateId!.Value) && row.Later == FollowUpEmailKind.Decision)
+            .Select(row => new { row.Id, Round = row.InterviewId ?? row.CandidateId!.Value })
+            .ToListAsync();
+        if (queued.Count == 0)
+        {
+            return;
+        }
+
+        var statuses = await DecisionStatusReader.ListUnredacted(work, queued.ConvertAll(email => email.Round));
+        foreach (var status in statuses.Where(status => status.Sent?.Decision != status.RoleDecision))
+        {
+            var email = queued.Find(email => email.Round == status.Id)!;
+            await EmailQueue.RecordOutcome(work.Db, email.Id, EmailState.GivenUp, work.Now);
+        }
     }
 
     public static Task<int> SaveAsTemplate(TeamContext work, RoundSource source, DecisionMailing letter)

@@ -26,6 +26,8 @@ public sealed record DecisionStatus(
     /// <summary>Whether a message can go out. An email goes out once, but a copied message may not have.</summary>
     public bool CanTell => IsLatest && (!IsTold || Sent!.Email is null);
 
+    internal Decision RoleDecision => Role?.Decision ?? Decision;
+
     internal Guid? InterviewId => Source.IsTest ? null : Id;
 
     /// <summary>Null if this is the only round of its role that can have a decision.</summary>

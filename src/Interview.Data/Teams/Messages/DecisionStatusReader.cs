@@ -19,11 +19,23 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
         work.Db.Candidates.Where(row => ids.Contains(row.Id)),
         work.QueryInterviews().Where(row => ids.Contains(row.Id)));
 
+    /// <summary>Lists the given tests and interviews for a command, which shows none of them.</summary>
+    public static async Task<List<DecisionStatus>> ListUnredacted(TeamContext work, List<Guid> ids)
+    {
+        var roles = await LatestDecisions.LoadByRound(work, CancellationToken.None);
+        List<DecisionStatus> statuses =
+        [
+            .. await QueryTests(work, work.Db.Candidates.Where(row => ids.Contains(row.Id))).ToListAsync(),
+            .. await QueryInterviews(work, work.QueryInterviews().Where(row => ids.Contains(row.Id))).ToListAsync(),
+        ];
+        return statuses.ConvertAll(status => status with { Role = roles.GetValueOrDefault(status.Id) });
+    }
+
     public async Task<List<DecisionStatus>> ListWaiting()
     {
         // These filters only keep a large test's told candidates, and their messages, out of memory.
         var interviewed = (await LoadRoles()).Keys.ToList();
-        var tests = work.Db.Candidates.Where(row => row.Decision != Decision.Open).Where(row =>
+        var tests = work.Db.Candidates.Where(row => row.Decision != Decision.Open && row.SessionId != null).Where(row =>
             row.SentDecision == null
             || row.SentDecision != row.Decision
             || (row.DecisionEmailState != null && row.DecisionEmailState != EmailState.Sent)
@@ -43,8 +55,8 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
     {
         List<DecisionStatus> statuses =
         [
-            .. await QueryTests(tests).ToListAsync(cancel),
-            .. await QueryInterviews(interviews).ToListAsync(cancel),
+            .. await QueryTests(work, tests).ToListAsync(cancel),
+            .. await QueryInterviews(work, interviews).ToListAsync(cancel),
         ];
         if (statuses.Count == 0)
         {
@@ -60,7 +72,7 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
         return statuses.ConvertAll(status => status with { Role = roles.GetValueOrDefault(status.Id) });
     }
 
-    private IQueryable<DecisionStatus> QueryTests(IQueryable<CandidateRow> records) =>
+    private static IQueryable<DecisionStatus> QueryTests(TeamContext work, IQueryable<CandidateRow> records) =>
         from row in records
         join test in work.QueryAssessments() on row.AssessmentId equals test.Id
         where !row.IsColleague && row.Name != null
@@ -73,7 +85,8 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
             ToSent(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState),
             row.DismissedDecision != null && row.DismissedDecision == row.Decision);
 
-    private IQueryable<DecisionStatus> QueryInterviews(IQueryable<LiveInterviewRow> interviews) =>
+    private static IQueryable<DecisionStatus> QueryInterviews(
+        TeamContext work, IQueryable<LiveInterviewRow> interviews) =>
         from row in interviews
         join record in work.Db.Candidates on row.CandidateId equals record.Id
         join set in work.Db.QuestionSets on row.SetId equals set.Id

@@ -2,6 +2,7 @@ using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
@@ -136,6 +137,8 @@ public sealed class CandidateDecisions
             await FinalResultPublisher.FlagCandidate(work, candidate);
         }
 
+        await InvitationStore.ClearDismissal(work.Db.Candidates.Where(row => saved.Contains(row.Id)));
+        await DecisionMessageWriter.CancelOutdatedEmails(work, saved);
         await DecisionEvents.PublishForTests(work, saved, decision);
         return outcome;
     }

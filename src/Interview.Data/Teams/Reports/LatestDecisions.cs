@@ -1,3 +1,4 @@
+using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Interviews;
 using Microsoft.EntityFrameworkCore;
@@ -71,18 +72,18 @@ internal static class LatestDecisions
     }
 
     /// <summary>Loads the latest decision for each test and interview of a role that has a decided interview.</summary>
-    /// <remarks>Interviews without a test are for one role if they're in one record.</remarks>
+    /// <remarks>
+    /// Interviews without a test are for one role if they're in one record. A test comes first, so that it keeps a
+    /// decision that an upgrade also gave to its interview.
+    /// </remarks>
     public static async Task<Dictionary<Guid, LatestDecision>> LoadByRound(TeamContext work, CancellationToken cancel)
     {
-        var decided = work.QueryInterviews()
-            .Where(row => !row.HasLegacyDecision && (row.Decision != Decision.Open || row.SentDecision != null));
-        var testIds = await InterviewTestMatcher.Match(work, decided, cancel);
+        var decided = work.QueryInterviews().Where(row => row.Decision != Decision.Open || row.SentDecision != null);
+        var testIds = await InterviewTestMatcher.MatchWithNextRound(work, decided, cancel);
         var ids = testIds.Values.ToList();
+        var tests = QueryTests(work.Db, work.Db.Candidates.Where(row => EF.Parameter(ids).Contains(row.Id)));
         List<Round> rounds =
-        [
-            .. await QueryInterviews(work.Db, decided).ToListAsync(cancel),
-            .. await QueryTests(work.Db, work.Db.Candidates.Where(row => ids.Contains(row.Id))).ToListAsync(cancel),
-        ];
+            [.. await tests.ToListAsync(cancel), .. await QueryInterviews(work.Db, decided).ToListAsync(cancel)];
         var pairs =
             from role in rounds.GroupBy(round => testIds.GetValueOrDefault(round.Id, round.Record))
             let latest = ChooseLatest([.. role])
@@ -109,7 +110,8 @@ internal static class LatestDecisions
     /// <summary>The first round wins a tie. An upgrade gives an interview the same decision ID as its test.</summary>
     private static LatestDecision ChooseLatest(List<Round> rounds)
     {
-        var sent = rounds.MaxBy(round => round.SentAt)!.SentDecision;
+        var sent = rounds.Where(round => round.Email is not (EmailState.Refused or EmailState.GivenUp))
+            .MaxBy(round => round.SentAt)?.Sent;
         var latest = rounds.Where(round => round.Decision != Decision.Open).MaxBy(round => round.DecisionId);
         if (latest is null)
         {
@@ -138,7 +140,8 @@ internal static class LatestDecisions
                 .Select(entry => (Guid?)entry.Id)
                 .FirstOrDefault(),
             row.SentDecision,
-            row.DecisionSentAt);
+            row.DecisionSentAt,
+            row.DecisionEmailState);
 
     private static IQueryable<Round> QueryInterviews(InterviewDb db, IQueryable<LiveInterviewRow> interviews) =>
         from row in interviews
@@ -154,7 +157,8 @@ internal static class LatestDecisions
                 .Select(entry => (Guid?)entry.Id)
                 .FirstOrDefault(),
             row.SentDecision,
-            row.DecisionSentAt);
+            row.DecisionSentAt,
+            row.DecisionEmailState);
 
     /// <summary>A test or an interview.</summary>
     /// <param name="DecisionId">Orders a person's decisions: see <see cref="DecisionIds"/>.</param>
@@ -164,6 +168,7 @@ internal static class LatestDecisions
         string? InterviewTitle,
         Decision Decision,
         Guid? DecisionId,
-        Decision? SentDecision,
-        DateTimeOffset? SentAt);
+        Decision? Sent,
+        DateTimeOffset? SentAt,
+        EmailState? Email);
 }

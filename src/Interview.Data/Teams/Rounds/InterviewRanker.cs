@@ -13,22 +13,20 @@ internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapsh
     public async Task<List<CandidateRound>> Rank(IEnumerable<InterviewRound> rounds)
     {
         var marked = new List<InterviewRound>();
-        LiveInterview? newest = null;
-        DateTimeOffset? changedAt = null;
+        var rankings = new List<Ranking>();
         foreach (var version in rounds.GroupBy(round => round.Interview.Version).OrderByDescending(group => group.Key))
         {
             var interview = version.First().Interview;
-            newest ??= interview;
-            var effect = await Compare(interview, newest);
-            if (effect == EditEffect.Separate)
+            var (ranking, effect) = await FindRanking(interview, rankings);
+            if (ranking is null)
             {
-                newest = interview;
-                changedAt = marked.Min(round => round.Interview.At);
+                ranking = new Ranking(interview, marked.Min(round => (DateTimeOffset?)round.Interview.At));
+                rankings.Add(ranking);
             }
 
-            var isEdited = effect is EditEffect.Comparable or EditEffect.Rescored;
-            marked.AddRange(
-                version.Select(round => round with { QuestionsChangedAt = changedAt, HasEarlierWording = isEdited }));
+            var isEdited = effect != EditEffect.None;
+            marked.AddRange(version.Select(
+                round => round with { QuestionsChangedAt = ranking.ChangedAt, HasEarlierWording = isEdited }));
         }
 
         return
@@ -37,6 +35,20 @@ internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapsh
                 .ThenByDescending(round => round.Interview.AverageRecommendation)
                 .ThenByDescending(round => round.Interview.Share),
         ];
+    }
+
+    /// <summary>Tries every later ranking, because an edit may have been taken back.</summary>
+    private async Task<(Ranking?, EditEffect)> FindRanking(LiveInterview interview, List<Ranking> rankings)
+    {
+        foreach (var ranking in rankings)
+        {
+            if (await Compare(interview, ranking.Newest) is not EditEffect.Separate and var effect)
+            {
+                return (ranking, effect);
+            }
+        }
+
+        return (null, EditEffect.None);
     }
 
     private async Task<EditEffect> Compare(LiveInterview earlier, LiveInterview later)
@@ -77,4 +89,6 @@ internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapsh
             confirmed: new Dictionary<int, int>()).Summary;
         return edit.MayChangeMeaning ? EditEffect.Separate : edit.Effect;
     }
+
+    private sealed record Ranking(LiveInterview Newest, DateTimeOffset? ChangedAt);
 }

@@ -14,9 +14,6 @@ namespace Interview.Data.Teams.Sets;
 /// <param name="Faults">The errors that must be fixed before publishing.</param>
 public sealed record SetCheck(int? Version, int Questions, int PublicQuestions, ImmutableArray<SetFault> Faults)
 {
-    /// <summary>Whether a draw matches both public and own questions, so that the count is an upper bound.</summary>
-    public bool HasMixedDraws { get; init; }
-
     /// <summary>Every question that some candidate may get.</summary>
     public ImmutableArray<Question> PossibleQuestions { get; init; } = [];
 

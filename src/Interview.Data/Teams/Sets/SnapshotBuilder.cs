@@ -64,7 +64,6 @@ internal sealed class SnapshotBuilder
         return new SetCheck(version, _definition.Questions, ComputeMaxPublicQuestions(), [])
         {
             PossibleQuestions = ListPossibleQuestions(),
-            HasMixedDraws = _draws.Exists(entry => MatchesPublicAndNonPublic(entry.Draw)),
         };
     }
 
@@ -95,9 +94,6 @@ internal sealed class SnapshotBuilder
             TeamTopic = parts.Exists(part => part is DrawnPart { UsesTeamPool: true }) ? question.TeamTopic : null,
         };
     }
-
-    private bool MatchesPublicAndNonPublic(DrawnPart draw) =>
-        ListMatching(draw).DistinctBy(item => item.IsPublic).Count() > 1;
 
     private ImmutableArray<Question> ListPossibleQuestions()
     {

@@ -18,6 +18,9 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     /// <summary>Whether an email transport is configured.</summary>
     public bool IsConfigured => delivery is not null;
 
+    /// <summary>Whether the operator has chosen where emails go. In a clone, they're only files.</summary>
+    public bool IsSetUp => delivery is not (null or FolderEmailTransport { IsDefault: true });
+
     /// <summary>The number of emails that were rejected or abandoned in this process.</summary>
     public int FailedCount => Volatile.Read(ref _failedCount);
 

@@ -71,8 +71,7 @@ public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navi
 
     private string Describe(CandidateRound round)
     {
-        var status = Session.Recipients.FirstOrDefault(recipient => recipient.Status.Id == round.Id)?.Status;
-        var told = status is null ? "" : DecisionLabels.Describe(status);
+        var told = Session.Statuses.TryGetValue(round.Id, out var status) ? DecisionLabels.Describe(status) : "";
         return $"{RoundText.DescribeStage(round)} · {told}".Trim(' ', '·');
     }
 

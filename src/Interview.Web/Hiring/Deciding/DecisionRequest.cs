@@ -10,4 +10,7 @@ public sealed record DecisionRequest(Guid Team, Guid User, IReadOnlyList<Guid> R
 {
     /// <summary>One person's other results, to show beside this one.</summary>
     public IReadOnlyList<CandidateRound> OtherRounds { get; init; } = [];
+
+    /// <summary>The results that the table showed, from <see cref="ShownResults.Serialize"/>.</summary>
+    public string? Shown { get; init; }
 }

@@ -19,6 +19,9 @@ internal sealed class DecisionSession(
 
     public IReadOnlyList<DecisionRecipient> Recipients { get; private set; } = [];
 
+    /// <summary>What was told about these rounds, and about the person's others.</summary>
+    public Dictionary<Guid, DecisionStatus> Statuses { get; private set; } = [];
+
     public string Reason { get; set; } = "";
 
     public string Message { get; set; } = "";
@@ -56,7 +59,10 @@ internal sealed class DecisionSession(
     public async Task Load()
     {
         Rounds = await lists.FindRounds(_request.User, _request.Team, _request.Rounds) ?? [];
-        Recipients = await messages.ListRecipients(_request.User, _request.Team, _request.Rounds) ?? [];
+        List<Guid> ids = [.. _request.Rounds, .. _request.OtherRounds.Select(round => round.Id)];
+        var all = await messages.ListRecipients(_request.User, _request.Team, ids) ?? [];
+        Statuses = all.ToDictionary(recipient => recipient.Status.Id, recipient => recipient.Status);
+        Recipients = [.. all.Where(recipient => _request.Rounds.Contains(recipient.Status.Id))];
     }
 
     public async Task<string?> DecideOnly() => await Decide() ?? Finish(_request.Rounds);
@@ -137,7 +143,10 @@ internal sealed class DecisionSession(
             return null;
         }
 
-        var error = await saver.Save(_request, Reason, ShownResults.Serialize(Rounds));
+        var error = await saver.Save(_request, Reason, _request.Shown ?? ShownResults.Serialize(Rounds));
+
+        // After a refusal, the member has seen the current results here.
+        _request = _request with { Shown = null };
         IsNew = error is not null;
         HasChanged = error is null;
         return error;

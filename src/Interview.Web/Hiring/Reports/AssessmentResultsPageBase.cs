@@ -1,5 +1,4 @@
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Reports;
@@ -16,10 +15,6 @@ public abstract class AssessmentResultsPageBase : TeamPage
 
     /// <summary>The assessment's base URL.</summary>
     protected string Address => $"{TeamUrl}/assessments/{AssessmentId}";
-
-    /// <summary>The service that computes assessment results and statistics.</summary>
-    [Inject]
-    protected AssessmentReports Reports { get; set; } = null!;
 
     [Inject]
     private Assessments Assessments { get; set; } = null!;

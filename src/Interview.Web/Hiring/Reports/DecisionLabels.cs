@@ -35,6 +35,7 @@ internal static class DecisionLabels
         { Sent: { HasFailed: false } sent } when sent.Decision != status.Decision => DescribeSent(sent.Decision),
         { IsLatest: false } => "",
         { IsDismissed: true } => "Not sent from here",
+        { Sent: { } earlier } when earlier.Decision != status.Decision => "Not told",
         { Sent.Email: EmailState.NoServer } => "Not emailed",
         { Sent.HasFailed: true } => "The email failed",
         _ => "Not told",

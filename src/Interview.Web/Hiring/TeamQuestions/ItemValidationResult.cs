@@ -9,9 +9,6 @@ namespace Interview.Web.Hiring.TeamQuestions;
 /// <param name="Claims">The text's claims about a simulation, with their verification results.</param>
 internal sealed record ItemValidationResult(Question? Question, string? Problem, ImmutableArray<ItemClaim> Claims)
 {
-    /// <summary>The result before anything has been validated.</summary>
-    public static ItemValidationResult Empty { get; } = new(null, null, []);
-
     /// <summary>The error that keeps the text from being read, if any.</summary>
     public Fault? Error { get; init; }
 

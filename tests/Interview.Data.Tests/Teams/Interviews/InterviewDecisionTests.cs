@@ -156,6 +156,41 @@ public abstract class InterviewDecisionTests(Database database)
     }
 
     [Fact]
+    public async Task An_advance_no_longer_waits_once_the_test_that_follows_it_is_declined()
+    {
+        _test = await Round.Create(database);
+        var screen = await Hold(null);
+        await Decide(Team.Owner, screen, Decision.Advance);
+        var test = (await _test.AddAttempt("0")).Attempt.Candidate;
+        await _test.Service<CandidateProfiles>().Merge(Team.Owner, Team.Id, test, screen.Candidate.Id, Later);
+        Assert.True((await ReadStatus(screen.Id)).IsWaiting);
+
+        await _test.Decides(Decision.Decline, test);
+
+        Assert.Equal((false, true), ((await ReadStatus(screen.Id)).CanTell, (await ReadStatus(test)).IsWaiting));
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_new_decision_cancels_a_queued_email_about_its_opposite(bool isSameRound)
+    {
+        await TakeTest();
+        var interview = await Hold(_attempt.Candidate);
+        await Decide(Team.Owner, interview, Decision.Decline);
+        await SendRejection(interview);
+        await using var db = database.Context();
+        var queued = db.Emails.Where(row => row.InterviewId == interview.Id);
+        await _test.Decides(Decision.Decline, _attempt.Candidate);
+        Assert.True(await queued.AnyAsync(Later));
+
+        await (isSameRound
+            ? Decide(Team.Owner, interview, Decision.Advance)
+            : _test.Decides(Decision.Advance, _attempt.Candidate));
+
+        Assert.False(await queued.AnyAsync(Later));
+        Assert.False((await ReadStatus(interview.Id)).IsTold);
+    }
+
+    [Fact]
     public async Task A_decision_waits_again_if_the_person_was_last_told_its_opposite()
     {
         await TakeTest();
@@ -203,6 +238,8 @@ public abstract class InterviewDecisionTests(Database database)
 
         await DecideRound(Decision.Decline);
         Assert.True((await ReadStatus(round)).IsWaiting);
+        await DecideRound(Decision.Advance);
+        Assert.True((await ReadStatus(round)).IsWaiting);
 
         Task DecideRound(Decision decision) =>
             isTest ? _test.Decides(decision, round) : Decide(Team.Owner, interview, decision);
@@ -215,7 +252,7 @@ public abstract class InterviewDecisionTests(Database database)
         var interview = await Hold(_attempt.Candidate);
         await Decide(Team.Owner, interview, Decision.Decline);
         await SendRejection(interview);
-        await _test.Sends(Decision.Advance, _attempt.Candidate);
+        await _test.Sends(Decision.Decline, _attempt.Candidate);
 
         await using var db = database.Context();
         var email = await db.Emails.SingleAsync(row => row.InterviewId == interview.Id, Later);

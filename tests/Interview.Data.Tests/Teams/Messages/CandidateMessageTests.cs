@@ -126,8 +126,9 @@ public abstract class CandidateMessageTests(Database database)
         var ann = (await Messages.ListRecipients(team.Curator, team.Id, [links[0].Candidate], Cancel))![0];
         Assert.Equal((EmailState.Refused, null), (ann.Status.Sent!.Email, ann.To.Key));
 
-        // The email was refused, so Ann is still to be told.
-        Assert.Equal(2, Assert.Single((await Messages.CountUntold(team.Curator, team.Id, Cancel))!).Value);
+        // The email was refused, so Ann is still to be told. The table lists only those who started, as does home.
+        Assert.True(ann.Status.IsWaiting);
+        Assert.Empty((await Messages.CountUntold(team.Curator, team.Id, Cancel))!);
         var invited = (await database.Candidates.ListForAssessment(team.Curator, team.Id, assessment, Cancel))!;
         Assert.Equal(EmailState.Sent, invited[0].EmailState);
     }

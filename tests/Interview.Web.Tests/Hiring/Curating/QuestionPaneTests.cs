@@ -113,6 +113,36 @@ public sealed class QuestionPaneTests(SmallApp app)
     }
 
     [Fact]
+    public async Task Restoring_a_shared_question_asks_which_sets_it_is_for()
+    {
+        await using var original = await Workspace.Open(app, Own);
+        await original.Fill("Question", "Oops");
+        await app.Services.GetRequiredService<SetLifecycle>()
+            .Duplicate(original.Member.Id, original.Team, original.Set, Cancel);
+        await using var set = original.OpenAgain();
+        await set.Press("More for this question");
+        await set.OpenDialog("History and comments");
+
+        await set.CloseDialog("Restore");
+
+        await set.Expect(".pane-notices", "Only this set, or both?");
+        Assert.Equal("Oops", (await set.LoadOnlyItem()).Question.Prompt.Plain);
+    }
+
+    [Fact]
+    public async Task A_draft_that_was_held_in_another_set_is_not_saved_unasked()
+    {
+        await using var set = await Workspace.Open(app, Own);
+        var basis = set.Page.Find("[name=basis]").GetAttribute("value");
+
+        await set.Change("[name=basis]", $"{basis} {Guid.NewGuid()}");
+        await set.Fill("Question", "Meant for the other set?");
+
+        await set.Expect(".pane-notices", "you began this edit elsewhere");
+        Assert.Equal("Which lock expires?", (await set.LoadOnlyItem()).Question.Prompt.Plain);
+    }
+
+    [Fact]
     public async Task A_written_question_that_becomes_a_number_keeps_its_answer_but_not_its_points()
     {
         await using var set = await Workspace.Open(app, "How many a day?\n\n## Model answer\n\n4,320,000");

@@ -22,6 +22,7 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
     private CandidateTable? _table;
     private int _loadCount;
     private int _gridPage;
+    private bool _isDialogOpen;
 
     [Parameter, EditorRequired] public Guid TeamId { get; set; }
 
@@ -140,16 +141,25 @@ public sealed partial class CandidateGrid(TeamStore teams, IDialogService dialog
 
     private async Task ShowDialog(List<CandidateRound> rounds, Decision decision, bool isNew)
     {
+        // Ignore the second half of a double click.
+        if (_isDialogOpen)
+        {
+            return;
+        }
+
+        _isDialogOpen = true;
         var person = rounds is [var only] ? _table!.List.Rows.FirstOrDefault(row => row.Rounds.Contains(only)) : null;
         var request = new DecisionRequest(TeamId, User, rounds.ConvertAll(round => round.Id), decision, isNew)
         {
             OtherRounds = [.. person?.Rounds.Except(rounds) ?? []],
+            Shown = ShownResults.Serialize(rounds),
         };
         if (await DecisionDialog.Show(dialogs, request))
         {
             Select(rounds, isSelected: false);
         }
 
+        _isDialogOpen = false;
         await Show(_table!.Query);
         await (await Import()).InvokeVoidAsync("restoreFocus", rounds[0].Id);
     }

@@ -85,6 +85,7 @@ internal sealed class SetCommands(
         {
             state.Selection.NeedsFocus = true;
             await state.Change(state.Set.ReplaceWithCopy(current, copy.Id));
+            await FollowKind(copy.Id, current.Question);
         }
     }
 
@@ -93,6 +94,11 @@ internal sealed class SetCommands(
     {
         var before = state.Rows.Find(row => row.Key == id)?.Question;
         await state.ReloadQuestions();
+        await FollowKind(id, before);
+    }
+
+    private async Task FollowKind(string id, Question? before)
+    {
         if (state.Rows.Find(row => row.Key == id) is { Question: { } after } row
             && before is not null
             && before.Kind != after.Kind

@@ -77,6 +77,9 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     {
         SetBasis(Item.LatestSource);
         _savedText = "";
+
+        // That text stays in the history, even if the same member wrote it in another tab.
+        _openedAt = time.GetUtcNow();
     }
 
     /// <summary>Saves the draft as an edit of a copy, which has the text that the member began with.</summary>

@@ -20,17 +20,27 @@ public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories his
 
     [Parameter, EditorRequired] public required TeamItem Item { get; set; }
 
+    /// <summary>Whether other sets share the question, so that the editor asks before it restores a text.</summary>
+    [Parameter] public bool NeedsScope { get; set; }
+
     [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
 
     private bool CanRestore => Team.Role.Allows(TeamRight.Curate) && Item.State != ItemState.Retired;
 
-    /// <summary>Opens the dialog, and waits until it's closed.</summary>
-    internal static async Task Show(IDialogService dialogs, Team team, Guid user, TeamItem item)
+    /// <summary>Opens the dialog, and returns the text that the caller is to restore, if any.</summary>
+    internal static async Task<string?> Show(
+        IDialogService dialogs, Team team, Guid user, TeamItem item, bool needsScope = false)
     {
-        var parameters = new DialogParameters { [nameof(Team)] = team, [nameof(User)] = user, [nameof(Item)] = item };
+        var parameters = new DialogParameters
+        {
+            [nameof(Team)] = team,
+            [nameof(User)] = user,
+            [nameof(Item)] = item,
+            [nameof(NeedsScope)] = needsScope,
+        };
         var options = new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true };
         var dialog = await dialogs.ShowAsync<ItemHistoryDialog>(item.Question.Title, parameters, options);
-        await dialog.Result;
+        return (await dialog.Result)?.Data as string;
     }
 
     /// <inheritdoc/>
@@ -52,8 +62,16 @@ public sealed partial class ItemHistoryDialog(TeamItems items, ItemHistories his
         return _texts.GetValueOrDefault(earlierRequest?.ContentHash ?? "");
     }
 
-    private async Task Restore(ItemEvent written) =>
+    private async Task Restore(ItemEvent written)
+    {
+        if (NeedsScope)
+        {
+            Dialog.Close(_texts[written.ContentHash]);
+            return;
+        }
+
         Finish(await histories.Restore(User, Team.Id, Item.Question.Id, Item.LatestSource, written.ContentHash));
+    }
 
     private async Task Apply(ItemStep step) =>
         Finish(await items.ApplyStep(User, Team.Id, Item.Question.Id, Item.Question.ContentHash, step, _comment));

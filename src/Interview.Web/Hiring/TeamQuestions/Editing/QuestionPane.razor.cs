@@ -18,6 +18,9 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     private bool _isOwn;
     private bool _editsAllSets;
     private bool _isCopying;
+
+    /// <summary>The set in which the browser's draft was begun, if it waits for a choice of sets.</summary>
+    private Guid? _draftSet;
     private TeamItem _opened = null!;
 
     [Parameter, EditorRequired] public required Team Team { get; set; }
@@ -28,6 +31,9 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
 
     /// <summary>The team's questions.</summary>
     [Parameter] public ImmutableArray<Question> Own { get; set; } = [];
+
+    /// <summary>The set that's open, if any.</summary>
+    [Parameter] public Guid? SetId { get; set; }
 
     /// <summary>The team's sets, except for the one that's open.</summary>
     [Parameter] public IEnumerable<SetOverview> OtherSets { get; set; } = [];
@@ -71,6 +77,15 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     private List<string> OtherTitles =>
         [.. OtherSets.Where(set => set.Draft.MayAsk(Shown)).Select(set => $"“{set.Title}”")];
 
+    private bool CanCopy => Copied.HasDelegate && OtherTitles.Count > 0;
+
+    private bool NeedsScope => !_editsAllSets && (CanCopy || _draftSet is not null);
+
+    private bool IsDraftFromHere => CanCopy && (_draftSet ?? SetId) == SetId;
+
+    /// <summary>The browser keeps this with its draft, so that no other page saves a held edit unasked.</summary>
+    private string Basis => NeedsScope ? $"{Session.BasisHash} {_draftSet ?? SetId}" : Session.BasisHash;
+
     private string EditingHint =>
         OtherTitles.Count == 0 ? "Click any text to edit" : $"Also in {Prose.FormatList(OtherTitles)}";
 
@@ -97,7 +112,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     protected override Task OnInitializedAsync()
     {
         Session.Retries.Slowed = StateHasChanged;
-        Session.NeedsScope = () => !_editsAllSets && Copied.HasDelegate && OtherTitles.Count > 0;
+        Session.NeedsScope = () => NeedsScope;
         return OwnQuestions.IsOwn(Question.Id) ? Load() : Task.CompletedTask;
     }
 
@@ -108,6 +123,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
             await Session.Open(User, Team.Id, item);
             _opened = item;
             _isOwn = true;
+            _draftSet = null;
         }
     }
 
@@ -134,6 +150,13 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
         }
 
         return !IsRefused;
+    }
+
+    private void RestoreBasis(string? basis)
+    {
+        var parts = (basis ?? "").Split(' ');
+        Session.RestoreBasis(parts[0]);
+        _draftSet ??= parts is [_, var set] && Guid.TryParse(set, out var id) ? id : null;
     }
 
     /// <summary>A question opens in the form, but the browser may restore an edit that was made as Markdown.</summary>
@@ -223,7 +246,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     private async Task ShowHistory()
     {
         await Session.Saving;
-        await ItemHistoryDialog.Show(dialogs, Team, User, Session.Item);
-        await Refresh();
+        var chosen = await ItemHistoryDialog.Show(dialogs, Team, User, Session.Item, NeedsScope);
+        await (chosen is null ? Refresh() : Reset(chosen));
     }
 }
