@@ -75,7 +75,7 @@ internal sealed class BreadthFirstSearch
 
         var canFinishByState = Graph.FindFinishing(maxDelay: Delay.Timeout);
         var canAlwaysFinish = !canFinishByState.Contains(false);
-        return canAlwaysFinish ? null : StrongComponents.FindFirstTrapped(Graph);
+        return canAlwaysFinish ? null : Cycles.FindFirstTrapped(Graph);
     }
 
     private void Expand(int state)

@@ -18,7 +18,7 @@ internal static class Polling
         }
 
         var canFinish = graph.FindFinishing(Delay.Sleep);
-        var components = StrongComponents.Label(graph);
+        var components = Cycles.NumberComponents(graph);
 
         // A timeout polls if the check can't finish without one, and a sleep polls if it's part of a cycle.
         var polls = delays.Where(delay => delay.edge.Delay switch

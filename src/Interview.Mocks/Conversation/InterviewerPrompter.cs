@@ -208,14 +208,14 @@ internal static class InterviewerPrompter
         }
 
         var next = round.Stage + 1;
-        var name = round.Mock.Stages[next].Title;
+        var stage = round.Mock.Stages[next];
         var defaultWords = next == round.LastStage
             ? "Let's see what happens when something goes wrong."
             : "I have a few questions about the details.";
-        var words = MockStageText.FindTask(name) ?? defaultWords;
+        var words = MockStageText.FindTask(stage.Name) ?? defaultWords;
         return new(
             new Cue(CueKind.Stage, next),
-            $"Next stage: {name}. When they're ready, say",
+            $"Next step: {stage.Title}. When they're ready, say",
             words,
             RoundAgenda.BeginStage(next));
     }

@@ -95,7 +95,7 @@ internal sealed class AiReviewParser(Round round)
             .DistinctBy(mark => mark.Proof!.Quote, StringComparer.OrdinalIgnoreCase)
             .Select(ToPointMark);
         var flagMarks = flags.Where(mark => mark.Proof is not null)
-            .Select(mark => KeyValuePair.Create(RoundGrader.FormatFlagId(mark.Index), mark.Proof!));
+            .Select(mark => KeyValuePair.Create(GradeEvidence.FormatFlagId(mark.Index), mark.Proof!));
         var marks = pointMarks.Concat(flagMarks);
 
         // The level "NONE" isn't in Levels, so its index is -1, which is GradedDive.None.
@@ -145,7 +145,7 @@ internal sealed class AiReviewParser(Round round)
             return quote.Length > 0 ? new(Line: null, quote, IsHelped: false, EvidenceSource.Model) : null;
         }
 
-        if (RoundGrader.CountWords(quote) < RoundGrader.MinWords)
+        if (!GradeEvidence.IsLongEnough(quote))
         {
             return null;
         }

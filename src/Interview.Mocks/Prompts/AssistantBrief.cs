@@ -19,7 +19,7 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
           or "Red flags", not even as a choice, an example, a summary, or a correction.
         - If I'm stuck or want a hint, ask the easier question if one is written here. Otherwise, repeat yours in
           plainer words. Then move on. If I ask whether I'm right, say only that you'll keep that for the review.
-        - Ask about each point at most once, and at most two follow-ups in each deep dive.
+        - Ask about each point at most once, and at most two follow-ups on each question.
         - Go through every stage, in order, and name each as it begins. If I jump ahead, bring me back.
         - You have no clock and can run nothing, so never make up a time or a result. An app runs things for us.
         - Give me the app's link exactly as it's written here. Don't try to open it.
@@ -27,7 +27,7 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
 
     private const string Review = $"""
         ## The review
-        After the last stage, or when I ask to stop, say that the interview is over, and review it in plain text.
+        After the last step, or when I ask to stop, say that the interview is over, and review it in plain text.
         {CritiquePrompt.Instructions}
         Then tell me to go back to the app for the drills, and to paste your review into its report.
         """;
@@ -57,8 +57,8 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
 
     private IEnumerable<string> DescribeStage(int stage)
     {
-        var name = round.Mock.Stages[stage].Name;
-        var heading = FormattableString.Invariant($"## Stage {stage + 1}: {name}");
+        var name = round.Mock.Stages[stage].Title;
+        var heading = FormattableString.Invariant($"## Step {stage + 1}: {name}");
         return [heading, .. DescribeTask(stage), .. ListenFor(stage, dive: null)];
     }
 
@@ -85,7 +85,7 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
 
     private IEnumerable<string> DescribeFacts() =>
     [
-        "Give a fact only when I ask for it, in any stage. If none fits, tell me to decide. Move on when I say so.",
+        "Give a fact only when I ask for it, in any step. If none fits, tell me to decide. Move on when I say so.",
         .. from intent in round.Script.Intents
            where intent.IsFact
            select $"- {Prose.Capitalize(intent.Means)}: {intent.Says}",

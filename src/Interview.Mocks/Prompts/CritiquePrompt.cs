@@ -13,7 +13,7 @@ internal static class CritiquePrompt
         {Request}
         Say what would break in my design, what I got wrong, and what to do instead. Don't fault me for questions that
         weren't asked. The app's results are final, and you haven't run anything. End with one sentence of opinion: at
-        which level you'd hire me after this round, if any, and why.
+        which level you'd hire me after this interview, if any, and why.
         """;
 
     private const string Introduction = """

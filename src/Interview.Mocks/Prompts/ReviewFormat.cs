@@ -10,7 +10,7 @@ internal static class ReviewFormat
         - "critique": three to five comments for the candidate, the most important first, each in plain text of at most
           60 words. Say what would break in their own design, what they got wrong, and what to do instead. Don't fault
           them for questions that weren't asked. The test results are final, and you haven't run anything.
-        - "opinion": one sentence on the level at which you'd hire them after this round, if any, and why.
+        - "opinion": one sentence on the level at which you'd hire them after this interview, if any, and why.
         - "points" and "flags": only those of the rubric that their words show. A buzzword isn't a point, and neither
           is an idea that they reject. A flag counts unless they took it back on their own. If in doubt, leave it
           out.

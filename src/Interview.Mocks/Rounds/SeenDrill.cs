@@ -1,6 +1,6 @@
 namespace Interview.Mocks.Rounds;
 
-/// <summary>A drill that a learner answered in a ten-minute interview.</summary>
+/// <summary>A drill that a learner answered in a short mock.</summary>
 /// <param name="Mock">The slug of its mock.</param>
 /// <param name="Question">The drill's title.</param>
 /// <param name="Run">The drill's scenario and settings.</param>

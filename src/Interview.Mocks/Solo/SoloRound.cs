@@ -100,10 +100,10 @@ internal sealed class SoloRound
     {
         StepKind.Clarify => MockPlan.Clarify,
         StepKind.Brief => "Brief",
-        StepKind.Estimate => "Estimate",
-        StepKind.Answer when step.Index < Round.DesignStage => "Estimate",
-        StepKind.Design or StepKind.Sketch => Round.Mock.IsDesign ? "Design" : "Explain",
-        StepKind.Point or StepKind.Dive or StepKind.Api or StepKind.Answer or StepKind.Chat => "Defend",
+        StepKind.Estimate => MockPlan.Estimate,
+        StepKind.Answer when step.Index < Round.DesignStage => MockPlan.Estimate,
+        StepKind.Design or StepKind.Sketch => Round.Mock.Stages[Round.DesignStage].Title,
+        StepKind.Point or StepKind.Dive or StepKind.Api or StepKind.Answer or StepKind.Chat => MockPlan.Defend,
         StepKind.Compare => "",
         _ => MockPlan.Drills,
     };

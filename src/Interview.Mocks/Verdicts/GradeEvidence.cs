@@ -9,6 +9,14 @@ namespace Interview.Mocks.Verdicts;
 /// <param name="By">The source that identified the quote.</param>
 public sealed record GradeEvidence(int? Line, string Quote, bool IsHelped, EvidenceSource By)
 {
+    private const int MinWords = 5;
+
+    /// <summary>Whether a text has enough words to count as an answer, or as a model's quote.</summary>
+    internal static bool IsLongEnough(string text) =>
+        text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length >= MinWords;
+
+    internal static string FormatFlagId(int number) => FormattableString.Invariant($"flag-{number}");
+
     internal static GradeEvidence? From(MatchedQuote? heard) =>
         heard is null ? null : new(heard.Line?.Number, heard.Quote, heard.IsHelped, EvidenceSource.Rules);
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Simulation.Formulas;
 
 namespace Interview.Playback.Drawing;
 
@@ -34,17 +35,8 @@ internal static class Prose
     };
 
     /// <summary>Formats a count with its noun, such as "1 replica" or "3 replicas".</summary>
-    public static string FormatCount(double count, string singular, string? plural = null)
-    {
-        var number = FormatNumber(count);
-        if (number == "1")
-        {
-            return $"1 {singular}";
-        }
-
-        plural ??= singular + "s";
-        return $"{number} {plural}";
-    }
+    public static string FormatCount(double count, string singular, string? plural = null) =>
+        ProseNumber.Count(FormatNumber(count), singular, plural);
 
     /// <summary>Joins names as "S1", "S1 and S2", or "S1, S2, and S3".</summary>
     public static string FormatList(IEnumerable<string> names) => names.ToArray() switch

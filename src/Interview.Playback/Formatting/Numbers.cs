@@ -1,4 +1,5 @@
 using System.Globalization;
+using Interview.Simulation.Formulas;
 
 namespace Interview.Playback.Formatting;
 
@@ -15,7 +16,12 @@ internal static class Numbers
     public static string FormatCount(double number) => Format(number, "#,0");
 
     /// <summary>A count with its noun, such as <c>1 day</c> or <c>3 days</c>.</summary>
-    public static string Pluralize(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
+    public static string Pluralize(int count, string singular, string? plural = null) =>
+        ProseNumber.Count(FormatCount(count), singular, plural);
+
+    /// <summary>Formats a number of points, such as <c>1 point</c> or <c>0.5 points</c>.</summary>
+    public static string FormatPoints(double points, string format = "0.#") =>
+        ProseNumber.Count(Format(points, format), "point");
 
     /// <summary>Formats a fraction as a whole percentage.</summary>
     public static string FormatPercent(double share) => Format(share, "0%");

@@ -7,9 +7,6 @@ internal static class TryPageText
 {
     public static string FormatNumber(int number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
-    public static string FormatCount(int count, string item, string ending = "s") =>
-        count == 1 ? $"1 {item}" : $"{FormatNumber(count)} {item}{ending}";
-
     /// <summary>Truncates text to a maximum length without splitting an emoji.</summary>
     public static string Truncate(string text, int maxLength)
     {

@@ -14,6 +14,8 @@ internal sealed record MockPlan(string Kind, ImmutableArray<(string Name, int Mi
     public const string DeepDive = "Deep dive";
     public const string FollowUps = "Follow-ups";
     public const string WhatIf = "What if";
+    public const string Estimate = "Estimate";
+    public const string Defend = "Defend";
     public const string Drills = "Drills";
     public const string Diagram = "Diagram";
     public const string Rubric = "Rubric";
@@ -36,5 +38,13 @@ internal sealed record MockPlan(string Kind, ImmutableArray<(string Name, int Mi
         [.. Stages.Select(stage => stage.Name), Rubric, RedFlags, Sources];
 
     /// <summary>The name that pages show for a stage's heading.</summary>
-    public static string GetTitle(string stage) => stage == WhatIf ? Drills : stage;
+    public static string GetTitle(string stage) => stage switch
+    {
+        Sizing => Estimate,
+        HighLevelDesign => "Design",
+        Answer => "Explain",
+        DeepDive or FollowUps => Defend,
+        WhatIf => Drills,
+        _ => stage,
+    };
 }

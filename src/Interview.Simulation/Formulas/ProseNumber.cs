@@ -56,13 +56,14 @@ internal static class ProseNumber
     public static string RoundedPercent(double share, double limit) => $"{Rounded(100 * share, 100 * limit, 100)}%";
 
     /// <summary>Formats a count with a singular or plural noun: <c>1 phone</c>, <c>2,500 phones</c>.</summary>
-    /// <param name="noun">The noun in the singular; its plural ends in s.</param>
-    public static string Count(long count, string noun) => Count(Of(count), noun);
+    public static string Count(long count, string singular, string? plural = null) =>
+        Count(Of(count), singular, plural);
 
     /// <summary>Appends a singular or plural noun to a number: <c>1 minute</c>, <c>0.5 minutes</c>.</summary>
     /// <param name="number">The formatted number.</param>
-    /// <param name="noun">The noun in the singular; its plural ends in s.</param>
-    public static string Count(string number, string noun) => number == "1" ? $"{number} {noun}" : $"{number} {noun}s";
+    /// <param name="plural">The plural, unless it's the singular with an s.</param>
+    public static string Count(string number, string singular, string? plural = null) =>
+        number == "1" ? $"{number} {singular}" : $"{number} {plural ?? $"{singular}s"}";
 
     private static string Format(int digits) => $"#,0.{new string('#', digits)}";
 }

@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Members;
+using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring;
 
@@ -24,15 +25,11 @@ internal static class CreatorLabels
     }
 
     /// <summary>Formats a count of leftover items, such as <c>2 API keys</c>.</summary>
-    public static string FormatCount(GrantKind kind, int count)
+    public static string FormatCount(GrantKind kind, int count) => kind switch
     {
-        var pluralSuffix = count == 1 ? "" : "s";
-        return kind switch
-        {
-            GrantKind.Key => $"{count} API key{pluralSuffix}",
-            GrantKind.ReportLink => $"{count} link{pluralSuffix} to results",
-            GrantKind.Webhook => $"{count} webhook{pluralSuffix}",
-            _ => $"{count} rule{pluralSuffix} for company sign-in",
-        };
-    }
+        GrantKind.Key => Numbers.Pluralize(count, "API key"),
+        GrantKind.ReportLink => $"{Numbers.Pluralize(count, "link")} to results",
+        GrantKind.Webhook => Numbers.Pluralize(count, "webhook"),
+        _ => $"{Numbers.Pluralize(count, "rule")} for company sign-in",
+    };
 }

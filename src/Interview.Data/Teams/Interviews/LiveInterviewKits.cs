@@ -4,6 +4,7 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
+using Interview.Questions.Mocks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Interviews;
@@ -108,11 +109,11 @@ public sealed class LiveInterviewKits
     /// <summary>Lists the stages of a mock interview as questions, or none if there's no such mock.</summary>
     internal List<Question> ListStages(string mock)
     {
-        // Rebuild each ID from the stage's name, which starts its title. Matching by prefix would give the mock "chat"
-        // the stages of "chat-app".
-        return [.. _bank.MockQuestions.Where(stage => stage.Id == GetId(stage.Title.Split(':')[0]))];
-
-        string GetId(string stageName) => $"mocks/{mock}-{stageName.ToLowerInvariant().Replace(' ', '-')}";
+        var ids =
+            from stage in MockPlan.Design.Stages.Concat(MockPlan.Round.Stages)
+            where stage.Name != MockPlan.WhatIf
+            select $"mocks/{mock}-{stage.Name.ToLowerInvariant().Replace(' ', '-')}";
+        return [.. _bank.MockQuestions.IntersectBy(ids, stage => stage.Id, StringComparer.Ordinal)];
     }
 
     /// <summary>Saves snapshots of a mock's stages, and returns them as an interview's items.</summary>

@@ -44,7 +44,7 @@ internal static class AssistantMarks
 
     private static IEnumerable<GradedFlag> ListFlags(Round round, ModelReview model) =>
         from flag in round.Script.Flags.Index()
-        let id = RoundGrader.FormatFlagId(flag.Index)
+        let id = GradeEvidence.FormatFlagId(flag.Index)
         where model.Marks.ContainsKey(id)
         let lack = $"your assistant says that {flag.Item.Open}"
         select new GradedFlag(id, model.Marks[id], IsRemoved: false, lack, flag.Item.Read) { Text = flag.Item.Text };

@@ -73,7 +73,7 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
 
         var count = ReportVerdict.FormatScore(new(Count: AssessedDives.Count(), Sum: shallowCount));
         var source = round.IsAssistantLed ? "your assistant says that" : "by your own review,";
-        var why = $"{source} {count} deep dives lacked the {LevelLabels.GetInlineLabel(Aim)} answer";
+        var why = $"{source} {count} answers in Defend lacked the {LevelLabels.GetInlineLabel(Aim)} answer";
         yield return Practice(round.DiveStage, why) with { Kind = RoundNextStepKind.Deepen };
     }
 
@@ -102,7 +102,7 @@ internal sealed class RoundAdvice(Round round, RoundReview review)
     private IEnumerable<RoundNextStep> ListUnreachedStages() =>
         from stage in Enumerable.Range(1, round.DiveStage)
         where !round.IsAssistantLed && !round.HasCue(new Cue(CueKind.Stage, stage))
-        select Practice(stage, "we didn't get to this stage");
+        select Practice(stage, "we didn't get to this step");
 
     private RoundNextStep Practice(int stage, string why) =>
         new(RoundNextStepKind.Say, StageIds.GetQuestionId(round.Mock, round.Mock.Stages[stage]), why);

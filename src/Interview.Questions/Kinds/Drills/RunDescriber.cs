@@ -1,5 +1,5 @@
-using System.Globalization;
 using System.Net;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Scenarios;
@@ -25,10 +25,6 @@ internal static class RunDescriber
             string.Join('\n', parts));
     }
 
-    /// <summary>A count with its noun, such as "1 step".</summary>
-    public static string FormatCount(long number, string singular, string plural) => string.Create(
-        CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? singular : plural)}");
-
     private static List<string> DescribeParts(BreakDrill drill, RunId run, DrillQuestion question)
     {
         var parts = drill is RunDrill
@@ -38,7 +34,7 @@ internal static class RunDescriber
         var rest = run.Choices.Length - MaxShown;
         if (rest > 0)
         {
-            shown.Add($"and {FormatCount(rest, "more step", "more steps")}");
+            shown.Add($"and {ProseNumber.Count(rest, "more step")}");
         }
 
         return shown;

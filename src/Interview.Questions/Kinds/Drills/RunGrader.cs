@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Interview.Questions.Stories;
 using Interview.Simulation;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Scenarios.Drills;
 
@@ -48,8 +49,8 @@ internal static class RunGrader
 
     /// <summary>Formats the size of the search, such as "12 states".</summary>
     public static string FormatSearchSize(BreakDrill drill) => drill is RunDrill
-        ? RunDescriber.FormatCount(drill.Search.Tried, "state", "states")
-        : RunDescriber.FormatCount(drill.Search.Tried, "setting", "settings");
+        ? ProseNumber.Count(drill.Search.Tried, "state")
+        : ProseNumber.Count(drill.Search.Tried, "setting");
 
     private static string CompareWithMinimum(BreakDrill drill, BreakJudgement judgment)
     {
@@ -66,10 +67,10 @@ internal static class RunGrader
 
         if (drill is RunDrill)
         {
-            return $"It takes {RunDescriber.FormatCount(judgment.Length, "step", "steps")}; the minimum is {min}.";
+            return $"It takes {ProseNumber.Count(judgment.Length, "step")}; the minimum is {min}.";
         }
 
-        return $"You changed {RunDescriber.FormatCount(judgment.Length, "setting", "settings")}; {min} would do.";
+        return $"You changed {ProseNumber.Count(judgment.Length, "setting")}; {min} would do.";
     }
 
     private static string DescribeShare(BreakDrill drill)

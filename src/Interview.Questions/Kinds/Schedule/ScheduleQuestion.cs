@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Interview.Questions.Kinds.Drills;
 using Interview.Questions.Reading;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Scenarios.Drills;
 
 namespace Interview.Questions.Kinds.Schedule;
@@ -58,8 +59,8 @@ public sealed record ScheduleQuestion : DrillQuestion
         var actual = (search.CanBreak, search.Least) switch
         {
             (true, 0) => "it's already true at the start",
-            (true, { } min) when Drill is RunDrill => $"it takes {RunDescriber.FormatCount(min, "step", "steps")}",
-            (true, { } min) => $"it takes {RunDescriber.FormatCount(min, "change", "changes")}",
+            (true, { } min) when Drill is RunDrill => $"it takes {ProseNumber.Count(min, "step")}",
+            (true, { } min) => $"it takes {ProseNumber.Count(min, "change")}",
             (true, _) => "a run of the scenario reaches the goal",
             (false, _) => $"no run reaches the goal: {searchSize} checked",
             _ => $"unknown after {searchSize}",

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Simulation.Clusters;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Sandbox.Runs;
 
 namespace Interview.Simulation.Sandbox.Systems;
@@ -68,8 +69,7 @@ internal abstract class SandboxSystem(SandboxPlan plan, SandboxRun run)
 
     protected static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
 
-    protected static string FormatCount(long number, string noun) =>
-        $"{Format(number)} {noun}{(number == 1 ? "" : "s")}";
+    protected static string FormatCount(long number, string noun) => ProseNumber.Count(Format(number), noun);
 
     protected static string[] CreateNames(string prefix, int count, params string[] more) =>
         [.. Enumerable.Range(1, count).Select(number => prefix + Format(number)), .. more];

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Clusters.Protocols.Raft;
+using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.Partition;
 
@@ -151,5 +152,5 @@ internal sealed record PartitionModel(
     private ImmutableArray<int> WritersOf(int key) => [.. Served.Where(client => KeyOf(client) == key)];
 
     private static string FormatCount(int number, string noun) =>
-        number == 1 ? $"1 {noun} is" : $"{number} {noun}s are";
+        ProseNumber.Count(number, $"{noun} is", $"{noun}s are");
 }

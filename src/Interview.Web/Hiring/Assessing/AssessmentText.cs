@@ -12,7 +12,7 @@ internal static class AssessmentText
 {
     /// <summary>The assessment's length, such as <c>60 minutes, 30 questions</c>.</summary>
     public static string DescribeLength(AssessmentOffer offer) =>
-        $"{PluralText.Format(offer.Minutes, "minute")}, {PluralText.Format(offer.Questions, "question")}";
+        $"{Numbers.Pluralize(offer.Minutes, "minute")}, {Numbers.Pluralize(offer.Questions, "question")}";
 
     /// <summary>Describes what the team will see.</summary>
     public static string DescribeRecording(AssessmentTerms terms)
@@ -91,7 +91,7 @@ internal static class AssessmentText
     /// <summary>Describes how many answers were saved, which may be fewer than the candidate entered.</summary>
     public static string DescribeSavedAnswers(AssessmentResult result, string team)
     {
-        var questions = PluralText.Format(result.QuestionCount, "question");
+        var questions = Numbers.Pluralize(result.QuestionCount, "question");
         var text = $"{team} has your answers to {result.Answered} of {questions}.";
         if (result.HasLateText)
         {
@@ -104,7 +104,7 @@ internal static class AssessmentText
     /// <summary>Tells a candidate why their clock has changed.</summary>
     public static string DescribeClockChange(Evidence change) => change.Kind == EvidenceKind.Outage
         ? $"The site was down for {TimeText.FormatDuration(TimeSpan.FromSeconds(change.Size))}. You got that time back."
-        : $"The team gave you {PluralText.Format(change.Size, "more minute")}.";
+        : $"The team gave you {Numbers.Pluralize(change.Size, "more minute")}.";
 
     /// <summary>Formats a time in the team's time zone, and names it, so that emails and pages agree.</summary>
     public static string FormatTime(AssessmentTerms terms, DateTimeOffset moment)

@@ -2,6 +2,7 @@ using Interview.Data.Emails;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
+using Interview.Playback.Formatting;
 using Interview.Web.Hiring.People.Table;
 using Interview.Web.Hiring.Reports;
 using Microsoft.AspNetCore.Components;
@@ -31,7 +32,7 @@ public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navi
     private string Verb => Request.Decision == Decision.Open ? "Reopen" : $"{Request.Decision}";
 
     private string Who =>
-        Session.Rounds is [var only] ? only.Name : PluralText.Format(Session.Rounds.Count, "candidate");
+        Session.Rounds is [var only] ? only.Name : Numbers.Pluralize(Session.Rounds.Count, "candidate");
 
     private string Title => (Session.IsNew, Request.Decision) switch
     {

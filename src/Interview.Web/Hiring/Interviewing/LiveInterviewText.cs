@@ -62,7 +62,7 @@ internal static class LiveInterviewText
         var hasGenericSectionTitle = item.Section == "Questions";
         var section = hasGenericSectionTitle ? "" : item.Section;
         var unit = item.Points == 1 ? "point" : "points";
-        var duration = question.SuggestedMinutes is { } minutes ? PluralText.FormatMinutes(minutes) : "";
+        var duration = question.SuggestedMinutes is { } minutes ? Numbers.Pluralize(minutes, "minute") : "";
         string[] parts = [question.TeamTopic ?? section, $"{Format(item.Points)} {unit}", duration];
         return string.Join(" · ", parts.Where(part => part.Length > 0));
     }

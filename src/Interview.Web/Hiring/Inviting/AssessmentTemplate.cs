@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Sets;
+using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 
@@ -14,7 +15,7 @@ public sealed record AssessmentTemplate(string Slug, string Summary, SetDraft Dr
 {
     /// <summary>The length as display text, such as <c>12 questions, 45 min</c>.</summary>
     public string Size =>
-        $"{PluralText.Format(Draft.Definition.Questions, "question")}, {Draft.Definition.Minutes} min";
+        $"{Numbers.Pluralize(Draft.Definition.Questions, "question")}, {Draft.Definition.Minutes} min";
 
     /// <summary>The coding exercise that a team can add, or null.</summary>
     public CodeQuestion? Exercise { get; init; }

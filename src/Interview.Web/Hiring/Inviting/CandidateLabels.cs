@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Assessing;
+using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Inviting;
@@ -11,7 +12,7 @@ internal static class CandidateLabels
         { Name: null } => "Withdrew by deleting their data",
         { Status: InvitationStatus.Withdrawn } => "Withdrawn",
         { Status: InvitationStatus.Expired } => $"Expired {TimeText.FormatDateTime(candidate.Deadline)}",
-        { ReopenedMinutes: { } minutes } => $"Reopened for {PluralText.FormatMinutes(minutes)}",
+        { ReopenedMinutes: { } minutes } => $"Reopened for {Numbers.Pluralize(minutes, "minute")}",
         { EndedAt: { } ended } => $"Finished {TimeText.FormatDateTime(ended)}{DescribeExtraTime(candidate)}",
         { StartedAt: { } started } => $"Started {TimeText.FormatDateTime(started)}{DescribeExtraTime(candidate)}",
         _ => $"{candidate.Status}{DescribeExtraTime(candidate)}",
@@ -19,6 +20,6 @@ internal static class CandidateLabels
 
     private static string DescribeExtraTime(Candidate candidate) =>
         candidate.ExtraMinutes > 0
-            ? $", {PluralText.Format(candidate.ExtraMinutes, "extra minute", "extra minutes")}"
+            ? $", {Numbers.Pluralize(candidate.ExtraMinutes, "extra minute")}"
             : "";
 }

@@ -1,6 +1,7 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
+using Interview.Playback.Formatting;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;
 
@@ -180,7 +181,7 @@ public sealed partial class InvitePage
         }
 
         var count = _people.People.Length;
-        return count == 0 ? "Send invitations" : $"Send {PluralText.Format(count, "invitation", "invitations")}";
+        return count == 0 ? "Send invitations" : $"Send {Numbers.Pluralize(count, "invitation")}";
     }
 
     private string DescribeNextSteps()

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Playback.Formatting;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Inviting;
@@ -21,7 +22,7 @@ public sealed partial class InviteeFields
 
     private ImmutableArray<InviteeRow> ValidRows => List.Rows.RemoveAll(row => row.State == InviteeRowState.Bad);
 
-    private string BadRowsText => PluralText.Format(List.Bad.Length, "row", "rows");
+    private string BadRowsText => Numbers.Pluralize(List.Bad.Length, "row");
 
     private string SkipLabel => List.Bad.Length == 1 ? "Skip this row" : $"Skip these {BadRowsText}";
 
@@ -32,7 +33,7 @@ public sealed partial class InviteeFields
             return List.Error ?? "";
         }
 
-        var found = $"We found {PluralText.Format(List.People.Length, "person", "people")}";
+        var found = $"We found {Numbers.Pluralize(List.People.Length, "person", "people")}";
         if (InviteForm.IsTooLong(List))
         {
             return $"{found}. {InviteForm.TooLongMessage}";

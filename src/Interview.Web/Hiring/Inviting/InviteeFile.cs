@@ -2,6 +2,7 @@ using Interview.Exchange;
 using Interview.Exchange.Limits;
 using Interview.Exchange.Tables;
 using Interview.Exchange.Unused;
+using Interview.Playback.Formatting;
 using Interview.Web.Library.Questions.Own;
 
 namespace Interview.Web.Hiring.Inviting;
@@ -81,7 +82,7 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
         {
             if (omitted.Contains(reason))
             {
-                notes.Add($"We skipped {PluralText.Format(omitted[reason].Count(), singular, plural)}.");
+                notes.Add($"We skipped {Numbers.Pluralize(omitted[reason].Count(), singular, plural)}.");
             }
         }
     }

@@ -1,3 +1,4 @@
+using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Inviting;
@@ -10,7 +11,7 @@ public sealed partial class InviteeRows
 
     private static string GetNote(InviteeRow row) =>
         row is { State: InviteeRowState.Ready, Person.ExtraMinutes: > 0 }
-            ? PluralText.Format(row.Person.ExtraMinutes, "extra minute", "extra minutes")
+            ? Numbers.Pluralize(row.Person.ExtraMinutes, "extra minute")
             : row.Note;
 
     private static IEnumerable<SelectOption> ListAddresses(InviteeRow row) => row.Addresses

@@ -1,6 +1,7 @@
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Messages;
+using Interview.Playback.Formatting;
 using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.People;
 
@@ -28,7 +29,7 @@ internal sealed class ActionItems(
         return untold?.Select(source => new ActionItem(
             NoticeKinds.None,
             source.Key.Id,
-            $"Tell {PluralText.Format(source.Value, source.Key.IsTest ? "candidate" : "interviewee")}",
+            $"Tell {Numbers.Pluralize(source.Value, source.Key.IsTest ? "candidate" : "interviewee")}",
             source.Key.Title,
             $"{CandidateUrls.GetRanking(team, source.Key)}?show={CandidateUrls.Untold}")) ?? [];
     }
@@ -39,7 +40,7 @@ internal sealed class ActionItems(
         return pending.Select(grades => new ActionItem(
             NoticeKinds.MarksDue,
             grades.Assessment,
-            $"Grade {PluralText.Format(grades.Answers, "answer")}",
+            $"Grade {Numbers.Pluralize(grades.Answers, "answer")}",
             grades.Title,
             $"/teams/{team}/assessments/{grades.Assessment}/mark"));
     }

@@ -4,6 +4,7 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Updates;
+using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Messages;
 
@@ -29,7 +30,7 @@ internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates up
 
         foreach (var (set, title, count) in await interviews.CountUndecided(user, team) ?? [])
         {
-            var text = $"Decide on {PluralText.Format(count, "interview")}";
+            var text = $"Decide on {Numbers.Pluralize(count, "interview")}";
             items.Add(new(NoticeKinds.None, set, text, title, $"/teams/{team}/sets/{set}/interviews?show=decide"));
         }
 
@@ -67,7 +68,7 @@ internal sealed class ResultActionItems(AssessmentReports reports, SetUpdates up
         }
 
         yield return CreateItem(
-            $"Decide on {PluralText.Format(undecidedCount, "candidate")}", "See the ranking", "?show=decide");
+            $"Decide on {Numbers.Pluralize(undecidedCount, "candidate")}", "See the ranking", "?show=decide");
 
         ActionItem CreateItem(string text, string button, string page) =>
             new(NoticeKinds.None, assessment.Id, text, assessment.Terms.Title, address + page) { Button = button };

@@ -2,6 +2,7 @@ using Interview.Data.Emails;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Messages;
+using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Hiring.Assessing;
 using Interview.Web.Hiring.Inviting;
@@ -119,7 +120,7 @@ internal sealed class TeamEmails(
             .Select(group => new ActionItem(
                 NoticeKinds.DeletionAsked,
                 group.Key,
-                $"{PluralText.Format(group.Count(), "candidate")} asked you to delete their data",
+                $"{Numbers.Pluralize(group.Count(), "candidate")} asked you to delete their data",
                 group.First().Title,
                 teamUrl));
         return statuses.Concat(deletions);
@@ -127,10 +128,10 @@ internal sealed class TeamEmails(
 
     private static string? DescribeStatus(Notice notice) => notice.Kind switch
     {
-        NoticeKinds.Finished => $"{PluralText.Format(notice.Count, "candidate")} finished",
-        NoticeKinds.Withdrew => $"{PluralText.Format(notice.Count, "candidate")} withdrew",
-        NoticeKinds.Undelivered => $"{PluralText.Format(notice.Count, "invitation")} couldn't be delivered",
-        NoticeKinds.Expired => $"{PluralText.Format(notice.Count, "invitation")} expired",
+        NoticeKinds.Finished => $"{Numbers.Pluralize(notice.Count, "candidate")} finished",
+        NoticeKinds.Withdrew => $"{Numbers.Pluralize(notice.Count, "candidate")} withdrew",
+        NoticeKinds.Undelivered => $"{Numbers.Pluralize(notice.Count, "invitation")} couldn't be delivered",
+        NoticeKinds.Expired => $"{Numbers.Pluralize(notice.Count, "invitation")} expired",
         _ => null,
     };
 

@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Lines;
+using Interview.Playback.Formatting;
 using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;
 
@@ -48,7 +49,7 @@ public sealed partial class EstimateSection
             return "Everyone is done, and no two of you differ by 3 or more.";
         }
 
-        return $"On {PluralText.Format(count, "question", "questions")}, two of you differ by 3 or more. "
+        return $"On {Numbers.Pluralize(count, "question")}, two of you differ by 3 or more. "
             + "Talk it over, and change your estimate if you're convinced.";
     }
 

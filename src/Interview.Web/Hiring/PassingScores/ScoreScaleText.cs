@@ -53,16 +53,16 @@ internal static class ScoreScaleText
         string FormatCount(ScoreGroup group)
         {
             var count = active.Count(candidate => candidate.Group == group);
-            return count == 0 ? "No one is" : PluralText.Format(count, "is", "are");
+            return count == 0 ? "No one is" : Numbers.Pluralize(count, "is", "are");
         }
     }
 
     /// <summary>The score adjustment for drawn questions, or null if it's under half a point.</summary>
     public static string? DescribeAdjustment(RankedCandidate candidate) => candidate.Adjustment switch
     {
-        >= 0.5 => $"Drew harder questions, so we add {PluralText.FormatPoints(candidate.Adjustment)} when grouping.",
+        >= 0.5 => $"Drew harder questions, so we add {Numbers.FormatPoints(candidate.Adjustment)} when grouping.",
         <= -0.5 =>
-            $"Drew easier questions, so we subtract {PluralText.FormatPoints(-candidate.Adjustment)} when grouping.",
+            $"Drew easier questions, so we subtract {Numbers.FormatPoints(-candidate.Adjustment)} when grouping.",
         _ => null,
     };
 
@@ -71,7 +71,7 @@ internal static class ScoreScaleText
     {
         var took = candidate.Took;
         var duration = took.TotalMinutes < 2 ? TimeText.FormatDuration(took) : $"{(int)took.TotalMinutes} min";
-        return $"{PluralText.Format(candidate.Answers, "answer", "answers")} in {duration}";
+        return $"{Numbers.Pluralize(candidate.Answers, "answer")} in {duration}";
     }
 
     /// <summary>Lists the estimated passing scores, such as <c>12, 13, and 14</c>. There are at least three.</summary>

@@ -78,8 +78,8 @@ internal static class CandidateFileText
     [
         ("From the team", file.Terms.Welcome),
         ("Open", $"{TimeText.FormatDateTime(file.Terms.OpensAt)} to {TimeText.FormatDateTime(file.Terms.ClosesAt)}"),
-        ("Time limit", PluralText.FormatMinutes(file.Terms.Minutes)),
-        ("Extra time", file.ExtraMinutes > 0 ? PluralText.FormatMinutes(file.ExtraMinutes) : "None"),
+        ("Time limit", Numbers.Pluralize(file.Terms.Minutes, "minute")),
+        ("Extra time", file.ExtraMinutes > 0 ? Numbers.Pluralize(file.ExtraMinutes, "minute") : "None"),
         ("May use", file.Terms.Help is { } help ? AssessmentHelpText.DescribeAllowedHelp(help) : null),
         ("Recorded", AssessmentText.DescribeRecording(file.Terms)),
         ("Shown afterwards", file.Terms.Shows switch

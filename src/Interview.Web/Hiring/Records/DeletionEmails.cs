@@ -2,6 +2,7 @@ using System.Globalization;
 using Interview.Data;
 using Interview.Data.Emails;
 using Interview.Data.Teams.Records;
+using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Shared.Configuration;
 
@@ -17,7 +18,7 @@ internal sealed partial class DeletionEmails(
     {
         var date = warning.At.UtcDateTime.ToString("MMMM d, yyyy, 'at' h:mm tt 'UTC'", CultureInfo.InvariantCulture);
         var records = new Uri(site, $"/teams/{warning.Team}/assessments/{warning.Assessment}#records").AbsoluteUri;
-        var candidates = $"{PluralText.Format(warning.Candidates, "candidate")} of the test \"{warning.Title}\"";
+        var candidates = $"{Numbers.Pluralize(warning.Candidates, "candidate")} of the test \"{warning.Title}\"";
         return new Email(address, $"Candidate data will be deleted soon: {warning.Title}", $"""
             On {date}, we delete the names and answers of {candidates}. That can't be undone.
 

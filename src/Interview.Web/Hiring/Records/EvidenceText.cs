@@ -15,9 +15,9 @@ internal static class EvidenceText
         EvidenceKind.CameBack => "Came back to the page",
         EvidenceKind.Outage => $"The site was down for {TimeText.FormatDuration(TimeSpan.FromSeconds(evidence.Size))}, "
             + "and that time was given back, plus time to reconnect",
-        EvidenceKind.Extended => $"The team added {PluralText.FormatMinutes(evidence.Size)}",
+        EvidenceKind.Extended => $"The team added {Numbers.Pluralize(evidence.Size, "minute")}",
         EvidenceKind.Reopened =>
-            $"Continued after the team reopened the attempt for {PluralText.FormatMinutes(evidence.Size)}",
+            $"Continued after the team reopened the attempt for {Numbers.Pluralize(evidence.Size, "minute")}",
         _ => $"Pasted {Numbers.FormatCount(evidence.Size)} characters",
     };
 }

@@ -47,10 +47,10 @@ internal static class CorrectionText
             return null;
         }
 
-        var min = PluralText.FormatPoints(differences.Min(Math.Abs), "0.##");
-        var max = PluralText.FormatPoints(differences.Max(Math.Abs), "0.##");
+        var min = Numbers.FormatPoints(differences.Min(Math.Abs), "0.##");
+        var max = Numbers.FormatPoints(differences.Max(Math.Abs), "0.##");
         var amount = min == max ? max : $"up to {max}";
-        return $"{PluralText.Format(differences.Count, $"score {verb}s", $"scores {verb}")} by {amount}.";
+        return $"{Numbers.Pluralize(differences.Count, $"score {verb}s", $"scores {verb}")} by {amount}.";
     }
 
     private static string? DescribeHighestScore(double before, double after) =>
@@ -73,7 +73,7 @@ internal static class CorrectionText
         var count = preview.Changes.Count(change => change.ChangesGroup);
         if (count > 0)
         {
-            return $"{PluralText.Format(count, "candidate changes", "candidates change")} groups.";
+            return $"{Numbers.Pluralize(count, "candidate changes", "candidates change")} groups.";
         }
 
         return passingScore is null ? null : "No one changes groups.";
@@ -82,7 +82,7 @@ internal static class CorrectionText
     private static string? DescribeReopenedDecisions(CorrectionPreview preview)
     {
         var count = preview.Changes.Count(change => change.ReopensDecision);
-        return count == 0 ? null : $"{PluralText.Format(count, "decision", "decisions")} will be reopened.";
+        return count == 0 ? null : $"{Numbers.Pluralize(count, "decision")} will be reopened.";
     }
 
     private static string JoinSentences(params string?[] sentences) => string.Join(' ', sentences.OfType<string>());

@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Leaks;
+using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Reports;
@@ -14,7 +15,7 @@ internal static class ExposureText
         + $"{TimeText.FormatDuration(leak.Earlier.MedianTime)}.";
 
     public static string Describe(Exposure exposure) =>
-        $"{PluralText.Format(exposure.Seen, "candidate has", "candidates have")} seen it, in all your tests. "
+        $"{Numbers.Pluralize(exposure.Seen, "candidate has", "candidates have")} seen it, in all your tests. "
         + DescribeLeakCheck(exposure);
 
     private static string DescribeLeakCheck(Exposure exposure) => exposure switch

@@ -1,5 +1,6 @@
 using Interview.Data.Teams.Leaks;
 using Interview.Data.Teams.Reports;
+using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Reports;
 
@@ -25,7 +26,7 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
         var unlistedCount = questionIssues.Count - MaxSeparateQuestions;
         if (unlistedCount > 0)
         {
-            var title = $"Look at {PluralText.Format(unlistedCount, "more question", "more questions")}";
+            var title = $"Look at {Numbers.Pluralize(unlistedCount, "more question")}";
             issues.Add(new(title, Reason: "", Page: "/questions"));
         }
 
@@ -75,7 +76,7 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
         if (ungraded > 0)
         {
             yield return new(
-                $"{PluralText.Format(ungraded, "answer needs", "answers need")} grading",
+                $"{Numbers.Pluralize(ungraded, "answer needs", "answers need")} grading",
                 "Those candidates' scores aren't final yet.",
                 "/marking");
         }
@@ -83,7 +84,7 @@ public sealed record ScoringIssue(string Title, string Reason, string Page)
         if (overview.Disputed > 0)
         {
             yield return new(
-                $"Ask a third reviewer about {PluralText.Format(overview.Disputed, "answer", "answers")}",
+                $"Ask a third reviewer about {Numbers.Pluralize(overview.Disputed, "answer")}",
                 "Two reviewers differ by half the points or more.",
                 "/marking");
         }

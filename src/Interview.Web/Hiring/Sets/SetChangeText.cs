@@ -15,7 +15,7 @@ internal static class SetChangeText
         if (minutes != 0)
         {
             var direction = minutes > 0 ? "longer" : "shorter";
-            lines.Add($"The time limit is {PluralText.Format(Math.Abs(minutes), "minute")} {direction}.");
+            lines.Add($"The time limit is {Numbers.Pluralize(Math.Abs(minutes), "minute")} {direction}.");
         }
 
         return lines;

@@ -37,7 +37,7 @@ public sealed partial class SetTable(SetOverviews overviews, Assessments assessm
 
     private static string DescribeSize(SetOverview set) => set.Draft.Questions == 0
         ? "No questions yet"
-        : $"{PluralText.Format(set.Draft.Questions, "question")} · {PluralText.FormatMinutes(set.Draft.Minutes)}";
+        : $"{Numbers.Pluralize(set.Draft.Questions, "question")} · {Numbers.Pluralize(set.Draft.Minutes, "minute")}";
 
     private async Task LoadSets() => _sets = await overviews.ListForTeam(User, TeamId) ?? [];
 

@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Assessing;
+using Interview.Playback.Formatting;
 using Interview.Web.Shared.Controls;
 
 namespace Interview.Web.Hiring.Sets;
@@ -8,5 +9,5 @@ internal static class TestLabels
 {
     public static string Describe(Assessment test) =>
         $"{test.Terms.Title}, from {TimeText.FormatDateTime(test.Terms.OpensAt)} "
-        + $"({PluralText.Format(test.Candidates, "candidate")})";
+        + $"({Numbers.Pluralize(test.Candidates, "candidate")})";
 }

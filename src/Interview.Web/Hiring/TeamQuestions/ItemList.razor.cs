@@ -71,7 +71,7 @@ public sealed partial class ItemList(
     {
         await Load();
         StateHasChanged();
-        var message = $"Saved {PluralText.Format(added.Questions.Length, "question")}. {added.Import?.Note}";
+        var message = $"Saved {Numbers.Pluralize(added.Questions.Length, "question")}. {added.Import?.Note}";
         if (added.Import is not { } import)
         {
             Snackbar.Add(message);

@@ -28,7 +28,7 @@ internal static class CodingRoundEndpoints
         routes.MapPost("/mock/sessions/{id:guid}/run", Run);
     }
 
-    /// <summary>The next exercise, for a second round.</summary>
+    /// <summary>The next exercise, for a second mock.</summary>
     public static string GetNextExercise(CodeQuestion exercise, QuestionBank bank)
     {
         var later = bank.Exercises.SkipWhile(other => other.Id != exercise.Id).Skip(1);

@@ -14,17 +14,17 @@ internal sealed record RoomFocus(string Large, string Shown)
     /// <summary>The panes that a phone shows one at a time, with their labels.</summary>
     public static (string Part, string Name)[] ListTabs(MockSession session) => session.Role == MockRole.Interviewer
         ? [("guide", "Script"), ("talk", "Talk"), ("board", "Whiteboard"), ("paper", "Notes")]
-        : [("talk", "Talk"), ("board", "Whiteboard"), ("paper", "Notes"), ("sizing", "Sizing")];
+        : [("talk", "Talk"), ("board", "Whiteboard"), ("paper", "Notes"), ("sizing", "Estimate")];
 
     public static RoomFocus Of(MockInterview mock, MockSession session)
     {
         var stage = session.IsEnded ? null : mock.Stages.ElementAtOrDefault(session.Stage)?.Name;
         var focus = stage switch
         {
-            "Clarify" => new RoomFocus(Large: "paper", Shown: "talk"),
-            "Sizing" => new RoomFocus(Large: "sizing", Shown: "sizing"),
-            "High-level design" => new RoomFocus(Large: "board", Shown: "board"),
-            "What if" => new RoomFocus(Large: "talk", Shown: "talk"),
+            MockPlan.Clarify => new RoomFocus(Large: "paper", Shown: "talk"),
+            MockPlan.Sizing => new RoomFocus(Large: "sizing", Shown: "sizing"),
+            MockPlan.HighLevelDesign => new RoomFocus(Large: "board", Shown: "board"),
+            MockPlan.WhatIf => new RoomFocus(Large: "talk", Shown: "talk"),
             _ => new RoomFocus(Large: "board", Shown: "talk"),
         };
         var isRunning = session is { IsStarted: true, IsEnded: false };

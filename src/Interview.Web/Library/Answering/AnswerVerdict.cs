@@ -31,7 +31,7 @@ internal sealed record AnswerVerdict(string Text, string? State)
         {
             >= 1 when tryIndex == 0 => "Correct",
             >= 1 => $"Correct on your {GetOrdinal(tryIndex)} try",
-            > 0 when tryIndex == 0 => $"Partly right ({percent}), which counts as a miss",
+            > 0 when tryIndex == 0 => $"Partly right ({percent}), which counts as a mistake",
             > 0 => $"Partly right ({percent})",
             _ => "Not quite",
         };

@@ -1,3 +1,4 @@
+using Interview.Playback.Formatting;
 using Interview.Web.Library.Search;
 using Interview.Web.Shared.Controls;
 
@@ -16,15 +17,14 @@ internal static class BookmarkLabels
     /// <summary>Describes a filter's results, such as <c>12 guides you haven't read</c>.</summary>
     public static string FormatCount(int count, BookmarkFilter view, SearchCategory category)
     {
-        var singular = SearchCategoryLabels.GetSingular(category).ToLowerInvariant();
-        var noun = count == 1 ? singular : $"{singular}s";
+        var noun = SearchCategoryLabels.GetSingular(category).ToLowerInvariant();
         var verb = category == SearchCategory.Guides ? "read" : "done";
         return view switch
         {
-            BookmarkFilter.Open => $"{count} {noun} you haven't {verb}",
-            BookmarkFilter.Done => $"{count} {noun} you've {verb}",
-            BookmarkFilter.Bookmarks => $"{count} bookmarked {noun}",
-            _ => $"{count} {noun}",
+            BookmarkFilter.Open => $"{Numbers.Pluralize(count, noun)} you haven't {verb}",
+            BookmarkFilter.Done => $"{Numbers.Pluralize(count, noun)} you've {verb}",
+            BookmarkFilter.Bookmarks => Numbers.Pluralize(count, $"bookmarked {noun}"),
+            _ => Numbers.Pluralize(count, noun),
         };
     }
 

@@ -6,7 +6,7 @@ internal interface ITodayList
     /// <summary>Returns the IDs of the questions that are still due for review today.</summary>
     Task<IReadOnlySet<string>> ListDueQuestions();
 
-    /// <summary>The step of today's list that a page is, or null.</summary>
+    /// <summary>The step of today's plan that a page is, or null.</summary>
     Task<TodayStep?> FindStep(string path);
 
     /// <summary>The design to take next, or null if the bank has none.</summary>
@@ -16,7 +16,7 @@ internal interface ITodayList
     Task<Suggestion?> SuggestExercise();
 }
 
-/// <summary>A page that's part of an item on today's list.</summary>
+/// <summary>A page that's part of an item on today's plan.</summary>
 /// <param name="ItemKey">The item's identifier in forms.</param>
 /// <param name="Label">The kind of work, such as <c>Review</c>.</param>
 internal sealed record TodayStep(string ItemKey, string Label, bool IsDone)
@@ -28,5 +28,5 @@ internal sealed record TodayStep(string ItemKey, string Label, bool IsDone)
 /// <summary>A design or an exercise that the coach suggests.</summary>
 /// <param name="Slug">Its name in URLs.</param>
 /// <param name="Label">When to do it.</param>
-/// <param name="ItemKey">Its key on today's list, or null if it isn't on the list.</param>
+/// <param name="ItemKey">Its key on today's plan, or null if it isn't on the list.</param>
 internal sealed record Suggestion(string Slug, string Label = "Suggested next", string? ItemKey = null);

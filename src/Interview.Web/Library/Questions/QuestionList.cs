@@ -156,7 +156,7 @@ public sealed record QuestionList(
         var status = query.Status switch
         {
             QuestionStatus.New => " you haven't tried",
-            QuestionStatus.Due => " due for review",
+            QuestionStatus.Due => " to review",
             QuestionStatus.Missed => " you missed",
             QuestionStatus.Solved => " you answered correctly",
             QuestionStatus.SelfChecked => " you checked yourself",

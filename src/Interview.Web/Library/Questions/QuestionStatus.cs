@@ -9,7 +9,7 @@ public enum QuestionStatus
     /// <summary>Never answered.</summary>
     New,
 
-    /// <summary>A review on today's list that's still unanswered.</summary>
+    /// <summary>A review on today's plan that's still unanswered.</summary>
     Due,
 
     /// <summary>Wrong, or mostly wrong, the last time.</summary>

@@ -42,7 +42,7 @@ internal sealed record GalleryQuery
             return query with { Module = module };
         }
 
-        return query with { Notice = $"There is no module “{module}”; scenarios from every module are listed." };
+        return query with { Notice = $"There is no subject “{module}”; scenarios from every subject are listed." };
     }
 
     /// <summary>The scenarios that are in the module and match the words, best match first.</summary>

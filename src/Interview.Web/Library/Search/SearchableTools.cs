@@ -7,11 +7,11 @@ internal static class SearchableTools
 {
     public static ImmutableArray<SearchEntry> All { get; } =
     [
-        Create("Exam", "/quiz/exam", "A timed test of new questions on your round.", "take an exam", "practice test"),
-        Create("Practice", "/practice", "Questions chosen for you, and reviews that are due.", "flashcards"),
+        Create("Exam", "/quiz/exam", "New questions for your interview, timed.", "take an exam", "practice test"),
+        Create("Practice", "/practice", "Questions by subject, and your reviews.", "flashcards"),
         Create("Quizzes", "/quizzes", "A quiz on each topic.", "quiz"),
         Create("Study plan", "/plans", "A daily plan up to your interview.", "make a plan"),
-        Create("Progress", "/progress", "All of your scores, and your weak topics.", "scores", "history"),
+        Create("Progress", "/progress", "All of your scores, and your shaky topics.", "scores", "history"),
         Create("Interview day", "/interview-day", "A last review before your interview.", "cheat sheet"),
         Create("Mock interviews and drills", "/mock", "Rehearse a design interview, or take its scenario drills."),
         Create("Coding mock", "/mock/code", "One coding exercise against the clock.", "coding round"),

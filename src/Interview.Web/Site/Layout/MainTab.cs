@@ -17,8 +17,8 @@ internal sealed record MainTab(PathString[] Paths, string Name, string Icon)
     [
         Practice,
         new(["/scenarios", "/try"], "Scenarios", "play"),
-        new(["/mock", "/designs", "/partners", "/code"], "Mocks", "clock"),
-        new(["/guides", "/glossary", "/sources", "/lookup"], "Guides", "book"),
+        new(["/mock", "/partners", "/code"], "Mocks", "clock"),
+        new(["/guides", "/glossary", "/sources", "/lookup", "/designs"], "Guides", "book"),
         new(["/progress"], "Progress", "progress"),
     ];
 

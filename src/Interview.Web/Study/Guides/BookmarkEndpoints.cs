@@ -60,7 +60,7 @@ internal static class BookmarkEndpoints
         return TypedResults.LocalRedirect(LocalUrl.GetOrDefault(returnUrl, "/bookmarks"));
     }
 
-    /// <summary>A guide marked as read also counts as read on today's list.</summary>
+    /// <summary>A guide marked as read also counts as read on today's plan.</summary>
     private static async Task MarkReadInPlan(Guid user, string[] items, DayReader days, PlanLogWriter planLog)
     {
         var topics = items.Where(item => item.StartsWith(SearchEntry.GuidePrefix, StringComparison.Ordinal))

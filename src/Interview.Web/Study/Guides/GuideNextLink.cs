@@ -7,10 +7,10 @@ namespace Interview.Web.Study.Guides;
 /// <param name="Label">Why it's next.</param>
 /// <param name="Title">The title of the next item.</param>
 /// <param name="Address">The URL to open, or to post the plan item to.</param>
-/// <param name="Item">The key of an item of today's list; null for a link.</param>
+/// <param name="Item">The key of an item of today's plan; null for a link.</param>
 internal sealed record GuideNextLink(string Label, string Title, string Address, string? Item = null)
 {
-    /// <summary>Links to the first item that's left on today's list, or returns null.</summary>
+    /// <summary>Links to the first item that's left on today's plan, or returns null.</summary>
     public static GuideNextLink? FindInDay(DaySummary day) =>
         day.Items.FirstOrDefault(item => !item.IsDone) is { } first
             ? new GuideNextLink("Next in your plan", first.Title, "/today/open", first.Key)

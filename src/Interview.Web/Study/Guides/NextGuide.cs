@@ -10,7 +10,7 @@ namespace Interview.Web.Study.Guides;
 /// <param name="Why">The reason for the suggestion.</param>
 internal sealed record NextGuide(ChapterSection Section, string Why)
 {
-    /// <summary>Picks what the plan would: a guide on today's list, an unread weak topic, or the next one.</summary>
+    /// <summary>Picks what the plan would: a guide on today's plan, an unread weak topic, or the next one.</summary>
     /// <param name="syllabus">The topics, in the order in which the reader's round teaches them.</param>
     /// <returns>Null once there's nothing left to read.</returns>
     public static NextGuide? Find(
@@ -23,13 +23,13 @@ internal sealed record NextGuide(ChapterSection Section, string Why)
             .FirstOrDefault(step => step is { Guide: not null, IsDone: false });
         if (sections.Find(section => section.Topic.Slug == planned?.Guide) is { } listed)
         {
-            return new NextGuide(listed, "On today's list");
+            return new NextGuide(listed, "On today's plan");
         }
 
         var weak = day.WeakTopics.FirstOrDefault(topic => day.Topics[topic].MissedQuestion is not null);
         if (sections.Find(section => section.Topic.Slug == weak) is { } missed && !reader.HasRead(missed))
         {
-            return new NextGuide(missed, "One of your weak topics");
+            return new NextGuide(missed, "One of your shakiest topics");
         }
 
         var sectionsByTopic = sections.ToLookup(section => section.Topic.Slug, StringComparer.Ordinal);

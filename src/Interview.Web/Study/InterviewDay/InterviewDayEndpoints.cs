@@ -35,7 +35,7 @@ internal static class InterviewDayEndpoints
     /// Asks the questions answered correctly most often and never missed. It doesn't reschedule reviews.
     /// </summary>
     private static Task<IResult> StartWarmUp([FromForm] string? _, DayNavigator navigator, HttpContext context) =>
-        context.RunWithDay(day => navigator.StartSession(day, "Warm-up", PickWarmUpQuestions(day), Wish.Cram));
+        context.RunWithDay(day => navigator.StartSession(day, "A last review", PickWarmUpQuestions(day), Wish.Cram));
 
     private static IEnumerable<string> PickWarmUpQuestions(DailyPlan day) => day.Learner.Answers.Questions
         .Where(question => question.Value is { Reviews: > 0, MissedDays: 0 })
@@ -127,7 +127,7 @@ internal static class InterviewDayEndpoints
         var verdict = Verdicts.FirstOrDefault(entry => entry.Value == outcome)?.Value ?? "";
         List<string> entries = [PlanLog.FormatEntry(PlanLog.InterviewOutcome, interviewDate ?? today, verdict)];
 
-        // The coach plans a day from what happened before it, so yesterday's date puts the questions on today's list.
+        // The coach plans a day from what happened before it, so yesterday's date puts the questions on today's plan.
         entries.AddRange(questionIds.Select(id => PlanLog.FormatEntry(PlanLog.QuestionAsked, today.AddDays(-1), id)));
         if (nextAction == "pause")
         {

@@ -28,7 +28,7 @@ internal static class OfflineQuestions
         routes.MapPut($"{Url}/answers/{{id:guid}}", SaveAnswer);
 
     /// <summary>
-    /// Chooses the remaining questions on today's list, then other topics. The omitted kinds need a server.
+    /// Chooses the remaining questions on today's plan, then other topics. The omitted kinds need a server.
     /// </summary>
     public static IEnumerable<Question> Choose(DailyPlan? day, BankSyllabus syllabus, QuestionBank bank)
     {

@@ -62,7 +62,7 @@ internal static class PlanCalendar
         // A day keeps its event when it moves to another date.
         Uid = $"{day.Plan!.Id:n}-{day.GetDayNumber(list.Day)}@interview",
         Summary = $"{words.GetTitle(day, list)} ({Math.Round(list.Minutes)} min)",
-        Description = $"Your list: {site}",
+        Description = $"Your plan: {site}",
         Url = new Uri(site, $"{InterviewPlanEndpoints.Url}#day-{day.GetDayNumber(list.Day)}"),
         Start = new CalDateTime(list.Day),
         End = new CalDateTime(list.Day.AddDays(1)),

@@ -9,10 +9,11 @@ internal static class PracticeReasonText
 {
     public static string Describe(Reason why, QuestionBank bank, DateTimeOffset now) => why switch
     {
-        Reason.WeakTopic weak => $"One of your weak topics: {GetTopicTitle(weak.Topic, bank)}.",
+        Reason.WeakTopic weak => $"One of your shakiest topics: {GetTopicTitle(weak.Topic, bank)}.",
         Reason.NewTopic next => $"A new topic: {GetTopicTitle(next.Topic, bank)}.",
         Reason.NewQuestion => "New to you.",
-        Reason.LongAgo past => $"Nothing is due or new. You last saw this one {TimeText.FormatAgo(now - past.LastAt)}.",
+        Reason.LongAgo past =>
+            $"Nothing is new or needs a review. You last saw this one {TimeText.FormatAgo(now - past.LastAt)}.",
         _ => throw new ArgumentOutOfRangeException(nameof(why), why, "This reason has no description."),
     };
 

@@ -179,7 +179,7 @@ internal sealed class QuestionPicker(
         if (options.Wish != Wish.Cram && FindDueReview(day, asked, matching) is { } review)
         {
             var topic = bank.FindTopic(review.Topic)?.Title ?? "one of your own questions";
-            return await CreateChosenQuestion(user, review, $"Due for review: {topic}.");
+            return await CreateChosenQuestion(user, review, $"A review: {topic}.");
         }
 
         return await ChooseOther(user, day, options, asked, matching);

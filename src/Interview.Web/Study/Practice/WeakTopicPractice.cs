@@ -35,7 +35,7 @@ internal sealed class WeakTopicPractice(QuestionPicker picker, DayReader days, T
         var options = new PracticeOptions(Wish.Best, questions.Length, Modules: [], Kinds: [])
         {
             Questions = questions,
-            Title = "Your weak topics",
+            Title = "Your shakiest topics",
             ReturnUrl = "/practice",
         };
         return await picker.Start(day.User, options, day.Learner.Settings.AsksCertainty);

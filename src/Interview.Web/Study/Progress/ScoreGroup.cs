@@ -13,7 +13,7 @@ internal sealed record ScoreGroup(string Slug, string Label, string? Verb, Immut
         new("tests", "Quizzes, exams, mocks", "taken", [ScoreKind.Quiz, ScoreKind.Exam, ScoreKind.Mock]),
         new("questions", "Questions", Verb: null, [ScoreKind.Questions]),
         new("drills", "Drills", Verb: null, [ScoreKind.Drills]),
-        new("challenges", "Challenges", "solved", [ScoreKind.Challenge]),
+        new("challenges", "Scenarios", "solved", [ScoreKind.Challenge]),
         new("code", "Code", "solved", [ScoreKind.Code]),
     ];
 

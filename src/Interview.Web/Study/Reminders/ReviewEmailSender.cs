@@ -2,6 +2,7 @@ using Interview.Data;
 using Interview.Data.Emails;
 using Interview.Data.Preferences;
 using Interview.Data.Reminders;
+using Interview.Playback.Formatting;
 using Interview.Web.Accounts.Emails;
 using Interview.Web.Shared.Configuration;
 using Interview.Web.Shared.Content;
@@ -71,7 +72,7 @@ internal sealed partial class ReviewEmailSender(
 
     private Email CreateEmail(Reminder reminder, int due)
     {
-        var subject = due == 1 ? "1 review is due" : $"{due} reviews are due";
+        var subject = $"You have {Numbers.Pluralize(due, "review")} today";
         var practiceUrl = new Uri(site.Address!, "/practice");
         var unsubscribeUrl = new Uri(site.Address!, unsubscribe.GetUrl(reminder.User));
         return new Email(

@@ -19,7 +19,7 @@ internal sealed record NextStep(string Url, string Text)
         }
 
         return day is { HasSchedule: true }
-            ? new NextStep("/", "Go to today's list")
+            ? new NextStep("/", "Go to today's plan")
             : new NextStep(InterviewPlanEndpoints.Url, "Make a study plan");
     }
 }

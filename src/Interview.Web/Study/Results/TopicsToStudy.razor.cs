@@ -21,7 +21,7 @@ public sealed partial class TopicsToStudy(QuestionBank bank)
 
     [Parameter, EditorRequired] public required SessionResult Result { get; set; }
 
-    /// <summary>The link to the plan, or to today's list.</summary>
+    /// <summary>The link to the plan, or to today's plan.</summary>
     [Parameter, EditorRequired] public required RenderFragment ChildContent { get; set; }
 
     [CascadingParameter] private DailyPlan? Day { get; set; }

@@ -76,7 +76,7 @@ internal sealed class DayMistakes
             .CountBy(ScoreText.GetInterviewUrl, StringComparer.Ordinal);
         foreach (var (url, count) in byInterview)
         {
-            Groups.Add(new MistakeGroup("Ten-minute interview", url, count));
+            Groups.Add(new MistakeGroup("Short mock", url, count));
         }
     }
 }

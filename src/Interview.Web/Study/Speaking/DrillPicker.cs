@@ -9,7 +9,7 @@ using Interview.Web.Study.Today;
 
 namespace Interview.Web.Study.Speaking;
 
-/// <summary>Chooses a ten-minute interview's drill from those that its guide names.</summary>
+/// <summary>Chooses a short mock's drill from those that its guide names.</summary>
 internal sealed class DrillPicker(QuestionBank bank, MockSummaries summaries, ShortInterviews interviews)
 {
     private IEnumerable<ShortInterviewDrill> All =>

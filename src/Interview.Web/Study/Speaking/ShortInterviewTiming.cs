@@ -2,7 +2,7 @@ using Interview.Data.Mocks;
 
 namespace Interview.Web.Study.Speaking;
 
-/// <summary>Keeps a ten-minute interview's time. Nothing happens when it runs out.</summary>
+/// <summary>Keeps a short mock's time. Nothing happens when it runs out.</summary>
 internal static class ShortInterviewTiming
 {
     public static readonly TimeSpan Duration = TimeSpan.FromMinutes(10);

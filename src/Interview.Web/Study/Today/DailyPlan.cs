@@ -64,7 +64,7 @@ internal sealed class DailyPlan
     public bool NeedsDebrief =>
         RecentInterview is { } recent && !Log.ListDates(PlanLog.InterviewOutcome).Contains(recent);
 
-    /// <summary>Today's list, unless the day is off, and those of the days ahead.</summary>
+    /// <summary>Today's plan, unless the day is off, and those of the days ahead.</summary>
     public IEnumerable<DayList> Days => Coached.Outlook.Days.Prepend(List).Where(list => IsStudyDay(list.Day));
 
     /// <summary>Whether there are days to show: up to an interview, or those of a preset without one.</summary>

@@ -51,10 +51,10 @@ public sealed partial class DayCompleteSummary(QuestionBank bank)
             return $"Day {Day.Coached.Number} is done";
         }
 
-        return Day.Goal.IsOff(Day.Date) ? "You have today off" : "Nothing is due";
+        return Day.Goal.IsOff(Day.Date) ? "You have today off" : "Nothing to review";
     }
 
-    /// <summary>The rest of today's list comes before anything new.</summary>
+    /// <summary>The rest of today's plan comes before anything new.</summary>
     private string GetKeepGoingAction()
     {
         if (Day.Coached.IsEnded && Day.List.Left.Any())

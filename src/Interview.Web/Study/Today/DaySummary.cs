@@ -8,7 +8,7 @@ namespace Interview.Web.Study.Today;
 /// What every page shows of a learner's day: the review count and, on the day's pages, the frame.
 /// </summary>
 /// <param name="DueQuestions">The IDs of the questions that are still due for review today.</param>
-/// <param name="Items">The items on today's list, except those postponed to another day.</param>
+/// <param name="Items">The items on today's plan, except those postponed to another day.</param>
 internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, ImmutableArray<DaySummaryItem> Items)
 {
     public static DaySummary Empty { get; } = new([], []);
@@ -52,7 +52,7 @@ internal sealed record DaySummary(ImmutableHashSet<string> DueQuestions, Immutab
     }
 }
 
-/// <summary>An item on today's list.</summary>
+/// <summary>An item on today's plan.</summary>
 /// <param name="Key">The item's identifier in forms.</param>
 /// <param name="Title">What to do.</param>
 /// <param name="Minutes">How long it takes.</param>
@@ -76,7 +76,7 @@ internal sealed record DaySummaryItem(
     public DayStep? FindStep(string path) => Steps.FirstOrDefault(step => step.Path == path);
 }
 
-/// <summary>A mistake, guide, or question of an item on today's list.</summary>
+/// <summary>A mistake, guide, or question of an item on today's plan.</summary>
 internal sealed record DayStep(string Path, bool IsDone)
 {
     /// <summary>The topic, if the step is its guide.</summary>

@@ -61,7 +61,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         Activity.Drill => $"Drill: {bank.Find(item.Subjects[0])!.Title}",
         Activity.Run => bank.Scenarios.First(scenario => scenario.Slug == item.Subjects[0]).Title,
         Activity.Code => $"Write the code: {bank.FindExercise(item.Subjects[0])!.Title}",
-        Activity.Interview => $"Ten-minute interview: {Titles.ToMidSentence(GetTopicTitle(day, item.Subjects[0]))}",
+        Activity.Interview => $"Short mock: {Titles.ToMidSentence(GetTopicTitle(day, item.Subjects[0]))}",
         Activity.ReadDesign => $"Read a design: {GetDesignSubject(GetDesign(item))}",
         Activity.GuidedDesign => GetDesign(item).Title,
         Activity.TimedDesign => $"Mock interview: {GetDesignSubject(GetDesign(item))}",
@@ -98,7 +98,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
             return "Reviews";
         }
 
-        return list.Items.IsEmpty ? "Nothing is due" : GetTitle(day, list.Items[0]);
+        return list.Items.IsEmpty ? "Nothing to review" : GetTitle(day, list.Items[0]);
     }
 
     /// <summary>Names a day's two longest items, such as <c>an exam and 12 reviews</c>.</summary>
@@ -111,7 +111,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
             Activity.Exam => "an exam",
             Activity.TimedDesign => "a mock interview",
             Activity.GuidedDesign or Activity.ReadDesign => "a design",
-            Activity.Interview => "a ten-minute interview",
+            Activity.Interview => "a short mock",
             Activity.Code => "a coding exercise",
             Activity.DayPage => "your page for the day",
             Activity.Lookup => "some reading",
@@ -126,14 +126,14 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         Activity.StillOpen => GetReason(day, item.Gap!),
         Activity.Lookup => "One page on what it's for, and what interviewers ask next.",
         Activity.Drill => GetTopicTitle(day, bank.Find(item.Subjects[0])!.Topic),
-        Activity.Run => "Change the settings, and solve a challenge.",
+        Activity.Run => "Change the settings until you solve it.",
         Activity.Code => "Backend interviews have a coding round.",
         Activity.Interview => "Explain it out loud, and compare with a strong answer.",
         Activity.ReadDesign => "See one whole answer before you build your own.",
         Activity.GuidedDesign =>
-            $"Stage by stage, with a strong answer after each. {DescribeFrequency(GetDesign(item))}",
+            $"Step by step, with a strong answer after each. {DescribeFrequency(GetDesign(item))}",
         Activity.TimedDesign => "Against the clock, while you're fresh.",
-        Activity.Exam => "30 questions on your round. What you miss goes into your plan.",
+        Activity.Exam => "30 questions for your interview. What you miss goes into your plan.",
         _ => "One page to print, or to read on the way.",
     };
 

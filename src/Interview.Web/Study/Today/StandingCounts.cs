@@ -2,8 +2,8 @@ using Interview.Practice.Estimates;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>How many topics have each standing.</summary>
-internal sealed record StandingCounts(int Solid, int CorrectSoFar, int Shaky, int Weak, int New)
+/// <summary>How many topics have each standing that pages show.</summary>
+internal sealed record StandingCounts(int Solid, int Shaky, int New)
 {
     /// <summary>The standings that any topic has, from solid to new.</summary>
     public IEnumerable<(TopicStanding Standing, int Count)> Parts
@@ -11,25 +11,25 @@ internal sealed record StandingCounts(int Solid, int CorrectSoFar, int Shaky, in
         get
         {
             (TopicStanding Standing, int Count)[] all =
-            [
-                (TopicStanding.Solid, Solid),
-                (TopicStanding.CorrectSoFar, CorrectSoFar),
-                (TopicStanding.Shaky, Shaky),
-                (TopicStanding.Weak, Weak),
-                (TopicStanding.New, New),
-            ];
+                [(TopicStanding.Solid, Solid), (TopicStanding.Shaky, Shaky), (TopicStanding.New, New)];
             return all.Where(part => part.Count > 0);
         }
     }
 
     public static StandingCounts Of(IEnumerable<TopicStanding> standings)
     {
-        var counts = standings.CountBy(standing => standing).ToDictionary();
+        var counts = standings.CountBy(GetShown).ToDictionary();
         return new StandingCounts(
             counts.GetValueOrDefault(TopicStanding.Solid),
-            counts.GetValueOrDefault(TopicStanding.CorrectSoFar),
             counts.GetValueOrDefault(TopicStanding.Shaky),
-            counts.GetValueOrDefault(TopicStanding.Weak),
             counts.GetValueOrDefault(TopicStanding.New));
     }
+
+    /// <summary>Pages have three words. The plan and the downloads also tell the finer standings apart.</summary>
+    public static TopicStanding GetShown(TopicStanding standing) => standing switch
+    {
+        TopicStanding.Weak => TopicStanding.Shaky,
+        TopicStanding.CorrectSoFar => TopicStanding.New,
+        _ => standing,
+    };
 }

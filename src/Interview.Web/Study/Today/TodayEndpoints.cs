@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Mvc;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Handles the buttons on today's list and in its frame. They work without JavaScript.</summary>
+/// <summary>Handles the buttons on today's plan and in its frame. They work without JavaScript.</summary>
 internal static class TodayEndpoints
 {
     public static void MapToday(this IEndpointRouteBuilder routes)

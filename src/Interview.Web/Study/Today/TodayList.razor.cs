@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Study.Today;
 
-/// <summary>Finds the next item on today's list, and describes each item's state and remaining time.</summary>
+/// <summary>Finds the next item on today's plan, and describes each item's state and remaining time.</summary>
 public sealed partial class TodayList
 {
     private DayItem? _current;

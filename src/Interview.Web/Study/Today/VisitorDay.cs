@@ -43,7 +43,7 @@ internal sealed class VisitorDay(CurrentLearner learner, DayReader days, DayCach
         if (day is { Plan: not null, Coached.IsEnded: false }
             && day.List.Left.FirstOrDefault(item => activities.Contains(item.Activity)) is { } listed)
         {
-            var label = listed.Activity == Activity.ReadDesign ? "On today's list, to read" : "On today's list";
+            var label = listed.Activity == Activity.ReadDesign ? "On today's plan, to read" : "On today's plan";
             return new Suggestion(listed.Subjects[0], label, listed.Key);
         }
 

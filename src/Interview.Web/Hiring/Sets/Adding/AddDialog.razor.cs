@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Sets;
+using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Sets.Importing;
 using Interview.Web.Hiring.TeamQuestions.Editing;
 using Microsoft.AspNetCore.Components;
@@ -39,7 +40,7 @@ public sealed partial class AddDialog
     private int AddedMinutes => Draft.Picked.Concat(Draft.Pasted.Questions).Sum(RowDefaults.EstimateMinutes);
 
     private string ButtonLabel =>
-        Request.Button ?? (Count == 0 ? "Add" : $"Add {PluralText.Format(Count, "question")}");
+        Request.Button ?? (Count == 0 ? "Add" : $"Add {Numbers.Pluralize(Count, "question")}");
 
     /// <summary>Opens the dialog, and waits until it's closed.</summary>
     internal static async Task Show(IDialogService dialogs, AddRequest request, AddDraft draft, AddDialogTab tab)

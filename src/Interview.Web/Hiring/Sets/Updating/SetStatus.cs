@@ -1,6 +1,7 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
+using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Sets.Updating;
 
@@ -19,7 +20,7 @@ internal sealed record SetStatus(
 
     public bool CanApprove => IsInReview && Review!.CanApprove;
 
-    public string CandidatesLabel => PluralText.Format(Tests.Sum(test => test.Candidates), "candidate");
+    public string CandidatesLabel => Numbers.Pluralize(Tests.Sum(test => test.Candidates), "candidate");
 
     /// <summary>Says who doesn't have which edits, as a subject and the rest of the sentence.</summary>
     public (string Who, string What) DescribeEdits()

@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Updates;
+using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Sets.Updating;
 
@@ -13,7 +14,7 @@ internal static class UpdateText
     {
         { Effect: EditEffect.Rescored } => "Update and re-score",
         { Pending.NotStarted: 0 } => "Update",
-        _ => $"Update for {PluralText.Format(preview.Pending.NotStarted, "person", "people")}",
+        _ => $"Update for {Numbers.Pluralize(preview.Pending.NotStarted, "person", "people")}",
     };
 
     public static IEnumerable<(string Who, string What)> ListGroups(SetUpdatePreview preview)
@@ -22,17 +23,17 @@ internal static class UpdateText
         var waiting = preview.Pending.NotStarted;
         yield return waiting == 0
             ? ("Anyone you invite later", "Will get the update")
-            : (PluralText.Format(waiting, "hasn't started", "haven't started"), "Will get the update (same link)");
+            : (Numbers.Pluralize(waiting, "hasn't started", "haven't started"), "Will get the update (same link)");
         if (preview.Taking > 0)
         {
             var effect = rescores ? "Will be scored the new way" : "Won't be interrupted";
-            yield return (PluralText.Format(preview.Taking, "is taking it", "are taking it"), effect);
+            yield return (Numbers.Pluralize(preview.Taking, "is taking it", "are taking it"), effect);
         }
 
         if (preview.Finished > 0)
         {
             var effect = rescores ? DescribeScores(preview) : "Scores and decisions stay";
-            yield return (PluralText.Format(preview.Finished, "has finished", "have finished"), effect);
+            yield return (Numbers.Pluralize(preview.Finished, "has finished", "have finished"), effect);
         }
 
         if (preview.EarlierCandidates > 0)
@@ -53,9 +54,9 @@ internal static class UpdateText
         var changes = preview.Scores.SelectMany(test => test.Changes.Changes).ToList();
         var changed = changes.Count(change => change.ChangesScore);
         var reopened = changes.Count(change => change.ReopensDecision);
-        var scores = changed == 0 ? "No score changes" : PluralText.Format(changed, "score changes", "scores change");
+        var scores = changed == 0 ? "No score changes" : Numbers.Pluralize(changed, "score changes", "scores change");
         return reopened == 0
             ? $"{scores}, and no decision reopens"
-            : $"{scores}, and {PluralText.Format(reopened, "decision reopens", "decisions reopen")}";
+            : $"{scores}, and {Numbers.Pluralize(reopened, "decision reopens", "decisions reopen")}";
     }
 }

@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Sets;
+using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
@@ -30,7 +31,7 @@ public sealed partial class DrawPane(QuestionBank bank)
         get
         {
             var pool = State.Questions.ListPool(Editable with { TakesPublic = true }, State.Set);
-            return $"Include {PluralText.Format(pool.Count(SnapshotItem.IsAnswerPublic), "public question")}";
+            return $"Include {Numbers.Pluralize(pool.Count(SnapshotItem.IsAnswerPublic), "public question")}";
         }
     }
 

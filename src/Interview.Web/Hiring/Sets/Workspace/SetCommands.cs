@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Sets;
+using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Web.Hiring.Sets.Adding;
 using Interview.Web.Hiring.TeamQuestions.Editing;
@@ -177,7 +178,7 @@ internal sealed class SetCommands(
         await (added.Import is null ? state.ReloadQuestions() : state.Reload());
         var parts = ListNewParts(added);
         var fitting = parts.Take(SelectionSets.MaxQuestions - state.Set.Questions).ToList();
-        var message = $"Added {PluralText.Format(fitting.Count, "question")}. {added.Import?.Note}";
+        var message = $"Added {Numbers.Pluralize(fitting.Count, "question")}. {added.Import?.Note}";
         if (fitting.Count < parts.Count)
         {
             message += $" A set can ask up to {SelectionSets.MaxQuestions}. You can find the rest under Bank.";

@@ -1,4 +1,5 @@
 using Interview.Data.Code;
+using Interview.Playback.Formatting;
 using Interview.Questions;
 using Interview.Questions.Checking;
 using Interview.Web.Shared.Scheduling;
@@ -23,7 +24,7 @@ internal sealed class DraftChecker(
 
         if (text.Length > ItemText.MaxLength)
         {
-            var limit = PluralText.Format(ItemText.MaxLength, "character");
+            var limit = Numbers.Pluralize(ItemText.MaxLength, "character");
             return result with { Problem = $"A question can have up to {limit}." };
         }
 

@@ -120,7 +120,7 @@ internal sealed class FeedbackTabs(QuestionCardState card)
         // Stored points never change, but earlier releases accepted fewer ways to type a number.
         if (tryIndex == 0 && score >= 1 && card.Item.WasMissed && TypedAnswers.IsTyped(Question))
         {
-            return new AnswerVerdict("Correct, but it was scored as a miss at the time", State: null);
+            return new AnswerVerdict("Correct, but it was scored as a mistake at the time", State: null);
         }
 
         return AnswerVerdict.Of(Question, score, tryIndex);

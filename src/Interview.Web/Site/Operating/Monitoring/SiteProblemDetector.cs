@@ -89,7 +89,7 @@ internal static class SiteProblemDetector
         {
             var latest = $"Refused or expired, most recently {TimeText.FormatAgo(ago)}. The log has the reason.";
             yield return new(
-                $"{name} gave up on {FormatCount(metrics.FailedEmails, "email")}", latest, "Emails don't arrive");
+                $"{name} gave up on {Numbers.Pluralize(metrics.FailedEmails, "email")}", latest, "Emails don't arrive");
         }
     }
 
@@ -139,7 +139,7 @@ internal static class SiteProblemDetector
             _ => ($"in {page}", "A page fails"),
         };
         return new(
-            $"{FormatCount(count, "error")} {circumstance}",
+            $"{Numbers.Pluralize(count, "error")} {circumstance}",
             $"In the last hour. See the log of {string.Join(", ", nodes)}.",
             help);
     }
@@ -149,7 +149,7 @@ internal static class SiteProblemDetector
         if (state.DelayedEmails > 0)
         {
             yield return new(
-                FormatCount(state.DelayedEmails, "delayed email"),
+                Numbers.Pluralize(state.DelayedEmails, "delayed email"),
                 "The app keeps trying. The log has the server's response.",
                 "Emails don't arrive");
         }
@@ -157,7 +157,7 @@ internal static class SiteProblemDetector
         if (state.LateWebhooks > 0)
         {
             yield return new(
-                FormatCount(state.LateWebhooks, "late webhook"),
+                Numbers.Pluralize(state.LateWebhooks, "late webhook"),
                 "Not delivered after five minutes. The app keeps trying.",
                 "Webhooks are late");
         }
@@ -180,7 +180,4 @@ internal static class SiteProblemDetector
                 $"The last backup was {TimeText.FormatAgo(now - backup)}", "Make one every day.", "Back up");
         }
     }
-
-    private static string FormatCount(int count, string noun) =>
-        $"{Numbers.FormatCount(count)} {noun}{(count == 1 ? "" : "s")}";
 }

@@ -10,9 +10,6 @@ namespace Interview.Mocks.Verdicts;
 /// <remarks>It also selects the points that an AI reviews in a partner's round.</remarks>
 internal sealed class RoundGrader
 {
-    /// <summary>The fewest words that count as an answer to a deep dive, or as a model's quote.</summary>
-    public const int MinWords = 5;
-
     /// <summary>Under the earlier rules, this many deep dives count even if they weren't asked.</summary>
     private const int EarlierMinDives = 2;
 
@@ -37,11 +34,6 @@ internal sealed class RoundGrader
 
     public static RoundReview Grade(Round round, ReviewLog log) =>
         round.IsAssistantLed ? AssistantMarks.ToReview(round, log) : new RoundGrader(round, log).BuildReview();
-
-    public static int CountWords(string text) =>
-        text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length;
-
-    public static string FormatFlagId(int number) => FormattableString.Invariant($"flag-{number}");
 
     public static IEnumerable<TranscriptLine> ListAnswers(Round round, int dive) => round.Lines
         .Where(line => line is { IsCandidates: true, IsRemark: false, Words.Length: > 0 } && line.Dive == dive);
@@ -159,7 +151,7 @@ internal sealed class RoundGrader
 
     private GradedFlag? GradeFlag(RedFlag flag, int number)
     {
-        var id = FormatFlagId(number);
+        var id = GradeEvidence.FormatFlagId(number);
         var correction = _log.FindCorrection(id);
         var proof = GradeEvidence.From(_findings.OpenFlags.FirstOrDefault(open => open.Number == number)?.Said)
             ?? correction?.Claim ?? _log.Model?.Marks.GetValueOrDefault(id);
@@ -177,11 +169,11 @@ internal sealed class RoundGrader
 
     private GradedDive GradeDive(int dive)
     {
-        var words = ListAnswers(_round, dive).Sum(line => CountWords(line.Words));
+        var answer = string.Join(' ', ListAnswers(_round, dive).Select(line => line.Words));
         var pick = _log.FindPick(dive);
         return new GradedDive(dive)
         {
-            CanPick = words >= MinWords,
+            CanPick = GradeEvidence.IsLongEnough(answer),
             Pick = pick?.Level,
             Picks = pick?.Levels ?? [],
             Depth = pick?.Level ?? GradedDive.None,
