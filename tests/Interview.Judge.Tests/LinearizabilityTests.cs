@@ -35,7 +35,7 @@ public sealed class LinearizabilityTests
     [Theory]
     [InlineData("def read(): return 0", "run(UP, READ)", "read() returns 0, but correct code returns 1.")]
     [InlineData("def read(): return 0", "race(UP, READ)",
-        "On Thread 2, read() returns 0, but correct code returns 1.")]
+        "On Thread 2, read() returns 0, but correct code returns 1. On Thread 1, up() ")]
     [InlineData("def down(): pass", "race(UP, DOWN)", "One of these calls should have waited")]
     [InlineData("def read(): return items.qsize() % 4", "explore(UP, READ)", "but correct code returns")]
     public void A_wrong_outcome_is_explained(string change, string calls, string message)

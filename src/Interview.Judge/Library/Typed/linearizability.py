@@ -128,8 +128,8 @@ class Driver:
             return f"One of these calls should have waited: {'; '.join(history)}."
         wrong = max([step[0] for step in steps])
         correct = _either([expected for index, expected, _ in steps if index == wrong])
-        others = ", and ".join(history[:wrong] + history[wrong + 1:])
-        return f"On Thread {wrong + 1}, {history[wrong]}, but correct code {correct}. Meanwhile, {others}."
+        others = [f" On Thread {index + 1}, {call}." for index, call in enumerate(history) if index != wrong]
+        return f"On Thread {wrong + 1}, {history[wrong]}, but correct code {correct}.{''.join(others)}"
 
 
 def _either(outcomes: list[str]) -> str:
