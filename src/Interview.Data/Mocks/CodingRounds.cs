@@ -45,7 +45,7 @@ public sealed class CodingRounds
     /// <returns>An error message if the code wasn't judged; otherwise, null.</returns>
     public async Task<string?> Submit(Guid user, Guid id, string typed, CancellationToken cancel = default)
     {
-        const string Closed = "This mock doesn't accept any more attempts.";
+        const string Closed = "This timed exercise doesn't accept any more attempts.";
         var session = await _sessions.Find(user, id, cancel);
         if (session is null)
         {

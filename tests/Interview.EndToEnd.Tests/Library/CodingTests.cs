@@ -1,5 +1,6 @@
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
+using Interview.EndToEnd.Tests.Pages;
 using Interview.Questions.Kinds.Code;
 using Microsoft.Playwright;
 
@@ -74,6 +75,42 @@ public sealed class CodingTests(Chromium chromium, AppProcess app) : BrowserTest
         await judge.ClickAsync();
 
         await Expect(page.Locator("h1")).ToHaveTextAsync("No bug found in these cases, in any interleaving.");
+    }
+
+    [Theory]
+    [InlineData("blocking-queue")]
+    [InlineData("token-bucket")]
+    [InlineData("circuit-breaker")]
+    public async Task The_code_its_button_and_the_headline_fit_a_small_laptop_after_each_verdict(string name)
+    {
+        var exercise = Repository.Bank.FindExercise(name)!;
+        await Page.SetViewportSizeAsync(1366, 650);
+        await Page.GotoAsync($"/code/{name}");
+        await Expect(Page.Locator(".cm-content")).ToBeVisibleAsync();
+        await ExpectFit();
+
+        await Judge(exercise.Mistakes[0].Code, "code-run .controls");
+        await ExpectFit();
+        await Judge("def 1/x:", ".code-head [data-verdict=refused]");
+        await ExpectFit();
+        await Judge(exercise.Solutions[0].Code, ".code-head [data-verdict=holds]");
+        await ExpectFit();
+        await Expect(Page.Locator(".code-tried")).ToBeHiddenAsync();
+    }
+
+    private async Task Judge(string code, string resultSelector)
+    {
+        await Page.Locator(".cm-content").Rewrite(code);
+        await Press("Control+Enter");
+        await Expect(Page.Locator(resultSelector)).ToBeVisibleAsync();
+    }
+
+    private async Task ExpectFit()
+    {
+        await Expect(Page.Locator("h1")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Expect(Page.Locator("code-editor")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Expect(Page.Locator("[data-judges]")).ToBeInViewportAsync(new() { Ratio = 1 });
+        Assert.Equal(0, await Page.EvaluateAsync<double>("scrollY"));
     }
 
     private async Task StepStandsUnderItsThread()

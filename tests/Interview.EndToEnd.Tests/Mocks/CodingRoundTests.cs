@@ -11,8 +11,9 @@ public sealed class CodingRoundTests(Chromium chromium, AppProcess app) : Browse
     {
         var exercise = Repository.Bank.Exercises[0];
         var (interviewer, candidate) = (new RoomPage(Page), new RoomPage((await CreateVisitor()).Page));
-        await Page.GotoAsync($"/mock/code?exercise={exercise.Name}");
-        await Page.GetByText("I interview a partner").ClickAsync();
+        await Page.GotoAsync($"/code/{exercise.Name}");
+        await interviewer.Button("Take it timed").ClickAsync();
+        await Page.GetByText("I interview them").ClickAsync();
         await interviewer.Button("Start").ClickAsync();
         await candidate.Page.GotoAsync(new Uri(await Page.Locator("#invite").InputValueAsync()).AbsolutePath);
         await candidate.Button("Join").ClickAsync();

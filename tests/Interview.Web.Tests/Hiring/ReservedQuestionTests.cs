@@ -89,7 +89,7 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
         var control = Bank.Find("replication/quorum-two-down")!;
         var wanted = Bank.ReservedQuestions.Append(control).ToDictionary(question => question, ListExcerpts);
         await HiringTeam.Create(app.Services, HiringTeam.Terms, [.. wanted.Keys.Select(question => question.Id)]);
-        string[] lists = ["/", "/practice/offline", "/code", "/mock/code", "/coverage", "/sources"];
+        string[] lists = ["/", "/practice/offline", "/code", "/coverage", "/sources"];
         var queue = new Queue<string>(lists.Concat(wanted.Keys.SelectMany(ListLikelyUrls)));
         var followed = new HashSet<string>(StringComparer.Ordinal);
         var found = new HashSet<string>(StringComparer.Ordinal);

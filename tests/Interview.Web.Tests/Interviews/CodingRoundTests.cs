@@ -1,4 +1,5 @@
 using System.Net;
+using AngleSharp.Dom;
 using AngleSharp.Html.Dom;
 using Interview.Questions.Tests;
 using Interview.Web.Tests.Accounts;
@@ -9,7 +10,7 @@ namespace Interview.Web.Tests.Interviews;
 
 public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseApp>
 {
-    private const string Door = "/mock/code";
+    private const string List = "/code";
 
     private readonly HttpClient _candidate = app.CreateClient();
     private readonly HttpClient _partner = app.CreateClient();
@@ -17,8 +18,8 @@ public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseAp
     [Fact]
     public async Task Alone_a_round_leads_from_the_code_over_the_follow_up_to_a_report_with_each_attempt()
     {
-        Assert.NotNull((await _candidate.Page("/mock")).QuerySelector($"a[href='{Door}']"));
         var room = await Start();
+        Has(await _candidate.Page(List), $"a[href='{room}']", "In progress");
         Assert.NotNull((await _candidate.Page(room)).QuerySelector("round-clock[running]"));
 
         Has(await Run(room, CodeSamples.Broken), "#lines", "Attempt 1: Broken", "An update was lost.");
@@ -32,7 +33,7 @@ public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseAp
         Has(report, "main", "2 attempts, 1 hint.", "I'd <shard> it.", "I keep a counter for each thread.");
         Has(report, ".attempt-card[data-verdict=broken]", "No lock at all", "self.n += 1", "Ann", "line 6");
         Has(report, ".attempt-card[data-verdict=holds]", "with self.guard:");
-        Has(await _candidate.Page("/mock"), $"a[href='{room}/report']", "Solved");
+        Has(await _candidate.Page(List), $"a[href='{room}/report']", "Solved");
         Has(await _candidate.Page("/progress"), "a[href='/code/counter']", "Solved");
     }
 
@@ -71,16 +72,41 @@ public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseAp
     {
         var room = await Start(("partner", "candidate"));
 
+        var link = (await _candidate.Page(List)).QuerySelector($"a[href='{room}']")!;
+
         Assert.All(
-            [await _candidate.Page(room), await _candidate.Page("/mock")],
-            page => Assert.DoesNotContain("Count", page.Body!.TextContent, StringComparison.Ordinal));
+            [(await _candidate.Page(room)).Body!, link],
+            part => Assert.DoesNotContain("Count", part.TextContent, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("/code", "")]
+    [InlineData("/code/counter", "counter")]
+    public async Task The_list_offers_a_surprise_and_an_exercise_offers_itself(string address, string exercise)
+    {
+        var page = await _candidate.Page(address);
+
+        Has(page, "button[popovertarget=timed][aria-haspopup]", "Take it timed");
+        Assert.Equal(exercise, page.QuerySelector<IHtmlInputElement>("#timed [name=exercise]")!.Value);
+    }
+
+    [Theory]
+    [InlineData("/mock/code", "/code")]
+    [InlineData("/mock/code?exercise=counter", "/code/counter")]
+    [InlineData("/mock/code?exercise=no-such-thing", "/code")]
+    public async Task The_old_setup_page_redirects_to_where_a_timed_exercise_starts(string address, string target)
+    {
+        using var answer = await _candidate.GetAsync(
+            new Uri(address, UriKind.Relative), TestContext.Current.CancellationToken);
+
+        Assert.Equal(target, answer.Headers.Location!.AbsolutePath);
     }
 
     [Theory]
     [InlineData("say", " ", "Write your code first.")]
     [InlineData("say", CodeSamples.Broken, "That's the code of your last attempt. Change it first.")]
-    [InlineData("next", CodeSamples.Holds, "This mock doesn't accept any more attempts.")]
-    [InlineData("end", CodeSamples.Holds, "This mock doesn't accept any more attempts.")]
+    [InlineData("next", CodeSamples.Holds, "This timed exercise doesn't accept any more attempts.")]
+    [InlineData("end", CodeSamples.Holds, "This timed exercise doesn't accept any more attempts.")]
     public async Task Code_that_is_not_judged_is_told_why(string act, string code, string why)
     {
         var room = await Start();
@@ -104,7 +130,7 @@ public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseAp
 
         var link = (await _candidate.Page($"{room}/report")).QuerySelector("#report-address")!.GetAttribute("value")!;
         Has(await app.CreateClient().Page(new Uri(link).AbsolutePath), "main", "Attempt 1: Stuck", "waits for");
-        Has(await _partner.Page(swapped.Target()!), "h1", "Coding mock");
+        Has(await _partner.Page(swapped.Target()!), "h1", "Timed exercise");
     }
 
     private static void Has(IHtmlDocument page, string part, params string[] texts) => Assert.All(
@@ -113,7 +139,7 @@ public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseAp
     private static async Task<HttpResponseMessage> Send(
         HttpClient browser, string address, params (string Name, string Value)[] fields)
     {
-        var token = (await browser.Page(Door)).QuerySelector("main [name=__RequestVerificationToken]")!;
+        var token = (await browser.Page(List)).QuerySelector("main [name=__RequestVerificationToken]")!;
         return await browser.Post(address, [(token.GetAttribute("name")!, token.GetAttribute("value")!), .. fields]);
     }
 
@@ -126,7 +152,7 @@ public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseAp
 
     private async Task<string> Start(params (string Name, string Value)[] fields)
     {
-        using var answer = await _candidate.Submit(Door, "main form", fields);
+        using var answer = await _candidate.Submit(List, "#timed form", fields);
         return answer.Target()!;
     }
 

@@ -87,7 +87,10 @@ export class CodeBench extends HTMLElement {
     const run = this.querySelector("code-run");
     const isStacked = matchMedia("(max-width: 1000px)").matches;
     heading.parentElement.scrollIntoView({ block: "nearest" });
-    (line && isStacked ? this.#form : run)?.scrollIntoView({ block: "nearest" });
+    if (isStacked) {
+      (line ? this.#form : run)?.scrollIntoView({ block: "nearest" });
+    }
+
     if (line) {
       isStacked && this.#say(this.querySelector("#code-status").textContent); // the heading is out of sight
       this.#editor.mark([{ line, kind: "bad", note: heading.dataset.note }]);

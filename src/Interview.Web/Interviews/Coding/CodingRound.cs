@@ -12,8 +12,8 @@ namespace Interview.Web.Interviews.Coding;
 /// <param name="Exercise">The coding exercise.</param>
 public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
 {
-    /// <summary>The URL of the page that sets up a coding round.</summary>
-    public const string Url = "/mock/code";
+    /// <summary>What a learner's pages call a coding round.</summary>
+    public const string Label = "Timed exercise";
 
     /// <summary>The index of the follow-up stage, which comes after coding.</summary>
     public const int FollowUpStage = 1;
@@ -38,7 +38,7 @@ public sealed record CodingRound(MockSession Session, CodeQuestion Exercise)
     public bool Leads => Session.IsAlone || Session.Role == MockRole.Interviewer;
 
     /// <summary>The round's title, which hides the task from the candidate until the clock starts.</summary>
-    public string Title => Session.KnowsTask ? Exercise.Title : "Coding mock";
+    public string Title => Session.KnowsTask ? Exercise.Title : Label;
 
     /// <summary>Returns a session's coding round, or null if it's another kind of interview.</summary>
     public static CodingRound? Of(MockSession? session, QuestionBank bank)

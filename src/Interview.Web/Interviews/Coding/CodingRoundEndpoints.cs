@@ -6,6 +6,7 @@ using Interview.Mocks.Rounds;
 using Interview.Questions;
 using Interview.Questions.Kinds.Code;
 using Interview.Web.Interviews.Room;
+using Interview.Web.Library.Code;
 using Interview.Web.Library.Questions;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Visitors;
@@ -16,15 +17,9 @@ namespace Interview.Web.Interviews.Coding;
 /// <summary>The form endpoints specific to coding rounds.</summary>
 internal static class CodingRoundEndpoints
 {
-    /// <summary>The default length of a round, in minutes.</summary>
-    public const int DefaultMinutes = 30;
-
-    /// <summary>How long a round can last, in minutes.</summary>
-    public static readonly IReadOnlyList<int> Lengths = [20, DefaultMinutes, 45];
-
     public static void MapCodingRounds(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost($"{CodingRound.Url}/start", Start);
+        routes.MapPost(TimedExerciseDialog.StartUrl, Start);
         routes.MapPost("/mock/sessions/{id:guid}/run", Run);
     }
 
@@ -58,7 +53,9 @@ internal static class CodingRoundEndpoints
 
         var user = await context.EnsureVisitor(visitors);
         var level = (await settings.Get(user)).Level ?? InterviewLevel.Senior;
-        var length = FormText.ParseInt(minutes) is { } posted && Lengths.Contains(posted) ? posted : DefaultMinutes;
+        var length = FormText.ParseInt(minutes) is { } posted && TimedExerciseDialog.Lengths.Contains(posted)
+            ? posted
+            : TimedExerciseDialog.DefaultMinutes;
         var exercise = requestedExercise ?? PickExercise(bank, await attempts.GetStatuses(user), level, length);
         var partner = RoomEndpoints.ParsePartner(role, AppointmentParser.Parse(when, time.GetUtcNow()));
         return await RoomEndpoints.CreateRoom(sessions, user, exercise.Id, level, length, partner);

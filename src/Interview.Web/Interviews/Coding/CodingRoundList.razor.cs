@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Components.Authorization;
 
 namespace Interview.Web.Interviews.Coding;
 
-/// <summary>A link to start a coding round, and the user's previous rounds.</summary>
+/// <summary>The user's timed exercises, with the unfinished ones first.</summary>
 public sealed partial class CodingRoundList
 {
     private List<(MockSummary Round, CodeQuestion Exercise)> _rounds = [];
@@ -36,6 +36,7 @@ public sealed partial class CodingRoundList
         var coding = from round in await Summaries.ListForUser(user)
                      let exercise = Bank.FindExercise(round)
                      where exercise is not null
+                     orderby round.IsEnded
                      select (round, exercise);
         _rounds = [.. coding];
         if (_rounds.Count > 0)
@@ -48,7 +49,7 @@ public sealed partial class CodingRoundList
         round.IsEnded ? MockReportEndpoints.GetUrl(round.Id) : RoomEndpoints.GetUrl(round.Id);
 
     private static string GetTitle(MockSummary round, CodeQuestion exercise) =>
-        round.IsStarted || round.Role == MockRole.Interviewer ? exercise.Title : "Your coding mock";
+        round.IsStarted || round.Role == MockRole.Interviewer ? exercise.Title : CodingRound.Label;
 
     private string DescribeState(MockSummary round) => round switch
     {

@@ -11,13 +11,13 @@ internal sealed record MainTab(PathString[] Paths, string Name, string Icon)
     private static readonly MainTab Docs = new(["/docs/teams", "/docs"], "Docs", "book");
 
     private static readonly MainTab Practice =
-        new(["/practice", "/questions", "/quiz", "/bookmarks"], "Practice", "check");
+        new(["/practice", "/questions", "/quiz", "/code", "/bookmarks"], "Practice", "check");
 
     private static readonly MainTab[] StudyTabs =
     [
         Practice,
         new(["/scenarios", "/try"], "Scenarios", "play"),
-        new(["/mock", "/designs", "/partners", "/code"], "Mocks", "clock"),
+        new(["/mock", "/designs", "/partners"], "Mocks", "clock"),
         new(["/guides", "/glossary", "/sources", "/lookup"], "Guides", "book"),
         new(["/progress"], "Progress", "progress"),
     ];

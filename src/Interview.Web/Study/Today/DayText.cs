@@ -127,7 +127,7 @@ internal sealed class DayText(QuestionBank bank, SpokenQuestions spoken)
         Activity.Lookup => "One page on what it's for, and what interviewers ask next.",
         Activity.Drill => GetTopicTitle(day, bank.Find(item.Subjects[0])!.Topic),
         Activity.Run => "Change the settings, and solve a challenge.",
-        Activity.Code => "Backend interviews have a coding round.",
+        Activity.Code => "Backend interviews ask you to write code.",
         Activity.Interview => "Explain it out loud, and compare with a strong answer.",
         Activity.ReadDesign => "See one whole answer before you build your own.",
         Activity.GuidedDesign =>

@@ -66,7 +66,7 @@ public sealed class CodeTryPageTests(App app)
     public async Task It_is_listed_and_only_pages_for_writing_code_load_the_editor()
     {
         Assert.NotNull((await _browser.Page("/try")).QuerySelector($"a[href='{Address}']"));
-        Assert.NotNull((await _browser.Page("/mock")).QuerySelector("main a[href='/code']"));
+        Assert.NotNull((await _browser.Page("/practice")).QuerySelector("main a[href='/code']"));
         Assert.NotNull((await _browser.Page(Address)).QuerySelector("[src*=code-editor]"));
         Assert.Null((await _browser.Page("/code")).QuerySelector("[src*=code-editor]"));
     }
