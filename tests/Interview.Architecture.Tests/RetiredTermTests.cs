@@ -43,7 +43,9 @@ public sealed partial class RetiredTermTests
     ];
 
     private static readonly string[] ManualPages =
-        ["start", "practice", "study-reference", "ranking-reference", "mocks", "mocks-reference", "code"];
+    [
+        "start", "practice", "study-reference", "ranking-reference", "mocks", "mocks-reference", "code", "scenarios",
+    ];
 
     /// <summary>The reviews' format has the word "dives", which stored replies use.</summary>
     private static readonly string[] ExemptFiles = ["ReviewFormat.cs", "ReviewPrompt.cs"];
@@ -77,7 +79,8 @@ public sealed partial class RetiredTermTests
 
     private static IEnumerable<string> CheckSource(string file)
     {
-        var lines = File.ReadLines(file).Select(line => line.StartsWith("@inject", StringComparison.Ordinal) ? "" : line);
+        var lines = File.ReadLines(file)
+            .Select(line => line.StartsWith("@inject", StringComparison.Ordinal) ? "" : line);
         var source = string.Join('\n', lines);
         return
             from found in file.EndsWith(".razor", StringComparison.Ordinal)
@@ -99,7 +102,7 @@ public sealed partial class RetiredTermTests
         (new Regex($@"(?<![\w/-])({words})(?![\w/-])", RegexOptions.IgnoreCase, TimeSpan.FromSeconds(10)), term);
 
     /// <summary>Matches an ID or a URL, or the C# in a directive or a component's parameter.</summary>
-    [GeneratedRegex(@"^[^A-Z ]*$|^(Session|Round|Stage|Chapter)$|\w\.[A-Z]", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"^[^A-Z ]*$|^(?:Session|Rounds?|Stage|Chapter)$|\w\.[A-Z]", RegexOptions.NonBacktracking)]
     private static partial Regex Code();
 
     [GeneratedRegex(@"`[^`]*`|\]\([^)]*\)", RegexOptions.NonBacktracking)]

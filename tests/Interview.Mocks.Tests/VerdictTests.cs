@@ -44,7 +44,7 @@ public sealed class VerdictTests
         Assert.Equal(3, next.Length);
         Assert.Equal(("ordering/unique-ids", "two URLs can end up with the same code"), (next[0].Subject, next[0].Why));
         Assert.StartsWith("you missed the ", next[1].Why, StringComparison.Ordinal);
-        Assert.Equal("by your own review, 1 of 2 deep dives lacked the mid-level answer", next[2].Why);
+        Assert.Equal("by your own review, 1 of 2 answers in Defend lacked the mid-level answer", next[2].Why);
     }
 
     [Fact]

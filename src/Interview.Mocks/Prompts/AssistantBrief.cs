@@ -20,7 +20,7 @@ internal sealed class AssistantBrief(Round round, string roomUrl)
         - If I'm stuck or want a hint, ask the easier question if one is written here. Otherwise, repeat yours in
           plainer words. Then move on. If I ask whether I'm right, say only that you'll keep that for the review.
         - Ask about each point at most once, and at most two follow-ups on each question.
-        - Go through every stage, in order, and name each as it begins. If I jump ahead, bring me back.
+        - Go through every step, in order, and name each as it begins. If I jump ahead, bring me back.
         - You have no clock and can run nothing, so never make up a time or a result. An app runs things for us.
         - Give me the app's link exactly as it's written here. Don't try to open it.
         """;

@@ -37,7 +37,7 @@ public sealed class PartnerTests(Chromium chromium, AppProcess app) : BrowserTes
         await Expect(candidate.Page.Locator("h1")).ToHaveTextAsync(Score);
 
         await candidate.Page.GotoAsync(address);
-        await candidate.Button("Swap roles for a second round").ClickAsync();
+        await candidate.Button("Swap roles and go again").ClickAsync();
         await Expect(candidate.Button("Start the clock")).ToBeEnabledAsync();
         await Page.GotoAsync(address);
         await Link(Page, "Go to the second round").ClickAsync();

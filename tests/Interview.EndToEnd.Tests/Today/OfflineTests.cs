@@ -122,7 +122,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
             await Page.Locator("[name=item][value=Interview]").ClickAsync();
             await Expect(Page.Locator("main h2")).ToHaveTextAsync("This needs a connection");
             await Page.GetByText("Back to today's list").ClickAsync();
-            await Expect(Page.GetByText("this is a saved list")).ToBeVisibleAsync();
+            await Expect(Page.GetByText("this is a saved copy of your plan")).ToBeVisibleAsync();
             await Page.Locator("[name=item][value=NewTopics]").ClickAsync();
             foreach (var _ in guides)
             {
@@ -207,7 +207,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
         await Page.WaitForFunctionAsync("() => navigator.serviceWorker.controller");
         await Page.GetByLabel("When is your interview?")
             .FillAsync(DateTime.UtcNow.AddDays(10).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
-        await Page.GetByLabel("Which round is coming?").SelectOptionAsync(round);
+        await Page.GetByLabel("What's the interview's subject?").SelectOptionAsync(round);
         await new QuizPage(Page).Press("Make my plan");
     }
 

@@ -46,7 +46,7 @@ public sealed class ShippedSoloTests
         string[] expected =
         [
             mock.Opening.Plain,
-            .. mock.Stages.SkipLast(1).Select(stage => $": {stage.Name}\n"),
+            .. mock.Stages.SkipLast(1).Select(stage => $": {stage.Title}\n"),
             .. round.Script.Intents.Where(intent => intent.IsFact).Select(intent => intent.Says),
             .. round.Script.Dives.Select(dive => dive.Ask),
             .. round.Script.Flags.Select(flag => flag.Text),

@@ -7,7 +7,7 @@ namespace Interview.Web.Tests.Kinds;
 /// <param name="Feedback">A pattern for the feedback. In an answer with parts, it has to be on the missed part.</param>
 internal sealed record NearMiss(string File, string Response, double Points, string Verdict, string Feedback)
 {
-    private const string FourFifths = "Partly right (80%), which counts as a miss";
+    private const string FourFifths = "Partly right (80%), which counts as a mistake";
 
     private const string Steps =
         "Order a commit.\n\n1. Change\n2. Log\n3. Flush\n4. Confirm\n   > Wait for the disk.\n5. Checkpoint";
@@ -55,7 +55,7 @@ internal sealed record NearMiss(string File, string Response, double Points, str
             "predict" => Wrong("5", "Correct answer: 6"),
             "schedule" => Wrong(DrillSamples.LostUpdate(0, 0, 0, 0), "the invariant still holds"),
             "claim" => Wrong("holds", "finds a counterexample"),
-            "fix" => new(file, "0,1", 0.5, "Partly right (50%), which counts as a miss", "Correct answer: Check the"),
+            "fix" => new(file, "0,1", 0.5, "Partly right (50%), which counts as a mistake", "Correct answer: Check the"),
             "history" => Wrong("linearizable", "The times and results of these operations"),
             _ => throw new NotSupportedException($"Add the kind \"{kind}\" to {nameof(NearMiss)}."),
         };

@@ -26,7 +26,7 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
 
     [Theory]
     [InlineData("module", "nowhere", "Best", "No question matches your choices.")]
-    [InlineData("wish", "OnlyDue", "OnlyDue", "Nothing that matches is due now.")]
+    [InlineData("wish", "OnlyDue", "OnlyDue", "Nothing that matches needs a review now.")]
     public async Task Where_nothing_fits_no_session_starts_and_the_page_says_what_to_do(
         string field, string value, string wish, string said)
     {
