@@ -14,7 +14,7 @@ public sealed partial class RetiredTermTests
         Rule("chapters?", "subject"),
         Rule("lookup pages?", "guide"),
         Rule(@"(?<!(sign-in|all) )sessions?(?! guarantee)", "quiz, exam, review, or mock"),
-        Rule("chosen for you|warm-up", "review"),
+        Rule("chosen for you|warm[- ]up", "review"),
         Rule(@"a miss|(your|my|old|\d+) misses", "mistake"),
         Rule(@"(is|are|reviews?) due|due (reviews?|for review|now)", "to review"),
         Rule("challenges?", "solving a scenario"),

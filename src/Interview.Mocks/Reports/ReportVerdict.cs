@@ -50,7 +50,7 @@ public sealed record ReportVerdict(string Headline, string Basis)
         string DescribeStages(string word, double share)
         {
             var names = fullyGraded.Where(stage => stage.Marked.Share == share)
-                .Select(stage => $"{Titles.ToMidSentence(stage.Stage.Title)} ({FormatScore(stage.Marked)})")
+                .Select(stage => $"{stage.Stage.Title} ({FormatScore(stage.Marked)})")
                 .ToList();
             return names.Count <= MaxNamedStages ? $"{word}: {string.Join(" and ", names)}." : "";
         }

@@ -18,14 +18,14 @@ public sealed class CandidateRoomTests(Chromium chromium, AppProcess app) : Brow
         await room.Say.FillAsync("And what if");
 
         await partner.Act("stage", ("stage", "1"));
-        await Expect(room.Stage).ToHaveTextAsync("Sizing");
+        await Expect(room.Stage).ToHaveTextAsync("Estimate");
         await Page.ReloadAsync();
 
         await Expect(room.Notes).ToHaveValueAsync("Ten at once.");
         await Expect(room.Say).ToHaveValueAsync("And what if");
         Assert.True((await room.Sizing.BoundingBoxAsync())!.Width > 2 * (await room.Board.BoundingBoxAsync())!.Width);
         await partner.Act("stage", ("stage", "2"));
-        await Expect(room.Stage).ToHaveTextAsync("High-level design");
+        await Expect(room.Stage).ToHaveTextAsync("Design");
         Assert.True((await room.Board.BoundingBoxAsync())!.Width > 2 * (await room.Sizing.BoundingBoxAsync())!.Width);
     }
 
@@ -61,7 +61,7 @@ public sealed class CandidateRoomTests(Chromium chromium, AppProcess app) : Brow
         }
 
         await partner.Act("stage", ("stage", "1"));
-        await Expect(room.Stage).ToHaveTextAsync("Sizing");
+        await Expect(room.Stage).ToHaveTextAsync("Estimate");
         await Expect(room.Sizing).ToBeVisibleAsync();
         await Expect(Page.Locator(".latest")).ToContainTextAsync("How big is it?");
     }

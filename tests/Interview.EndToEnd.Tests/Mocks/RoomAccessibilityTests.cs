@@ -7,7 +7,7 @@ namespace Interview.EndToEnd.Tests.Mocks;
 /// <summary>Runs axe from the setup page to the report, in both themes and screen sizes.</summary>
 public sealed class RoomAccessibilityTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
-    private static readonly string[] Stages = ["Clarify", "Sizing", "High-level design", "Deep dive", "Drills"];
+    private static readonly string[] Stages = ["Clarify", "Estimate", "Design", "Defend", "Drills"];
 
     private readonly List<string> _findings = [];
 

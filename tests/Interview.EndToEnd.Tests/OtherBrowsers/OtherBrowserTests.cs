@@ -161,7 +161,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await browser.Until($"{Sound}?.duration > 3");
         await browser.Evaluate($"{Sound}.onseeked = () => {{ window.heardFrom = {Sound}.currentTime; }}");
 
-        await browser.Click("[data-at]", "Sizing");
+        await browser.Click("[data-at]", "Estimate");
 
         await browser.Until("window.heardFrom > 2.5");
     }

@@ -22,7 +22,7 @@ public sealed class FirstMinutesTests(Chromium chromium, BuiltAppProcess app)
         await Page.GetByRole(AriaRole.Button, new() { Name = "Make my plan" }).ClickAsync();
 
         await Expect(Page.GetByText("Interview in 10 days")).ToBeVisibleAsync();
-        Assert.Empty(await Axe.Findings(Page, "today's list"));
+        Assert.Empty(await Axe.Findings(Page, "today's plan"));
         await Page.GetByRole(AriaRole.Button, new() { Name = "Start", Exact = true }).ClickAsync();
 
         await Expect(Page.Locator(".guide").First).ToBeVisibleAsync();
@@ -33,7 +33,7 @@ public sealed class FirstMinutesTests(Chromium chromium, BuiltAppProcess app)
         Assert.Empty(await Axe.Findings(Page, "feedback"));
         await Expect(Page.Locator(".answer-idea a[href^='/guides/']")).ToBeVisibleAsync();
 
-        await Page.GetByRole(AriaRole.Link, new() { Name = "Back to today's list" }).ClickAsync();
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Back to today's plan" }).ClickAsync();
         await Page.GetByRole(AriaRole.Button, new() { Name = "Continue", Exact = true }).ClickAsync();
 
         await Expect(Page.Locator(".quiz-bar")).ToContainTextAsync("3 of");

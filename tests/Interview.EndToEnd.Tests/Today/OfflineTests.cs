@@ -121,7 +121,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
         {
             await Page.Locator("[name=item][value=Interview]").ClickAsync();
             await Expect(Page.Locator("main h2")).ToHaveTextAsync("This needs a connection");
-            await Page.GetByText("Back to today's list").ClickAsync();
+            await Page.GetByText("Back to today's plan").ClickAsync();
             await Expect(Page.GetByText("this is a saved copy of your plan")).ToBeVisibleAsync();
             await Page.Locator("[name=item][value=NewTopics]").ClickAsync();
             foreach (var _ in guides)
@@ -137,7 +137,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
             await App.Start();
         }
 
-        await Page.GetByText("Back to today's list").ClickAsync();
+        await Page.GetByText("Back to today's plan").ClickAsync();
         await Expect(Page.Locator(".day li[data-state=done]")).ToContainTextAsync("new topics");
     }
 

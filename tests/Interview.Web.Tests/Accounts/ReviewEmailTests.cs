@@ -26,7 +26,7 @@ public sealed class ReviewEmailTests(MailingApp app) : IClassFixture<MailingApp>
 
         var mail = await app.Mail();
         Assert.Equal(email, mail.To.Mailboxes.Single().Address);
-        Assert.Equal("1 review is due (Interview)", mail.Subject);
+        Assert.Equal("You have 1 review today (Interview)", mail.Subject);
         Assert.Equal("List-Unsubscribe=One-Click", mail.Headers[HeaderId.ListUnsubscribePost]);
 
         using var off = await app.CreateClient().Submit(TurnOff(mail), "main form");

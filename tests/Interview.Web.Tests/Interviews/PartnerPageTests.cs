@@ -44,17 +44,18 @@ public sealed class PartnerPageTests
     }
 
     [Fact]
-    public async Task Where_it_is_off_the_page_offers_the_link_for_a_friend_and_nothing_else()
+    public async Task Where_it_is_off_the_page_leads_to_a_mock_with_a_friend()
     {
         await using var app = new App();
         var browser = app.CreateClient();
         await browser.Register();
 
-        var page = await browser.Page(Home);
-        using var made = await browser.Submit(Home, "main form", ("mock", Rehearsal.Slug), ("partner", "candidate"));
+        using var old = await browser.GetAsync(new Uri(Home, UriKind.Relative), TestContext.Current.CancellationToken);
+        var page = await browser.Page(old.Target()!);
+        using var made = await browser.Submit(old.Target()!, "form.mock-setup", ("partner", "candidate"));
 
-        Assert.Equal("/mock/start", page.QuerySelectorAll("main form").Single().GetAttribute("action"));
-        Assert.Empty(page.QuerySelectorAll("main a"));
+        Assert.Equal("candidate", page.QuerySelector("[name=partner][checked]")!.GetAttribute("value"));
+        Assert.Null(page.QuerySelector($"main a[href='{Home}']"));
         Assert.StartsWith("/mock/room/", await browser.Invitation(made.Target()!), StringComparison.Ordinal);
     }
 

@@ -55,7 +55,8 @@ internal sealed record NearMiss(string File, string Response, double Points, str
             "predict" => Wrong("5", "Correct answer: 6"),
             "schedule" => Wrong(DrillSamples.LostUpdate(0, 0, 0, 0), "the invariant still holds"),
             "claim" => Wrong("holds", "finds a counterexample"),
-            "fix" => new(file, "0,1", 0.5, "Partly right (50%), which counts as a mistake", "Correct answer: Check the"),
+            "fix" =>
+                new(file, "0,1", 0.5, "Partly right (50%), which counts as a mistake", "Correct answer: Check the"),
             "history" => Wrong("linearizable", "The times and results of these operations"),
             _ => throw new NotSupportedException($"Add the kind \"{kind}\" to {nameof(NearMiss)}."),
         };

@@ -20,7 +20,7 @@ public sealed class DesignTests(DesignTests.DesignedApp app) : IClassFixture<Des
         var page = await _browser.Page(Address);
 
         Assert.Equal(
-            ["Clarify", "Answer", "Follow-ups", "Drills", "Red flags"],
+            ["Clarify", "Explain", "Defend", "Drills", "Red flags"],
             page.QuerySelectorAll("main h2").Select(heading => heading.TextContent));
         Assert.Equal("Three of them.", page.QuerySelector("div.asked > div")!.TextContent);
         Assert.Equal(4, page.QuerySelectorAll("details.rubric:not([open])").Length);
@@ -47,13 +47,13 @@ public sealed class DesignTests(DesignTests.DesignedApp app) : IClassFixture<Des
         Assert.Empty((await _browser.Page(address)).QuerySelectorAll(".diagram text"));
 
     [Fact]
-    public async Task The_old_list_leads_to_the_one_that_says_what_to_take_next_and_offers_to_read_or_try()
+    public async Task Guides_lists_the_designs_and_Mocks_offers_to_read_or_try_each()
     {
-        using var old = await _browser.GetAsync(
-            new Uri("/designs", UriKind.Relative), TestContext.Current.CancellationToken);
+        var guides = await _browser.Page("/designs");
         var list = await _browser.Page("/mock");
 
-        Assert.EndsWith("/mock", old.Target(), StringComparison.Ordinal);
+        Assert.Equal("/designs", guides.QuerySelector(".topics [aria-current]")!.GetAttribute("href"));
+        Assert.Equal(Address, guides.QuerySelector(".shelf li a")!.GetAttribute("href"));
         Assert.Equal("lost-read", list.QuerySelector(".mock-start [name=mock]")!.GetAttribute("value"));
         Assert.Equal(
             [Address, "/mock/lost-read"],

@@ -22,6 +22,7 @@ public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
             {
                 "/docs/{Slug}" => bank.Docs.Select(document => $"/docs/{document.Slug}"),
                 "/lookup/{Slug}" => bank.Lookups.Select(lookup => $"/lookup/{lookup.Slug}"),
+                "/guides/{Module}" => [], // The next test covers it.
                 var address => [address!],
             })
             .ToList();
@@ -31,6 +32,17 @@ public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
         {
             var page = await app.CreateClient().Page(address);
             Assert.True(page.QuerySelector("[name=__RequestVerificationToken], form[method=post]") is null, address);
+        }
+    }
+
+    [Fact]
+    public async Task Each_new_visitor_can_post_the_form_of_a_subject_s_guides()
+    {
+        foreach (var browser in new[] { app.CreateClient(), app.CreateClient() })
+        {
+            using var marked = await browser.Submit("/guides/replication", ".chosen form", ("read", "on"));
+
+            Assert.Equal("/guides/replication", marked.Target());
         }
     }
 

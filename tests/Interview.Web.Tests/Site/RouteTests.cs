@@ -109,7 +109,7 @@ public sealed class RouteTests(App app)
     [InlineData("/quiz/no-such-quiz", "/practice#quizzes")]
     [InlineData("/scenarios/no-such-scenario", "/scenarios")]
     [InlineData("/docs/no-such-document", "/docs")]
-    [InlineData("/designs/no-such-design", "/mock")]
+    [InlineData("/designs/no-such-design", "/designs")]
     [InlineData("/coverage/no-such-module", "/coverage")]
     [InlineData("/quiz/any/0199f4bb-0000-7000-8000-000000000000", "/progress#scores")]
     [InlineData("/quiz/any/0199f4bb-0000-7000-8000-000000000000/result", "/progress#scores")]

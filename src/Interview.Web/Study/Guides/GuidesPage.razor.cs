@@ -9,7 +9,8 @@ namespace Interview.Web.Study.Guides;
 /// <summary>All there is to read: the subjects on the left, and one of them, or a search, on the right.</summary>
 public sealed partial class GuidesPage
 {
-    private const string Summary = "What each topic is, why interviewers ask about it, the trade-offs, and what to say.";
+    private const string Summary =
+        "What each topic is, why interviewers ask about it, the trade-offs, and what to say.";
 
     private GuideProgress _progress = null!;
     private NextGuide? _next;

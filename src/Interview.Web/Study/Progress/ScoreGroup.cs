@@ -19,5 +19,14 @@ internal sealed record ScoreGroup(string Slug, string Label, string? Verb, Immut
 
     public static ScoreGroup? Find(string? slug) => All.FirstOrDefault(group => group.Slug == slug);
 
+    /// <summary>Counts the finished rows. A scenario counts once, however many of its goals were reached.</summary>
+    public static int Count(IEnumerable<ScoreRow> rows)
+    {
+        var isGoal = rows.Where(row => row is { IsOnlyListed: false, IsUnfinished: false })
+            .ToLookup(row => row.Kind == ScoreKind.Challenge);
+        var scenarios = isGoal[true].Select(row => row.Id.Split('/')[1]).Distinct(StringComparer.Ordinal);
+        return isGoal[false].Count() + scenarios.Count();
+    }
+
     public bool Contains(ScoreRow row) => Kinds.Contains(row.Kind);
 }

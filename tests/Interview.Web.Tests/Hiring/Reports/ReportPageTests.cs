@@ -120,7 +120,7 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var page = await viewer.Page(report);
 
         Assert.Equal(
-            ["Clarify: 1 of 1 points", "Answer: not graded", "Follow-ups: not graded", "Drills: not graded"],
+            ["Clarify: 1 of 1 points", "Explain: not graded", "Defend: not graded", "Drills: not graded"],
             Texts(page, "section[aria-labelledby=interviews] li"));
         Assert.Equal(["Knows <quorums>."], Texts(page, "section[aria-labelledby=interviews] blockquote"));
         var whole = page.QuerySelector("section[aria-labelledby=interviews] a")!.GetAttribute("href")!;

@@ -39,7 +39,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
 
         var page = await _candidate.Page(report);
         Assert.Equal("3 of 4 points", Headline(page));
-        Assert.Equal("Weakest: answer (0 of 1).", page.QuerySelector(".report-head .lead")!.TextContent);
+        Assert.Equal("Weakest: Explain (0 of 1).", page.QuerySelector(".report-head .lead")!.TextContent);
         Assert.Equal("replication", page.QuerySelector(".next form [name=module]")!.GetAttribute("value"));
         Assert.NotNull(page.QuerySelector(".next a[href='/scenarios/quorum']"));
     }

@@ -137,7 +137,7 @@ public sealed class BookmarkTests(App app)
         Assert.Equal(["Quorums"], await Read("/guides/replication"));
         Assert.Equal(["Quorums"], await Read("/guides?kept=done"));
 
-        using var chapter = await _browser.Submit("/guides/replication", ".chapter form", ("read", "on"));
+        using var chapter = await _browser.Submit("/guides/replication", ".chosen form", ("read", "on"));
         Assert.Equal("/guides/replication", chapter.Target());
         var sections = (await _browser.Page("/guides/replication")).QuerySelectorAll(".sections-read a").Length;
         Assert.Equal(sections, (await Read("/guides?kept=done")).Length);

@@ -14,7 +14,7 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
 
         app.Pass(30);
 
-        Assert.Equal("1 review due", await Due(browser));
+        Assert.Equal("1 to review", await Due(browser));
         Assert.NotNull((await browser.Page("/practice/due")).QuerySelector(".due"));
         Assert.Null(await Due(app.CreateClient()));
     }
@@ -39,7 +39,7 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
         Assert.Equal($"/questions/{Question}", missed.QuerySelector("a")!.GetAttribute("href")!.Split('?')[0]);
         Assert.Equal("Due", due.QuerySelectorAll(".question-status")[^1].TextContent.Trim());
         Assert.Equal("New", due.QuerySelector(".status-mark")!.GetAttribute("aria-label"));
-        Assert.Equal("1 review due", await Due(browser));
+        Assert.Equal("1 to review", await Due(browser));
     }
 
     private static async Task<string?> Due(HttpClient browser) =>

@@ -36,7 +36,7 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task Weak_topics_come_first_and_practicing_them_asks_one_question_from_each()
+    public async Task Shaky_topics_come_first_and_practicing_them_asks_one_question_from_each()
     {
         var student = await Start(10);
         await TakeExam(student, wrong: 25);
@@ -46,14 +46,13 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
 
         var session = await student.GetSession(await Send("/progress", ".summary form"));
 
-        var weak = page.QuerySelectorAll(".subject li a:has([data-standing=Weak])");
-        Assert.All(weak, link => Assert.NotEqual(
-            false, link.ParentElement!.PreviousElementSibling?.TextContent.Contains("Weak", StringComparison.Ordinal)));
-        Assert.Equal($"Practice my {weak.Length} weak topics", Text(page.QuerySelector(".summary .primary")));
-        Assert.Equivalent(
-            weak.Select(link => link.GetAttribute("href")),
-            session.Wishes!.Questions.Select(id => $"/questions?topic={Bank.Find(id)!.Topic}"),
-            strict: true);
+        var shaky = page.QuerySelectorAll(".subject li a:has([data-standing=Shaky])");
+        var asked = session.Wishes!.Questions.Select(id => $"/questions?topic={Bank.Find(id)!.Topic}").ToList();
+        Assert.All(shaky, link => Assert.NotEqual(
+            false,
+            link.ParentElement!.PreviousElementSibling?.TextContent.Contains("Shaky", StringComparison.Ordinal)));
+        Assert.Equal($"Practice my {asked.Count} shakiest topics", Text(page.QuerySelector(".summary .primary")));
+        Assert.Equivalent(shaky.Select(link => link.GetAttribute("href")), asked, strict: true);
     }
 
     [Fact]
@@ -147,7 +146,7 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
         await Browser.Answer(RetriesQuestion, ("help", "reveal"));
 
         var page = await Browser.Page(Guide);
-        Assert.Equal("Weak", Text(page.QuerySelector(".guide-standing .standing")));
+        Assert.Equal("Shaky", Text(page.QuerySelector(".guide-standing .standing")));
         Assert.NotNull(page.QuerySelector($".guide-standing a[href='/questions/{RetriesQuestion}']"));
     }
 

@@ -59,7 +59,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
 
         App.Pass(1);
 
-        Assert.Equal("4 reviews due", Text((await Browser.Page("/guides")).QuerySelector("header .due")));
+        Assert.Equal("4 to review", Text((await Browser.Page("/guides")).QuerySelector("header .due")));
         Assert.Contains("now: Review 4 topics", await List());
     }
 
@@ -123,7 +123,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         await Browser.Step(room, "end");
 
         Assert.Contains("done: Mock interview: a chat app", await List());
-        Assert.Contains("now: High-level design: a chat app", await List());
+        Assert.Contains("now: Design: a chat app", await List());
         await Say(await Open("StillOpen:mocks/chat-high-level-design"));
         Assert.Contains("done: High-level design: a chat app", await List());
     }
