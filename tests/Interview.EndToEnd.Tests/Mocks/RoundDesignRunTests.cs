@@ -16,8 +16,8 @@ public sealed class RoundDesignRunTests(Chromium chromium, AppProcess app) : Bro
         await candidate.Button("Join").ClickAsync();
         await candidate.IsReady();
         await interviewer.Button("Start the clock").ClickAsync();
-        await interviewer.AdvanceTo("sizing");
-        await interviewer.AdvanceTo("high-level design");
+        await interviewer.AdvanceTo("Estimate");
+        await interviewer.AdvanceTo("Design");
 
         await DrawSingleServer(candidate);
         await Run(candidate);

@@ -150,7 +150,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await browser.Until("document.querySelector('.board saved-draft').textContent === 'Saved'");
         await browser.Until("document.querySelector('voice-recorder .time').textContent >= '0:03'");
         await partner.Act("stage", ("stage", "1"));
-        await browser.Until("document.querySelector('[aria-current=step] span').textContent === 'Sizing'");
+        await browser.Until("document.querySelector('[aria-current=step] span').textContent === 'Estimate'");
         var began = await browser.Evaluate(RecordedSeconds);
 
         // WebKit on Linux can lose the last second of a recording, so the stage must begin before that.

@@ -42,7 +42,7 @@ public sealed class NewVisitorPageTests(App app) : IClassFixture<App>
         {
             using var marked = await browser.Submit("/guides/replication", ".chosen form", ("read", "on"));
 
-            Assert.Equal("/guides/replication", marked.Target());
+            Assert.Equal("/guides/replication", marked.Headers.Location?.OriginalString);
         }
     }
 

@@ -33,7 +33,9 @@ public sealed partial class GuidesPage
 
     private bool IsGlossary => _reference == ReferenceShelf.Glossary;
 
-    private bool IsFiltered => !IsGlossary && (View != BookmarkFilter.All || _matches is not null);
+    private bool IsOverview => _chosen is null && _reference is null;
+
+    private bool IsFiltered => IsOverview && (View != BookmarkFilter.All || _matches is not null);
 
     private IEnumerable<string> MostAskedTopics => Bank.Ranking.Select(entry => entry.Topic);
 
@@ -42,8 +44,6 @@ public sealed partial class GuidesPage
     {
         _chosen = Chapters.All.FirstOrDefault(chapter => chapter.Module.Slug == Module);
         _reference = ReferenceShelf.Find(Context.Request.Path);
-        _matches = IsGlossary || string.IsNullOrWhiteSpace(Words) ? null : Search.Find(Words, SearchCategory.Guides);
-        _progress = await GuideProgress.Load(Progress);
         if (_chosen is not null)
         {
             // A subject has a form, whose token belongs to one browser, and which names the URL to return to.
@@ -53,6 +53,8 @@ public sealed partial class GuidesPage
         }
         else if (_reference is null)
         {
+            _matches = string.IsNullOrWhiteSpace(Words) ? null : Search.Find(Words, SearchCategory.Guides);
+            _progress = await GuideProgress.Load(Progress);
             var day = await VisitorDay.Summary;
             _next = NextGuide.Find(Chapters.All, _progress, day, Syllabus.WithOwnQuestions([], round: day.Round));
         }
