@@ -82,7 +82,7 @@ public sealed class MockTests : IDisposable
         var question = Assert.IsType<OpenQuestion>(Assert.Single(bank.MockQuestions));
 
         Assert.Equal(
-            ("mocks/lost-read-follow-ups", "Defend: Walk me through a lost read"), (question.Id, question.Title));
+            ("mocks/lost-read-follow-ups", "Follow-ups: Walk me through a lost read"), (question.Id, question.Title));
         Assert.Equal(
             ["Weighs speed.", "Weighs safety.", "Names a quorum."], question.Rubric.Select(point => point.Text.Plain));
         Assert.Contains("Three of them.", question.Prompt.Plain, StringComparison.Ordinal);

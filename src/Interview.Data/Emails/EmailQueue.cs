@@ -90,14 +90,12 @@ public sealed class EmailQueue
     }
 
     /// <summary>Records a send attempt's outcome. A delayed email is rescheduled; any other is deleted.</summary>
-    public Task RecordOutcome(Guid email, EmailState state, CancellationToken cancel = default) =>
-        _transactions.Run(db => RecordOutcome(db, email, state, _time.GetNow()), cancel);
-
-    internal static async Task<int> RecordOutcome(InterviewDb db, Guid email, EmailState state, DateTimeOffset now)
+    public Task RecordOutcome(
+        Guid email, EmailState state, CancellationToken cancel = default) => _transactions.Run(async db =>
     {
         var emailQuery = db.Emails.Where(row => row.Id == email);
         var invited = QueryRecipient(db, emailQuery.Where(row => row.Later == null));
-        await InvitationStore.Apply(db, invited, now, invitation => invitation.RecordEmail(state));
+        await InvitationStore.Apply(db, invited, _time.GetNow(), invitation => invitation.RecordEmail(state));
         var aboutTest = emailQuery.Where(row => row.Later == FollowUpEmailKind.Decision && row.InterviewId == null);
         await InvitationStore.SetDecisionEmailState(QueryRecipient(db, aboutTest), state);
         await db.LiveInterviews.Where(interview => emailQuery.Select(row => row.InterviewId).Contains(interview.Id))
@@ -109,9 +107,9 @@ public sealed class EmailQueue
 
         var tries = await emailQuery.Select(row => row.Tries).SingleOrDefaultAsync();
         var delayIndex = Math.Clamp(tries, 1, RetryDelaysMinutes.Length) - 1;
-        var dueAt = now.AddMinutes(RetryDelaysMinutes[delayIndex]);
+        var dueAt = _time.GetNow().AddMinutes(RetryDelaysMinutes[delayIndex]);
         return await emailQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
-    }
+    }, cancel);
 
     /// <summary>
     /// Queries emails with a failed attempt. An email whose first attempt is still in progress is excluded, because its

@@ -15,7 +15,7 @@ public enum EmailState
     /// <summary>The mail server rejected the email permanently.</summary>
     Refused,
 
-    /// <summary>The email expired, or its decision was replaced, before the mail server accepted it.</summary>
+    /// <summary>The email expired before the mail server accepted it.</summary>
     GivenUp,
 
     /// <summary>The email wasn't queued, because no mail server is configured.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Numerics;
 using Interview.Simulation;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Kernel.Search;
@@ -91,8 +92,7 @@ internal static class SearchText
 
     public static string FormatNumber(BigInteger number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
-    public static string FormatStates(long states) =>
-        string.Create(CultureInfo.InvariantCulture, $"{states:N0} {(states == 1 ? "state" : "states")}");
+    public static string FormatStates(long states) => ProseNumber.Count(states, "state");
 
     private static string DescribeSteps(Finding found, int from)
     {

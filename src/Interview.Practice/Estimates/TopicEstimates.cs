@@ -95,21 +95,6 @@ internal sealed class TopicEstimates
 
     public bool WasMissedLast(string slug) => _topics.GetValueOrDefault(slug) is { WasMissedLast: true };
 
-    /// <summary>Whether one more correct answer to a new question would make a topic without a miss solid.</summary>
-    public bool IsOneAnswerFromSolid(string slug)
-    {
-        if (GetStanding(slug) != TopicStanding.CorrectSoFar)
-        {
-            return false;
-        }
-
-        // The next question may be a true-or-false one, which counts least.
-        var next = new TopicEstimates { _overall = _overall };
-        next._topics[slug] = _topics[slug];
-        next.Record(_topics[slug].LastDay, slug, isRight: true, guessChance: 0.5, Familiarity.New);
-        return next.GetStanding(slug) == TopicStanding.Solid;
-    }
-
     /// <summary>Lists the topics that are due, the weakest and longest waiting first.</summary>
     /// <param name="isScheduled">Whether spaced repetition wants a topic on that day.</param>
     public IEnumerable<string> ListDue(DateOnly day, IEnumerable<string> slugs, Predicate<string> isScheduled) => slugs

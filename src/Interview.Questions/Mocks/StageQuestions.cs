@@ -48,7 +48,7 @@ internal static class StageQuestions
         $"""
         ---
         id: {id}
-        title: {Quote($"{MockPlan.GetTitle(stage)}: {mock.Title}")}
+        title: {Quote($"{GetStoredTitle(stage)}: {mock.Title}")}
         kind: open
         topic: {mock.Topics[0]}
         level: 4
@@ -69,6 +69,9 @@ internal static class StageQuestions
         {Rubric(sections[MockPlan.Rubric], stage)}
 
         """;
+
+    /// <summary>Teams have frozen these questions under this title, and another would count as an edit.</summary>
+    private static string GetStoredTitle(string stage) => stage == MockPlan.WhatIf ? MockPlan.Drills : stage;
 
     private static string WriteKnownFacts(string stage, Dictionary<string, string> sections) =>
         stage == MockPlan.Clarify ? "" : $"What you know so far:\n\n{sections[MockPlan.Clarify]}";

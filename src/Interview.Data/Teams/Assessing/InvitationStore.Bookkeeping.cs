@@ -51,6 +51,12 @@ internal static partial class InvitationStore
             .SetProperty(row => row.DecisionEmailState, state)
             .SetProperty(row => row.DismissedDecision, (Decision?)null));
 
+    public static Task<int> ClearSentDecision(IQueryable<CandidateRow> rows) => rows.ExecuteUpdateAsync(set => set
+        .SetProperty(row => row.SentDecision, (Decision?)null)
+        .SetProperty(row => row.DecisionMessage, (string?)null)
+        .SetProperty(row => row.DecisionSentAt, (DateTimeOffset?)null)
+        .SetProperty(row => row.DecisionEmailState, (EmailState?)null));
+
     public static Task<int> DismissDecision(IQueryable<CandidateRow> rows) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DismissedDecision, row => row.Decision));
 

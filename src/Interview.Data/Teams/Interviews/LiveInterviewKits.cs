@@ -4,7 +4,6 @@ using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
 using Interview.Questions.Kinds.Open;
-using Interview.Questions.Mocks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Interviews;
@@ -109,11 +108,11 @@ public sealed class LiveInterviewKits
     /// <summary>Lists the stages of a mock interview as questions, or none if there's no such mock.</summary>
     internal List<Question> ListStages(string mock)
     {
-        var ids =
-            from stage in MockPlan.Design.Stages.Concat(MockPlan.Round.Stages)
-            where stage.Name != MockPlan.WhatIf
-            select $"mocks/{mock}-{stage.Name.ToLowerInvariant().Replace(' ', '-')}";
-        return [.. _bank.MockQuestions.IntersectBy(ids, stage => stage.Id, StringComparer.Ordinal)];
+        // Rebuild each ID from the stage's name, which starts its title. Matching by prefix would give the mock "chat"
+        // the stages of "chat-app".
+        return [.. _bank.MockQuestions.Where(stage => stage.Id == GetId(stage.Title.Split(':')[0]))];
+
+        string GetId(string stageName) => $"mocks/{mock}-{stageName.ToLowerInvariant().Replace(' ', '-')}";
     }
 
     /// <summary>Saves snapshots of a mock's stages, and returns them as an interview's items.</summary>

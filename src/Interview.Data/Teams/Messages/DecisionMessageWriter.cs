@@ -51,13 +51,13 @@ internal static class DecisionMessageWriter
         await Log(work, TeamAction.DismissedDecision, round);
     }
 
-    /// <summary>Cancels these people's queued emails about a decision that's no longer the latest.</summary>
+    /// <summary>Takes back these people's unsent messages about a decision that's no longer the latest.</summary>
     public static async Task CancelOutdatedEmails(TeamContext work, List<Guid> candidates)
     {
         var records = await CandidateIdentity.ListRecords(work, candidates);
         var queued = await work.Db.Emails
             .Where(row => records.Contains(row.CandidateId!.Value) && row.Later == FollowUpEmailKind.Decision)
-            .Select(row => new { row.Id, Round = row.InterviewId ?? row.CandidateId!.Value })
+            .Select(row => new { row.Id, row.Tries, Round = row.InterviewId ?? row.CandidateId!.Value })
             .ToListAsync();
         if (queued.Count == 0)
         {
@@ -68,7 +68,16 @@ internal static class DecisionMessageWriter
         foreach (var status in statuses.Where(status => status.Sent?.Decision != status.RoleDecision))
         {
             var email = queued.Find(email => email.Round == status.Id)!;
-            await EmailQueue.RecordOutcome(work.Db, email.Id, EmailState.GivenUp, work.Now);
+            var row = work.Db.Emails.Where(other => other.Id == email.Id);
+            if (email.Tries > 0 && status.Sent?.Email == EmailState.Waiting)
+            {
+                // It's being sent right now, so its outcome will be recorded. It gets no second attempt.
+                await row.ExecuteUpdateAsync(rows => rows.SetProperty(other => other.ExpiresAt, work.Now));
+                continue;
+            }
+
+            await row.ExecuteDeleteAsync();
+            await Clear(work, status);
         }
     }
 
@@ -85,6 +94,14 @@ internal static class DecisionMessageWriter
             (false, false) => set.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DeclineMessage, message)),
         };
     }
+
+    private static Task<int> Clear(TeamContext work, DecisionStatus round) => round.Source.IsTest
+        ? InvitationStore.ClearSentDecision(work.QueryCandidate(round.Id))
+        : QueryInterview(work, round).ExecuteUpdateAsync(rows => rows
+            .SetProperty(row => row.SentDecision, (Decision?)null)
+            .SetProperty(row => row.DecisionMessage, (string?)null)
+            .SetProperty(row => row.DecisionSentAt, (DateTimeOffset?)null)
+            .SetProperty(row => row.DecisionEmailState, (EmailState?)null));
 
     private static IQueryable<LiveInterviewRow> QueryInterview(TeamContext work, DecisionStatus round) =>
         work.Db.LiveInterviews.Where(row => row.Id == round.Id);

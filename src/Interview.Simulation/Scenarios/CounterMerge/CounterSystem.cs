@@ -39,7 +39,7 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Mer
     public override IEnumerable<GuardedCommand<MergeState>> Commands(MergeState state) =>
         [.. Steps(state, A), .. Steps(state, B)];
 
-    private static string Likes(long count) => $"{ProseNumber.Of(count)} {(count == 1 ? "like" : "likes")}";
+    private static string Likes(long count) => ProseNumber.Count(count, "like");
 
     private long ValueOf(MergeState state, int lane)
     {

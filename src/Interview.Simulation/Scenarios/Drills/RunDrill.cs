@@ -1,5 +1,6 @@
 using System.Numerics;
 using Interview.Simulation.Clusters;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Kernel.Search;
@@ -82,7 +83,7 @@ public sealed class RunDrill : BreakDrill
         var faults = FaultCount.Of(playback.Trace);
         var isWithinSteps = Limits.Steps is null || length <= Limits.Steps;
         var isWithin = faults.IsWithin(Limits.Faults) && isWithinSteps;
-        var steps = length == 1 ? "1 step" : $"{length} steps";
+        var steps = ProseNumber.Count(length, "step");
         var reason = breaks ? DescribeViolation(steps, faults) : $"After {steps}, the invariant still holds.";
         return new BreakJudgement(breaks, isWithin, length, faults, reason);
     }

@@ -134,7 +134,7 @@ internal sealed class RollingDeployTrace(RollingDeployModel model)
         }
 
         var isStored = _rollout.Table.Accepts(version);
-        var customers = count == 1 ? "1 customer" : $"{Figure.Grouped(count, 0)} customers";
+        var customers = ProseNumber.Count(Figure.Grouped(count, 0), "customer");
         var eventIndex = _trace.Deliver(
             Pods, Table, $"Pods with {version.Name} sign up {customers}.",
             isStored ? "Their numbers are stored." : "That fails: the column doesn't exist.",

@@ -187,7 +187,7 @@ public abstract class InterviewDecisionTests(Database database)
             : _test.Decides(Decision.Advance, _attempt.Candidate));
 
         Assert.False(await queued.AnyAsync(Later));
-        Assert.False((await ReadStatus(interview.Id)).IsTold);
+        Assert.Null((await ReadStatus(interview.Id)).Sent);
     }
 
     [Fact]

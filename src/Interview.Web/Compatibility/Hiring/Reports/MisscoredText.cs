@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Reports;
+using Interview.Playback.Formatting;
 
 namespace Interview.Web.Hiring.Reports;
 
@@ -6,6 +7,6 @@ namespace Interview.Web.Hiring.Reports;
 internal static class MisscoredText
 {
     public static string Describe(ItemReport item) =>
-        $"An earlier release of this app may have given {item.Misscored} "
-        + $"{(item.Misscored == 1 ? "answer" : "answers")} to “{item.Question.Title}” the wrong score.";
+        $"An earlier release of this app may have given {Numbers.Pluralize(item.Misscored, "answer")} "
+        + $"to “{item.Question.Title}” the wrong score.";
 }
