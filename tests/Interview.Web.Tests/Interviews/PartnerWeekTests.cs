@@ -123,7 +123,7 @@ public sealed class PartnerWeekTests(AppWithPartners app) : IClassFixture<AppWit
         await fay.Press("Ask", ("text", "Do links expire?"));
         fay.AssertSees("Links don't expire by default");
         await fay.Press("Finish now");
-        fay.AssertSees("Right on the first try.");
+        fay.AssertSees("Correct on the first try.");
         Assert.All(["Who are the users?", "My Notes", "My Sizing", "My box", "Interviewer: met"], fay.AssertSees);
         Assert.NotNull(fay.Page.QuerySelector("voice-playback"));
     }

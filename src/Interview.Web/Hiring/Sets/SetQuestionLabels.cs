@@ -12,7 +12,7 @@ internal static class SetQuestionLabels
     public static bool IsMockStage(Question question) => question.Id.StartsWith("mocks/", StringComparison.Ordinal);
 
     public static string GetKind(Question question) =>
-        IsMockStage(question) ? "Mock interview stage" : QuestionKinds.Get(question).Label;
+        IsMockStage(question) ? "Step of a mock interview" : QuestionKinds.Get(question).Label;
 
     public static string GetKindAndLevel(Question question) =>
         $"{GetKind(question)} · {LevelLabels.GetLabel(question.Level)}";

@@ -18,7 +18,7 @@ internal static class BookmarkLabels
     public static string FormatCount(int count, BookmarkFilter view, SearchCategory category)
     {
         var noun = SearchCategoryLabels.GetSingular(category).ToLowerInvariant();
-        var verb = category == SearchCategory.Guides ? "read" : "done";
+        var verb = GetLabel(BookmarkFilter.Done, category).ToLowerInvariant();
         return view switch
         {
             BookmarkFilter.Open => $"{Numbers.Pluralize(count, noun)} you haven't {verb}",
@@ -31,8 +31,10 @@ internal static class BookmarkLabels
     private static string GetLabel(BookmarkFilter view, SearchCategory? category) => (view, category) switch
     {
         (BookmarkFilter.Open, SearchCategory.Guides) => "Not read",
+        (BookmarkFilter.Open, SearchCategory.Scenarios) => "Not solved",
         (BookmarkFilter.Open, _) => "Not done",
         (BookmarkFilter.Done, SearchCategory.Guides) => "Read",
+        (BookmarkFilter.Done, SearchCategory.Scenarios) => "Solved",
         (BookmarkFilter.Done, _) => "Done",
         (BookmarkFilter.Notes, _) => "With notes",
         (BookmarkFilter.Mine, _) => "Mine",

@@ -157,7 +157,7 @@ public sealed record QuestionList(
         {
             QuestionStatus.New => " you haven't tried",
             QuestionStatus.Due => " to review",
-            QuestionStatus.Missed => " you missed",
+            QuestionStatus.Missed => " you got wrong",
             QuestionStatus.Solved => " you answered correctly",
             QuestionStatus.SelfChecked => " you checked yourself",
             _ => "",

@@ -29,6 +29,8 @@ internal static class QuestionStatuses
     public static string GetLabel(QuestionStatus status) => status switch
     {
         QuestionStatus.Solved => "Correct",
+        QuestionStatus.Missed => "Mistake",
+        QuestionStatus.Due => "To review",
         QuestionStatus.SelfChecked => "Self-checked",
         _ => $"{status}",
     };

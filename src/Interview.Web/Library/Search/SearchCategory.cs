@@ -19,6 +19,18 @@ public enum SearchCategory
 internal static class SearchCategoryLabels
 {
     /// <summary>Gets a category's singular label, such as <c>Guide</c>.</summary>
-    public static string GetSingular(SearchCategory category) =>
-        category == SearchCategory.Quizzes ? "Quiz" : category.ToString().TrimEnd('s');
+    public static string GetSingular(SearchCategory category) => category switch
+    {
+        SearchCategory.Quizzes => "Quiz",
+        SearchCategory.Lookups => "Guide",
+        SearchCategory.Manual => "Docs",
+        _ => category.ToString().TrimEnd('s'),
+    };
+
+    public static string GetPlural(SearchCategory category) => category switch
+    {
+        SearchCategory.Lookups => "Products and choices",
+        SearchCategory.Manual => "Docs",
+        _ => category.ToString(),
+    };
 }

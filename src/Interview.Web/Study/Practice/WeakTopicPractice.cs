@@ -10,6 +10,9 @@ namespace Interview.Web.Study.Practice;
 /// <summary>Starts a session with one question from each of a learner's weak topics.</summary>
 internal sealed class WeakTopicPractice(QuestionPicker picker, DayReader days, TimeProvider time)
 {
+    public static string GetLabel(int count) =>
+        count == 1 ? "Practice my shakiest topic" : $"Practice my {count} shakiest topics";
+
     /// <summary>A self-check can't change a topic's standing, so open questions are left out.</summary>
     private ILookup<string, PracticeCandidate> Candidates => field ??= picker.Questions
         .Where(question => question is not OpenQuestion)

@@ -14,7 +14,7 @@ internal sealed record ScoreGroup(string Slug, string Label, string? Verb, Immut
         new("questions", "Questions", Verb: null, [ScoreKind.Questions]),
         new("drills", "Drills", Verb: null, [ScoreKind.Drills]),
         new("challenges", "Scenarios", "solved", [ScoreKind.Challenge]),
-        new("code", "Code", "solved", [ScoreKind.Code]),
+        new("code", "Exercises", "solved", [ScoreKind.Code]),
     ];
 
     public static ScoreGroup? Find(string? slug) => All.FirstOrDefault(group => group.Slug == slug);

@@ -30,6 +30,13 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
         return row.Note ?? "Solved";
     }
 
+    public static string GetLabel(ScoreKind kind) => kind switch
+    {
+        ScoreKind.Challenge => "Scenario",
+        ScoreKind.Code => "Exercise",
+        _ => $"{kind}",
+    };
+
     public static string GetIcon(ScoreKind kind) => kind switch
     {
         ScoreKind.Exam or ScoreKind.Quiz => "flag",

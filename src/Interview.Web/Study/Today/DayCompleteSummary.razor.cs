@@ -35,7 +35,7 @@ public sealed partial class DayCompleteSummary(QuestionBank bank)
 
     private string GetTitle(ScoreRow row)
     {
-        var title = row.IsPractice ? $"{row.Kind}" : Text.GetTitle(row);
+        var title = row.IsPractice ? ScoreText.GetLabel(row.Kind) : Text.GetTitle(row);
         return string.Join(" · ", ScoreText.ListRemarks(row).Prepend(title));
     }
 

@@ -12,6 +12,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Tests.Teams.Messages;
 using Interview.Data.Tests.Teams.Records;
 using Microsoft.EntityFrameworkCore;
 
@@ -288,6 +289,7 @@ public abstract class InterviewDecisionTests(Database database)
         Assert.Empty((await files.FindOwn(_attempt.Browser, _key, Later))!.LiveInterviews);
 
         await SendRejection(interview);
+        await database.Delivers();
         await Submit(Team.Reviewer, interview.Id);
         await Decide(Team.Owner, interview, Decision.Advance);
 

@@ -146,7 +146,7 @@ public sealed class BookmarkTests(App app)
 
     [Theory]
     [InlineData("guide", "read", "#keep-guide-replication-quorum", "a[data-item='guide/replication/quorum']")]
-    [InlineData("scenario", "done", "#challenge-progress", "a[href='/scenarios/quorum']")]
+    [InlineData("scenario", "solved", "#challenge-progress", "a[href='/scenarios/quorum']")]
     public async Task Guides_and_scenarios_are_narrowed_down_to_what_is_done_left_or_bookmarked(
         string noun, string verb, string form, string item)
     {

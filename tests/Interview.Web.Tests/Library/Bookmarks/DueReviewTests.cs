@@ -37,7 +37,7 @@ public sealed class DueReviewTests(AppWithClock app) : IClassFixture<AppWithCloc
         var due = Assert.Single(
             (await browser.Page("/questions?status=due&topic=replication/quorum")).QuerySelectorAll(".question-row"));
         Assert.Equal($"/questions/{Question}", missed.QuerySelector("a")!.GetAttribute("href")!.Split('?')[0]);
-        Assert.Equal("Due", due.QuerySelectorAll(".question-status")[^1].TextContent.Trim());
+        Assert.Equal("To review", due.QuerySelectorAll(".question-status")[^1].TextContent.Trim());
         Assert.Equal("New", due.QuerySelector(".status-mark")!.GetAttribute("aria-label"));
         Assert.Equal("1 to review", await Due(browser));
     }

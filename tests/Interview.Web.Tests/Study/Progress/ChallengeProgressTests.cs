@@ -29,7 +29,7 @@ public sealed class ChallengeProgressTests(App app)
         Assert.Equal(Challenge.Id, await ReadSolvedIds(_browser));
         Assert.Empty(await ReadSolvedIds(app.CreateClient()));
         var card = (await _browser.Page("/scenarios")).QuerySelector($"li:has(> a[href='{Url}'])")!;
-        Assert.Equal("Done", card.Read(".kept"));
+        Assert.Equal("Solved", card.Read(".kept"));
         var row = Assert.Single((await _browser.Page("/progress")).QuerySelectorAll($".score-row[href='{Url}']"));
         Assert.Equal((Challenge.Goal, "Solved"), (row.Read("small"), row.Read(".figure")));
         Assert.NotNull((await _browser.Page("/bookmarks")).QuerySelector("main a.primary[href='/questions']"));

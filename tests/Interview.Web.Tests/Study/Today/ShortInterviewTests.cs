@@ -43,14 +43,14 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
         Assert.Contains("An old key", Text((await Browser.Page(Url)).Body), StringComparison.Ordinal);
     }
 
-    [Theory, InlineData(true, "Correct"), InlineData(false, "Missed")]
+    [Theory, InlineData(true, "Correct"), InlineData(false, "Mistake")]
     public async Task The_result_goes_to_the_plan_and_is_not_a_mock_round(bool isCorrect, string result)
     {
         var student = await Start(10);
 
         var page = await Browser.CompleteInterview(Url, Bank, isCorrect);
 
-        Assert.Equal("Tested, Self-assessed", string.Join(", ", page.QuerySelectorAll("#summary h3").Select(Text)));
+        Assert.Equal("Checked by us, By your own account", string.Join(", ", page.QuerySelectorAll("#summary h3").Select(Text)));
         Assert.Equal(3, page.QuerySelectorAll("#summary dd").Count(cell => Text(cell) == result));
         var actions = (await Get<DayReader>().Load(student.User, Cancel))!.Log.ListActivities().ToList();
         Assert.Contains(new StudyAction(App.Today, StudyActionKind.Interviewed, Topic), actions);

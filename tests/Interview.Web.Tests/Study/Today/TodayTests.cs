@@ -125,7 +125,7 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
         Assert.Contains("done: Mock interview: a chat app", await List());
         Assert.Contains("now: Design: a chat app", await List());
         await Say(await Open("StillOpen:mocks/chat-high-level-design"));
-        Assert.Contains("done: High-level design: a chat app", await List());
+        Assert.Contains("done: Design: a chat app", await List());
     }
 
     [Fact]
