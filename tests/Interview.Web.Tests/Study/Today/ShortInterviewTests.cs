@@ -50,7 +50,8 @@ public sealed class ShortInterviewTests(AppWithClock app) : PlanTest(app)
 
         var page = await Browser.CompleteInterview(Url, Bank, isCorrect);
 
-        Assert.Equal("Checked by us, By your own account", string.Join(", ", page.QuerySelectorAll("#summary h3").Select(Text)));
+        Assert.Equal(
+            "Checked by us, By your own account", string.Join(", ", page.QuerySelectorAll("#summary h3").Select(Text)));
         Assert.Equal(3, page.QuerySelectorAll("#summary dd").Count(cell => Text(cell) == result));
         var actions = (await Get<DayReader>().Load(student.User, Cancel))!.Log.ListActivities().ToList();
         Assert.Contains(new StudyAction(App.Today, StudyActionKind.Interviewed, Topic), actions);
