@@ -9,6 +9,9 @@ internal sealed partial class SiteHeartbeatService(
 {
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(2);
 
+    /// <summary>Until a new database has its first heartbeat, a crash leaves no gap to measure.</summary>
+    protected override TimeSpan InitialDelay => TimeSpan.Zero;
+
     /// <inheritdoc/>
     public override Task StartAsync(CancellationToken cancellationToken)
     {
