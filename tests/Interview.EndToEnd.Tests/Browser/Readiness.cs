@@ -15,6 +15,7 @@ internal static class Readiness
           && !document.querySelector("scenario-page:not(:defined) scenario-stage")
           && !document.querySelector("scenario-page .widget-picture svg:empty")
           && !document.querySelector("scenario-page .race-tiles button:not([tabindex])")
+          && !document.querySelector("white-board:not(:has([aria-pressed]))")
           && !document.querySelector("scenario-stage .controls[hidden], saved-pages[hidden]")
           && [...document.querySelectorAll("link[rel=stylesheet]")].every(({ sheet, href }) => sheet?.href === href)
         """);

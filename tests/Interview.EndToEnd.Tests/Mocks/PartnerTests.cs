@@ -40,7 +40,7 @@ public sealed class PartnerTests(Chromium chromium, AppProcess app) : BrowserTes
         await candidate.Button("Swap roles and go again").ClickAsync();
         await Expect(candidate.Button("Start the clock")).ToBeEnabledAsync();
         await Page.GotoAsync(address);
-        await Link(Page, "Go to the second round").ClickAsync();
+        await Link(Page, "Go to the next turn").ClickAsync();
         await Expect(Page.GetByText("Your interviewer is here and will start the clock.")).ToBeVisibleAsync();
     }
 

@@ -72,7 +72,7 @@ public abstract class OtherBrowserTests(DrivenBrowser browser, AppProcess app)
         await browser.Until($"getComputedStyle({Editor}.querySelector('.cm-scroller')).display === 'flex'");
 
         await browser.Click("code-editor");
-        await browser.Type(" # mine");
+        await browser.Type("\uE010 # mine"); // WebDriver's End key, because the click may be within a line
         await browser.Until("document.querySelector('textarea').value.includes(' # mine')");
         await browser.Click("[data-judges]");
 

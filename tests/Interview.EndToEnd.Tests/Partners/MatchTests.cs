@@ -131,7 +131,7 @@ public sealed class MatchTests(Chromium chromium, AppWithPartners app) : IClassF
         await GiveFeedback(ana, "Work out the numbers before you pick a length.");
         await ana.CheckAccessibility("form");
         await ana.Press("Send, then it's your turn");
-        await ben.Press("Go to the second round");
+        await ben.Press("Go to the next turn");
         await ben.Room.IsReady();
         await StartClock(ben, ana);
         await GiveFeedback(ben, "Ask more.");

@@ -106,9 +106,9 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
     public async Task With_the_server_killed_todays_guides_and_questions_are_done_and_checked_off_later()
     {
         await MakePlan();
-        await Page.WaitUntilSaved("/practice/offline", "Ten-minute");
+        await Page.WaitUntilSaved("/practice/offline", "Short mock");
         await Page.ReloadAsync();
-        await Page.WaitUntilSaved("/", "Ten-minute");
+        await Page.WaitUntilSaved("/", "Short mock");
         var guides = await Page.Locator("offline-copy[href^='/guides/']").AllAsync();
         foreach (var guide in guides)
         {
@@ -122,7 +122,7 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
             await Page.Locator("[name=item][value=Interview]").ClickAsync();
             await Expect(Page.Locator("main h2")).ToHaveTextAsync("This needs a connection");
             await Page.GetByText("Back to today's plan").ClickAsync();
-            await Expect(Page.GetByText("this is a saved copy of your plan")).ToBeVisibleAsync();
+            await Expect(Page.GetByText("this is a saved plan")).ToBeVisibleAsync();
             await Page.Locator("[name=item][value=NewTopics]").ClickAsync();
             foreach (var _ in guides)
             {

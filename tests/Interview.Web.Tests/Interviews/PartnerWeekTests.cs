@@ -75,7 +75,7 @@ public sealed class PartnerWeekTests(AppWithPartners app) : IClassFixture<AppWit
         await Meet(ana, ben, day);
         await GiveFeedback(ana, "Work out the numbers before you pick a length.", "Send, then it's your turn");
         await ben.SendHeartbeat();
-        await ben.Press("Go to the second round");
+        await ben.Press("Go to the next turn");
         await StartClock(ben, ana);
         await GiveFeedback(ben, "Ask more.", "Send");
         ben.AssertSees("I'd lean toward hiring you as a senior engineer.");

@@ -82,7 +82,7 @@ public sealed class DecidingPageTests(TeamApp app)
 
         Assert.Equal(["Weighs speed.", "Weighs safety.", "Names a quorum."], Texts(before, ".point span"));
         Assert.Equal(
-            ["Defend: Walk me through a lost read: 0.67 of 1"],
+            ["Follow-ups: Walk me through a lost read: 0.67 of 1"],
             Texts(await team.Browser.Page(report), "section[aria-labelledby=reviews] li"));
         Assert.Equal(["Advance", "Decline"], Texts(await team.Browser.Page(assessment), ".round-status button"));
     }

@@ -160,9 +160,9 @@ public sealed class TenDaysTests(AppWithClock app) : PlanTest(app)
     {
         var page = await Say(url);
         Assert.Contains("points", Text(page.QuerySelector(".verdict")), StringComparison.Ordinal);
-        if (page.QuerySelector("a:contains('Next stage')") is { } nextStage)
+        if (page.QuerySelector("a:contains('Next step')") is { } nextStep)
         {
-            return nextStage.GetAttribute("href")!;
+            return nextStep.GetAttribute("href")!;
         }
 
         return await Next(url);

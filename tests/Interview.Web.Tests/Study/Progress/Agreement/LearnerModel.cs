@@ -46,7 +46,7 @@ internal sealed class LearnerModel
 
     /// <summary>The word for each answered topic, by slug.</summary>
     public Dictionary<string, string> Standings => _estimates.Topics
-        .ToDictionary(topic => topic, topic => $"{_estimates.GetStanding(topic)}", StringComparer.Ordinal);
+        .ToDictionary(topic => topic, GetStandingWord, StringComparer.Ordinal);
 
     private static QuestionBank Bank => ShippedContent.Bank;
 
@@ -122,6 +122,13 @@ internal sealed class LearnerModel
             _estimates.Record(MorningList.Day, question.Topic, isCorrect, guessChance, familiarity);
         }
     }
+
+    private string GetStandingWord(string topic) => _estimates.GetStanding(topic) switch
+    {
+        TopicStanding.Solid => "Solid",
+        TopicStanding.Shaky or TopicStanding.Weak => "Shaky",
+        _ => "New",
+    };
 
     /// <summary>A quiz's miss doesn't count as the question that follows a mistake or a guide.</summary>
     private bool StillNeedsQuestion(Lesson lesson) =>

@@ -66,6 +66,6 @@ public sealed class PageAgreementTests(MailingApp app, ITestOutputHelper output)
             .SendDue(app.Services.GetRequiredService<DayCache>(), Cancel);
 
         var reminder = (await app.Emails()).SingleOrDefault(email => email.Address == address);
-        Assert.Equal($"{_model.Due.Count()}", reminder?.Subject.Split(' ')[0] ?? "0");
+        Assert.Equal($"{_model.Due.Count()}", reminder?.Subject.Split(' ')[2] ?? "0");
     }
 }

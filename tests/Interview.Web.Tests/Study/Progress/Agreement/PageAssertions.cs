@@ -92,8 +92,8 @@ internal sealed class PageAssertions(HttpClient browser, QuestionBank bank, Lear
         var readGuides = marked.Count(item => item.StartsWith("guide", StringComparison.Ordinal));
         Assert.Equal(readGuides, ReadCount(await browser.Page("/guides"), ".chip[href$='kept=done']"));
 
-        // Only a solved challenge makes a scenario done, and this learner solves none.
-        Assert.Equal("0 scenarios you've done", (await browser.Page("/scenarios?kept=done")).Read(".count"));
+        // This learner marks scenarios, but solves none.
+        Assert.Equal("0 scenarios you've solved", (await browser.Page("/scenarios?kept=done")).Read(".count"));
 
         foreach (var item in marked.Where(item => item.StartsWith("guide", StringComparison.Ordinal)).TakeLast(1))
         {
