@@ -35,17 +35,16 @@ internal static class QuestionStatuses
         _ => $"{status}",
     };
 
-    /// <summary>Derives the statuses from a learner's skill, which is null before the first answer.</summary>
-    /// <remarks>A question stays new, correct, or missed while it's due.</remarks>
-    public static ImmutableArray<QuestionStatus> Compute(SkillRecord? skill, bool isDue)
+    /// <summary>Derives the status from a learner's skill, which is null before the first answer.</summary>
+    public static QuestionStatus Get(SkillRecord? skill) => skill switch
     {
-        var status = skill switch
-        {
-            null => QuestionStatus.New,
-            { IsSelfChecked: true } => QuestionStatus.SelfChecked,
-            { WasRemembered: true } => QuestionStatus.Solved,
-            _ => QuestionStatus.Missed,
-        };
-        return isDue ? [status, QuestionStatus.Due] : [status];
-    }
+        null => QuestionStatus.New,
+        { IsSelfChecked: true } => QuestionStatus.SelfChecked,
+        { WasRemembered: true } => QuestionStatus.Solved,
+        _ => QuestionStatus.Missed,
+    };
+
+    /// <summary>Lists all of a question's statuses. It stays new, correct, or missed while it's due.</summary>
+    public static ImmutableArray<QuestionStatus> Compute(SkillRecord? skill, bool isDue) =>
+        isDue ? [Get(skill), QuestionStatus.Due] : [Get(skill)];
 }

@@ -3,6 +3,7 @@ using Interview.Data.Questions;
 using Interview.Questions;
 using Interview.Web.Library.Bookmarks;
 using Interview.Web.Library.Scenarios;
+using Interview.Web.Library.Search;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -11,7 +12,7 @@ namespace Interview.Web.Library.Questions;
 /// <summary>Finds a question's place in the list, the day, or the scenario that it was opened from.</summary>
 public sealed partial class QuestionStep(QuestionBank bank)
 {
-    private QuestionList? _list;
+    private SearchQuery? _query;
     private List<Question> _later = [];
     private TodayStep? _dayStep;
     private bool _asksConfidence;
@@ -60,7 +61,7 @@ public sealed partial class QuestionStep(QuestionBank bank)
 
     private int Count => Number + _later.Count;
 
-    private string ListUrl => _list!.Query.GetPageUrl(1);
+    private string ListUrl => _query!.GetPageUrl(1);
 
     private string Heading
     {
@@ -85,7 +86,7 @@ public sealed partial class QuestionStep(QuestionBank bank)
                 return ListUrl;
             }
 
-            return IsInList ? QuestionUrls.GetInList(_later[0], _list!.Query, Number + 1) : QuestionUrls.Get(_later[0]);
+            return IsInList ? QuestionUrls.GetInList(_later[0], _query!, Number + 1) : QuestionUrls.Get(_later[0]);
         }
     }
 
@@ -99,7 +100,14 @@ public sealed partial class QuestionStep(QuestionBank bank)
         _dayStep = HasOwnBar ? null : await Today.FindStep(Path);
         _asksConfidence = _dayStep is not null && await Learner.GetState() is { Settings.AsksCertainty: true };
         var ownList = OwnQuestions.IsOwn(Question.Id) ? "?kept=mine" : QuestionUrls.GetListUrl(Question.Topic);
-        _list = await Lists.Load(Lists.Parse(List ?? ownList));
-        _later = _list.ListAfter(Question.Id);
+        var query = Lists.Parse(List ?? ownList);
+
+        // Building a list is slow, and a question by itself shows Next only after an answer has been posted.
+        if (IsInList || HttpMethods.IsPost(Context.Request.Method))
+        {
+            _later = (await Lists.Load(query)).ListAfter(Question.Id);
+        }
+
+        _query = query;
     }
 }

@@ -11,6 +11,7 @@ internal static class PracticeServices
 {
     public static IServiceCollection AddPractice(this IServiceCollection services) => services
         .AddPerBank<QuestionPicker>()
+        .AddPerBank<SubjectCounter>()
         .AddPerBank<ExamGenerator>()
         .AddPerBank<ScoreComparer>()
         .AddPerBank<ScoreReader>()
