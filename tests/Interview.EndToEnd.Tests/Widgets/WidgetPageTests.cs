@@ -91,6 +91,7 @@ public sealed class WidgetPageTests(Chromium chromium, AppProcess app) : Browser
     public async Task A_control_is_hidden_while_it_has_no_effect()
     {
         await Page.GotoAsync("/scenarios/backlog");
+        await Expect(Widget).ToHaveAttributeAsync("data-swept", "");
         var limit = Page.Locator("[data-name=bound]");
         await Expect(limit).ToBeHiddenAsync();
 

@@ -363,9 +363,12 @@ export class Control {
   }
 }
 
-/** @param {Frame | undefined} frame */
+/**
+ * Leaves out the steps, because a preset has written ones, which any change replaces.
+ * @param {Frame | undefined} frame
+ */
 function describeResult(frame) {
-  return JSON.stringify({ ...frame, query: null, taps: null, challengeHints: null });
+  return JSON.stringify({ ...frame, query: null, taps: null, challengeHints: null, steps: null });
 }
 
 /** @param {Zone} zone */
