@@ -26,8 +26,22 @@ internal static class SnackbarExtensions
             options.Action = "Undo";
             options.HideIcon = true;
             options.RequireInteraction = false;
-            options.OnClick = _ => undo();
+            options.OnClick = _ => RunUndo(snackbar, undo);
             options.VisibleStateDuration = UndoDurationMs;
         });
+    }
+
+    /// <summary>MudBlazor doesn't await a notice's action, so a failure would otherwise go unseen.</summary>
+    private static async Task RunUndo(ISnackbar snackbar, Func<Task> undo)
+    {
+        try
+        {
+            await undo();
+        }
+        catch
+        {
+            snackbar.Add("Undo didn't finish. Reload the page to see what's saved.", Severity.Error);
+            throw;
+        }
     }
 }

@@ -42,6 +42,28 @@ public sealed class QuestionPaneTests(SmallApp app)
         Assert.Contains("- [ ] A mutex\n- [x] A lease\n- [ ] A latch", await LoadText(set), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("Remove option 1", 2)]
+    [InlineData("Undo", 4)]
+    public async Task After_a_click_the_page_says_Saved_only_once_the_edit_is_stored(string button, int options)
+    {
+        await using var set = await Workspace.Open(app, $"{Own}\n- [ ] A latch\n- [ ] A flag");
+        await set.Press("Remove option 4");
+        await set.Expect(".save-status", "Saved");
+
+        Task click;
+        using (await set.HoldSaves())
+        {
+            click = set.Press(button);
+            await set.Page.WaitForStateAsync(() => set.Page.FindAll(".option-line").Count == options);
+            Assert.Empty(await set.Page.InvokeAsync(() => set.Page.Find(".save-status").TextContent));
+        }
+
+        await set.Expect(".save-status", "Saved");
+        Assert.Equal(options, (await LoadText(set)).Split('\n').Count(line => line is ['-', ' ', '[', ..]));
+        await click;
+    }
+
     [Fact]
     public async Task The_history_shows_the_text_before_an_edit_and_restores_it()
     {

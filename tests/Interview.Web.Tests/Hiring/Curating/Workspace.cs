@@ -2,6 +2,7 @@ using Bunit;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Web.Hiring.Sets.Workspace;
+using Interview.Web.Shared.Scheduling;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -65,10 +66,30 @@ internal sealed class Workspace : LivePage<SetWorkspace>
         return (await items.Find(Member.Id, Team, item.Question.Id, Cancel))!;
     }
 
+    /// <summary>Until the result is disposed, the member's edits of a question wait to be checked and saved.</summary>
+    public async Task<IDisposable> HoldSaves()
+    {
+        var scheduler = _app.Services.GetRequiredService<ComputationScheduler>();
+        var requester = new Requester($"{Member.Id}");
+
+        // A member has one slot in each lane. The second job starts once the first has moved to the slow lane.
+        var slow = await scheduler.AcquireSlot(requester, Cancel);
+        return new HeldSlots(slow, await scheduler.AcquireSlot(requester, Cancel));
+    }
+
     /// <summary>Changes a field, and then tells its region, as the page's script does.</summary>
     public async Task Fill(string label, object value, string region = ".question-pane")
     {
         await Change($"{region} :is([aria-label='{label}'], [name='{label}'])", value);
         await Change(region, "");
+    }
+
+    private sealed class HeldSlots(Job slow, Job fast) : IDisposable
+    {
+        public void Dispose()
+        {
+            slow.Dispose();
+            fast.Dispose();
+        }
     }
 }

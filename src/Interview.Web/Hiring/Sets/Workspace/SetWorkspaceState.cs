@@ -57,7 +57,8 @@ internal sealed class SetWorkspaceState(
 
     /// <summary>Whether everything is stored. That's unknown until the browser has said what it keeps.</summary>
     public bool IsSaved =>
-        Editing is { Saving.IsCompleted: true, Problem: null, Refused: null }
+        Editing is { Saving.IsCompletedSuccessfully: true, Problem: null, Refused: null }
+        && !Panes.Values.Any(pane => pane.IsSaving)
         && _unsavedEdits is not null
         && ListUnsavedEdits().Count == 0;
 

@@ -54,6 +54,12 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     /// <summary>Raised when the stored question has changed, or a save has had another outcome than the last.</summary>
     [Parameter] public EventCallback Saved { get; set; }
 
+    /// <summary>Raised when <see cref="IsSaving"/> may have changed.</summary>
+    [Parameter] public EventCallback SavingChanged { get; set; }
+
+    /// <summary>Whether an edit is on its way to the database. A save that has thrown never arrives.</summary>
+    internal bool IsSaving => _isCopying || !Session.Saving.IsCompletedSuccessfully;
+
     /// <summary>Whether the editor holds an edit that couldn't be saved.</summary>
     internal bool IsRefused => Session.Outcome != TeamOutcome.Succeeded || Session.IsHeld;
 
@@ -142,13 +148,16 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
         }
 
         var before = (Session.Item.LatestSource, Session.Item.State, Session.Outcome, IsRefused);
-        await Session.Save();
+        var saving = Session.Save();
+        await SavingChanged.InvokeAsync();
+        await saving;
         StateHasChanged();
         if ((Session.Item.LatestSource, Session.Item.State, Session.Outcome, IsRefused) != before)
         {
             await Saved.InvokeAsync();
         }
 
+        await SavingChanged.InvokeAsync();
         return !IsRefused;
     }
 
@@ -200,6 +209,7 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
         }
 
         _isCopying = false;
+        await SavingChanged.InvokeAsync();
     }
 
     private Task<bool> KeepMine()
