@@ -53,6 +53,36 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
         await Expect(set.Saved).ToBeVisibleAsync();
     }
 
+    [Theory]
+    [InlineData("Keep mine", Mine)]
+    [InlineData("Use theirs", "Theirs?")]
+    public async Task A_merge_into_the_field_that_is_being_typed_in_is_a_conflict(string choice, string prompt)
+    {
+        var set = await TypeDuringMerge("Question");
+
+        await Expect(Page.Locator(".pane-notices")).ToContainTextAsync("Not saved");
+        await Expect(set.Prompt).ToHaveValueAsync(Mine);
+        await set.Button(choice).ClickAsync();
+
+        await Expect(set.Saved).ToBeVisibleAsync();
+        await Expect(set.Prompt).ToHaveValueAsync(prompt);
+        await Expect(set.Titles.Nth(1)).ToHaveTextAsync(prompt);
+        await Expect(set.Field("Option 1")).ToHaveValueAsync("A latch");
+    }
+
+    [Fact]
+    public async Task A_merge_into_another_field_keeps_both_edits()
+    {
+        var set = await TypeDuringMerge("Option 2");
+
+        await Expect(set.Saved).ToBeVisibleAsync();
+        await Page.ReloadAsync();
+
+        await Expect(set.Prompt).ToHaveValueAsync("Theirs?");
+        await Expect(set.Field("Option 1")).ToHaveValueAsync("A latch");
+        await Expect(set.Field("Option 2")).ToHaveValueAsync(Mine);
+    }
+
     [Fact]
     public async Task Typing_more_does_not_end_a_conflict_with_a_newer_text()
     {
@@ -226,6 +256,23 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
         toServer.Pause();
         await tab.Field(label).FillAsync(text.Replace(SetPage.Second, Mine, StringComparison.Ordinal));
         await page.CloseAsync();
+    }
+
+    /// <summary>Types in a field while an option's save, which brings in a colleague's prompt, is on its way.</summary>
+    private async Task<SetPage> TypeDuringMerge(string label)
+    {
+        var (toServer, _) = await SocketGate.Attach(Page);
+        var set = await SetPage.Create(Page, App);
+        await set.SelectRow(1);
+        await Expect(set.Prompt).ToHaveValueAsync(SetPage.Second);
+        await EditInAnotherBrowser(set, "Theirs?");
+
+        toServer.Pause();
+        await set.Field("Option 1").FillAsync("A latch");
+        await set.Field(label).FillAsync(Mine);
+        toServer.Resume();
+        await Expect(set.Titles.Nth(1)).ToHaveTextAsync("Theirs?");
+        return set;
     }
 
     /// <summary>Replaces the second row's prompt.</summary>

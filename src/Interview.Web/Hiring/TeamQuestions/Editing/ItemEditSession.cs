@@ -40,6 +40,9 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     /// <summary>Identifies the text that's being edited. The browser keeps it with what isn't saved yet.</summary>
     public string BasisHash { get; private set; } = "";
 
+    /// <summary>How often a colleague's edits came into the form. sets.js restores any typing they replace.</summary>
+    public int MergeCount { get; private set; }
+
     /// <summary>A task that completes when all edits so far have been processed.</summary>
     public Task Saving { get; private set; } = Task.CompletedTask;
 
@@ -146,6 +149,7 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
         if (isMerged)
         {
             SetBasis(Item.LatestSource);
+            MergeCount++;
         }
 
         return isMerged;
