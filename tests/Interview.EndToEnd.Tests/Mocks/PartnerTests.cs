@@ -23,10 +23,23 @@ public sealed class PartnerTests(Chromium chromium, AppProcess app) : BrowserTes
     }
 
     [Fact]
+    public async Task Enter_says_the_first_line_once_the_clock_has_started()
+    {
+        await Meet();
+        await Expect(Page.Locator("#talk")).ToBeFocusedAsync();
+        var line = Page.Locator("#next-words");
+        var first = await line.InnerTextAsync();
+
+        await Page.Keyboard.PressAsync("Enter");
+
+        await Expect(line).Not.ToHaveTextAsync(first);
+    }
+
+    [Fact]
     public async Task Both_see_the_marks_at_the_end_and_swap_their_roles()
     {
         var candidate = await Meet();
-        var (interviewer, address) = (new RoomPage(Page), Page.Url);
+        var interviewer = new RoomPage(Page);
         var met = Page.Locator("#heard [data-mark=met]").First;
         await met.ClickAsync();
         await Expect(met).ToHaveAttributeAsync("aria-pressed", "true");
@@ -36,10 +49,9 @@ public sealed class PartnerTests(Chromium chromium, AppProcess app) : BrowserTes
         await Link(candidate.Page, "See the report").ClickAsync();
         await Expect(candidate.Page.Locator("h1")).ToHaveTextAsync(Score);
 
-        await candidate.Page.GotoAsync(address);
         await candidate.Button("Swap roles and go again").ClickAsync();
         await Expect(candidate.Button("Start the clock")).ToBeEnabledAsync();
-        await Page.GotoAsync(address);
+        await Page.ReloadAsync();
         await Link(Page, "Go to the next turn").ClickAsync();
         await Expect(Page.GetByText("Your interviewer is here and will start the clock.")).ToBeVisibleAsync();
     }

@@ -85,7 +85,8 @@ function carryOver(before, after, exchange) {
   } else if (used && !used.isConnected) {
     const say = part.querySelector(".say textarea");
     const typing = matchMedia("(pointer: coarse)").matches ? null : say; // a phone's keyboard would hide the answer
-    const next = used.matches("button") ? sameButton(part, used) ?? typing ?? part.querySelector("button") : say;
+    const keys = document.querySelector(".guide") && part.closest("#talk"); // there, the script's keys work
+    const next = used.matches("button") ? sameButton(part, used) ?? keys ?? typing ?? part.querySelector("button") : say;
     next?.focus({ preventScroll: true });
     next?.setSelectionRange?.(...selection);
   }
