@@ -173,9 +173,8 @@ export class Desk {
   #play({ tried, seed, acts: written, broken }) {
     const acts = readActs(written);
     this.#open({ ...this.run.plan, seed, acts }, Math.max(0, (acts[0]?.at ?? broken.at - 1000) - 500));
-    const how = acts.length
-      ? `${plural(acts.length, "action")}, all of them necessary. Another run may need fewer`
-      : "no faults at all";
+    const how = ["no faults at all", "just one action"][acts.length]
+      ?? `${plural(acts.length, "action")}, all of them necessary. Another run may need fewer`;
     this.say(`Run ${tried.toLocaleString("en-US")} breaks an invariant at ${seconds(broken.at)}. It takes ${how}.`);
     this.stage.querySelector(".sb-stage").scrollIntoView({ block: "nearest" });
   }
