@@ -32,6 +32,15 @@ document.addEventListener("keydown", (event) => {
   }
 });
 
+// The last row's button goes away with its row, and would take the focus with it.
+document.addEventListener("click", (event) => {
+  const button = findTarget(event, ".option-list .remove");
+  const buttons = [...button?.closest(".option-list")?.querySelectorAll(".remove") ?? []];
+  if (button === buttons.at(-1)) {
+    /** @type {HTMLElement | undefined} */ (buttons.at(-2))?.focus();
+  }
+});
+
 document.addEventListener("input", (event) => {
   if (findTarget(event, ".autosave .mud-radio")) {
     // A click saves it. As a draft, it would be sent again, but under a name that's new on every page.
@@ -147,34 +156,8 @@ class UnsavedEdits extends HTMLElement {
  * @typedef {object} SavedDraft The part of <saved-draft> that this script uses.
  * @property {() => void} begin Loads its draft into the form.
  * @property {string[]} missing
- * @property {HTMLInputElement[]} inputs
- * @property {{ isUnsaved: boolean, fields: Fields, change(fields: Fields): void }} draft
+ * @property {{ fields: Record<string, string[]>, change(fields: Record<string, string[]>): void }} draft
  */
-
-/** @typedef {Record<string, string[]>} Fields The values that were typed, by their field's name. */
-
-/**
- * A colleague's edit can replace text that the server hasn't received yet. That text goes back into its field, without
- * a basis, so that the server asks whose edit to keep.
- * @param {Element} basis
- */
-function restoreReplacedText(basis) {
-  const element = basis.closest(".question-pane")?.querySelector("saved-draft");
-  const owner = /** @type {SavedDraft} */ (/** @type {unknown} */ (element));
-  if (!owner?.draft?.isUnsaved) {
-    return;
-  }
-
-  const { draft } = owner;
-  const typed = owner.inputs.filter((field) => field !== basis && field.name in draft.fields);
-  if (typed.some((field) => field.value !== draft.fields[field.name][0])) {
-    draft.change({ ...draft.fields, basis: [""] });
-    owner.begin();
-  }
-}
-
-new MutationObserver((merges) => merges.forEach(({ target }) => restoreReplacedText(/** @type {Element} */ (target))))
-  .observe(document, { subtree: true, attributeFilter: ["data-merges"] });
 
 /** <unsaved-text> shows restored text that has no field, as in a retired question. drafts.js adds it. */
 class UnsavedText extends HTMLElement {

@@ -80,36 +80,6 @@ public sealed class QuestionPaneTests(SmallApp app)
     }
 
     [Theory]
-    [InlineData("Question", "Theirs?", "Theirs?\n\n- [ ] A mutex\n- [x] Mine")]
-    [InlineData("Option 1", "Theirs", "- [ ] Theirs\n- [x] Mine")]
-    [InlineData("Explanation", "Theirs.", "- [x] Mine\n\n## Why\n\nTheirs.")]
-    public async Task Edits_to_different_fields_both_survive(string field, string text, string merged)
-    {
-        await using var mine = await Workspace.Open(app, Own);
-        await using var theirs = mine.OpenAgain();
-
-        await theirs.Fill(field, text);
-        await mine.Fill("Option 2", "Mine");
-        Assert.Contains(merged, await LoadText(mine), StringComparison.Ordinal);
-
-        await theirs.Fill("Title", "Locks");
-        Assert.Contains(merged, await LoadText(mine), StringComparison.Ordinal);
-        Assert.Equal("Locks", (await mine.LoadOnlyItem()).Question.Title);
-    }
-
-    [Fact]
-    public async Task An_edit_to_an_option_that_a_colleague_removed_is_a_conflict()
-    {
-        await using var mine = await Workspace.Open(app, $"{Own}\n- [ ] A latch");
-        await using var theirs = mine.OpenAgain();
-
-        await theirs.Press("Remove option 1");
-        await mine.Fill("Option 1", "Mine");
-
-        await mine.Expect(".pane-notices", "Not saved");
-    }
-
-    [Theory]
     [InlineData("Only this set", "Which lock expires?")]
     [InlineData("Change all three", "Mine?")]
     public async Task The_first_edit_of_a_shared_question_asks_which_sets_it_is_for(string choice, string inOthers)
@@ -209,39 +179,6 @@ public sealed class QuestionPaneTests(SmallApp app)
 
         await reloaded.Press("Discard this edit");
         Assert.Equal(1, (await sets.Publish(set.Member.Id, set.Team, set.Set, Cancel))!.Version);
-    }
-
-    [Theory]
-    [InlineData("Keep mine", "Mine?")]
-    [InlineData("Use theirs", "Theirs?")]
-    public async Task Who_edits_a_text_that_has_changed_sees_both_and_chooses(string choice, string prompt)
-    {
-        await using var mine = await Workspace.Open(app, Own);
-        await using var theirs = mine.OpenAgain();
-
-        await theirs.Fill("Question", "Theirs?");
-        await mine.Fill("Question", "Mine?");
-        await mine.Expect(".pane-notices", "Theirs?");
-        Assert.Equal("Theirs?", (await mine.LoadOnlyItem()).Question.Prompt.Plain);
-        await mine.Press(choice);
-
-        await mine.Expect(".question-text .rendered", prompt);
-        Assert.Equal(prompt, (await mine.LoadOnlyItem()).Question.Prompt.Plain);
-    }
-
-    [Fact]
-    public async Task Text_that_a_browser_restores_does_not_overwrite_a_newer_edit()
-    {
-        await using var set = await Workspace.Open(app, Own);
-        var basis = set.Page.Find("[name=basis]").GetAttribute("value")!;
-        await set.Fill("Question", "Newer?");
-        await using var restored = set.OpenAgain();
-
-        await restored.Change("[name=basis]", basis);
-        await restored.Fill("Question", "Typed before the crash?");
-
-        await restored.Expect(".pane-notices", "Not saved");
-        Assert.Equal("Newer?", (await set.LoadOnlyItem()).Question.Prompt.Plain);
     }
 
     [Fact]

@@ -16,6 +16,9 @@ public sealed class AddDraft
     internal QuestionDraft Written { get; set; } = new("");
 
     internal ImportDraft Pasted { get; } = new();
+
+    /// <summary>Whether the member is about to write a new question, so that its prompt should get the focus.</summary>
+    internal bool StartsWriting => Tab == AddDialogTab.Write && Written.IsEmpty;
 }
 
 /// <summary>The tabs in order. URLs use their names.</summary>

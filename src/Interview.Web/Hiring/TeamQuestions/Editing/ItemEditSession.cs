@@ -40,8 +40,9 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     /// <summary>Identifies the text that's being edited. The browser keeps it with what isn't saved yet.</summary>
     public string BasisHash { get; private set; } = "";
 
-    /// <summary>How often a colleague's edits came into the form. sets.js restores any typing they replace.</summary>
-    public int MergeCount { get; private set; }
+    /// <summary>Whether the stored question also has a colleague's edits, which the draft doesn't show.</summary>
+    /// <remarks>They stay out of the draft, where they could replace typing that hasn't arrived yet.</remarks>
+    public bool HasUnseenEdits { get; private set; }
 
     /// <summary>A task that completes when all edits so far have been processed.</summary>
     public Task Saving { get; private set; } = Task.CompletedTask;
@@ -53,6 +54,7 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
         Item = item;
         Outcome = TeamOutcome.Succeeded;
         IsHeld = false;
+        HasUnseenEdits = false;
         _openedAt = time.GetUtcNow();
         Draft = new QuestionDraft(ItemText.WithoutId(item.LatestSource));
         _savedText = Draft.GetText();
@@ -110,49 +112,52 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
             return;
         }
 
-        await SaveDraft();
-        if (Outcome == TeamOutcome.EditConflict && TryMerge())
-        {
-            await SaveDraft();
-        }
+        await SaveDraft(text);
     }
 
-    private async Task SaveDraft()
+    private async Task SaveDraft(string text)
     {
-        var text = Draft.GetText();
+        // The member keeps typing, so read all of the draft before the first await.
         var optionIds = Draft.ListOptionIds(Item);
+        var merged = Draft.Copy();
         Checked = await checker.Check(_user, Item.Question.Id, Draft);
 
         // No stored text is empty, so that basis conflicts with any text but the one that's being saved.
-        var basis = _isRestoredFromOlderText ? "" : _basis;
-        Outcome = await Retries.Run(() => Write(Item.Question.Id, basis, Checked, optionIds));
-        if (Outcome == TeamOutcome.Succeeded)
+        var outcome = await WriteAndReload(_isRestoredFromOlderText ? "" : _basis, Checked, optionIds);
+        if (outcome == TeamOutcome.EditConflict && TryMerge(merged))
+        {
+            var result = await checker.Check(_user, Item.Question.Id, merged);
+            outcome = await WriteAndReload(Item.LatestSource, result, merged.ListOptionIds(Item));
+            Checked = Checked with { Problem = result.Problem };
+        }
+
+        Outcome = outcome;
+        if (outcome == TeamOutcome.Succeeded)
         {
             _savedText = text;
             SetBasis(Checked.Question?.Source ?? Checked.Source);
+            HasUnseenEdits = merged.GetText() != text;
         }
-
-        Item = await Retries.Run(() => items.Find(_user, _team, Item.Question.Id)) ?? Item;
     }
 
-    /// <summary>Takes a colleague's edits into the form, if they're to other fields than the member's.</summary>
-    private bool TryMerge()
+    /// <summary>Takes a colleague's edits into a copy of the draft, if they're to other fields.</summary>
+    private bool TryMerge(QuestionDraft copy)
     {
         var basis = new QuestionDraft(ItemText.WithoutId(_basis)).Form;
         var theirs = new QuestionDraft(ItemText.WithoutId(Item.LatestSource)).Form;
-        if (_isRestoredFromOlderText || basis is null || theirs is null || Draft.Form is null)
+        if (_isRestoredFromOlderText || basis is null || theirs is null || copy.Form is null)
         {
             return false;
         }
 
-        var isMerged = new QuestionFormMerge(basis, theirs, Draft.Form).TryApply();
-        if (isMerged)
-        {
-            SetBasis(Item.LatestSource);
-            MergeCount++;
-        }
+        return new QuestionFormMerge(basis, theirs, copy.Form).TryApply();
+    }
 
-        return isMerged;
+    private async Task<TeamOutcome> WriteAndReload(string basis, CheckedDraft draft, ImmutableArray<string> optionIds)
+    {
+        var outcome = await Retries.Run(() => Write(Item.Question.Id, basis, draft, optionIds));
+        Item = await Retries.Run(() => items.Find(_user, _team, Item.Question.Id)) ?? Item;
+        return outcome;
     }
 
     private Task<TeamOutcome> Write(string id, string basis, CheckedDraft draft, ImmutableArray<string> optionIds) =>

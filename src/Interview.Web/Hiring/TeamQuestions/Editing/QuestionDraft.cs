@@ -46,6 +46,13 @@ public sealed partial class QuestionDraft
     internal ImmutableArray<string> ListOptionIds(TeamItem stored) =>
         Form is null ? [] : [.. Form.Options.Where(option => option.HasContent).Select(option => option.GetId(stored))];
 
+    internal QuestionDraft Copy()
+    {
+        var copy = (QuestionDraft)MemberwiseClone();
+        copy.Form = Form?.Copy();
+        return copy;
+    }
+
     internal void ShowMarkdown()
     {
         Markdown = GetText();

@@ -80,6 +80,15 @@ public sealed class QuestionForm
 
     private bool NeedsFixedOrder => KeepsOrder || (IsEdited && RefersToPositions);
 
+    /// <summary>The copy shares the keys and other sections, which an edit replaces instead of changing.</summary>
+    internal QuestionForm Copy()
+    {
+        var copy = (QuestionForm)MemberwiseClone();
+        copy.Options = [.. Options.Select(option => option.Copy())];
+        copy.Rubric = [.. Rubric.Select(point => point.Copy())];
+        return copy;
+    }
+
     /// <summary>What the author has to fill in next, if anything.</summary>
     internal string? FindMissingInput()
     {

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
-/// <summary>Brings a colleague's edits into a form that's being edited, field by field.</summary>
+/// <summary>Brings a colleague's edits into a member's form, field by field.</summary>
 internal sealed class QuestionFormMerge(QuestionForm basis, QuestionForm theirs, QuestionForm mine)
 {
     private readonly List<Action> _changes = [];

@@ -65,6 +65,8 @@ internal sealed partial class QuestionFormRow
         _loadedPlainText = rendered?.Plain;
     }
 
+    public QuestionFormRow Copy() => (QuestionFormRow)MemberwiseClone();
+
     /// <summary>Takes another row's wording, and keeps its own ID.</summary>
     public void TakeText(QuestionFormRow other)
     {

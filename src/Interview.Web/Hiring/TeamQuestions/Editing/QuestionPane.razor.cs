@@ -179,7 +179,11 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     }
 
     /// <summary>Shows the question's new state. Reloading would drop a refused edit, so that's saved again.</summary>
-    private Task Refresh() => IsRefused ? Save() : Reload();
+    private async Task Refresh()
+    {
+        await Session.Saving;
+        await (IsRefused ? Save() : Reload());
+    }
 
     private Task<bool> EditAllSets()
     {
@@ -256,6 +260,12 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     private async Task ShowHistory()
     {
         await Session.Saving;
+        if (Session.HasUnseenEdits)
+        {
+            // Otherwise, they would be merged into the text that's restored.
+            await Refresh();
+        }
+
         var chosen = await ItemHistoryDialog.Show(dialogs, Team, User, Session.Item, NeedsScope);
         await (chosen is null ? Refresh() : Reset(chosen));
     }

@@ -1,0 +1,125 @@
+using Bunit;
+using Interview.Web.Tests.Hosting;
+
+namespace Interview.Web.Tests.Hiring.Curating;
+
+/// <summary>Two pages edit the same question.</summary>
+[Collection(nameof(SharedSmallApps))]
+public sealed class ConcurrentEditTests(SmallApp app)
+{
+    private const string Own = "Which lock expires?\n- [ ] A mutex\n- [x] A lease";
+
+    [Theory]
+    [InlineData("Question", "Theirs?", "Theirs?\n\n- [ ] A mutex\n- [x] Mine")]
+    [InlineData("Option 1", "Theirs", "- [ ] Theirs\n- [x] Mine")]
+    [InlineData("Explanation", "Theirs.", "- [x] Mine\n\n## Why\n\nTheirs.")]
+    public async Task Edits_to_different_fields_both_survive(string field, string text, string merged)
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+
+        await theirs.Fill(field, text);
+        await mine.Fill("Option 2", "Mine");
+        Assert.Contains(merged, await LoadText(mine), StringComparison.Ordinal);
+
+        await theirs.Fill("Title", "Locks");
+        Assert.Contains(merged, await LoadText(mine), StringComparison.Ordinal);
+        Assert.Equal("Locks", (await mine.LoadOnlyItem()).Question.Title);
+    }
+
+    [Fact]
+    public async Task An_edit_to_an_option_that_a_colleague_removed_is_a_conflict()
+    {
+        await using var mine = await Workspace.Open(app, $"{Own}\n- [ ] A latch");
+        await using var theirs = mine.OpenAgain();
+
+        await theirs.Press("Remove option 1");
+        await mine.Fill("Option 1", "Mine");
+
+        await mine.Expect(".pane-notices", "Not saved");
+    }
+
+    [Theory]
+    [InlineData("Keep mine", "Mine?")]
+    [InlineData("Use theirs", "Theirs?")]
+    public async Task Who_edits_a_text_that_has_changed_sees_both_and_chooses(string choice, string prompt)
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+
+        await theirs.Fill("Question", "Theirs?");
+        await mine.Fill("Question", "Mine?");
+        await mine.Expect(".pane-notices", "Theirs?");
+        Assert.Equal("Theirs?", (await mine.LoadOnlyItem()).Question.Prompt.Plain);
+        await mine.Press(choice);
+
+        await mine.Expect(".question-text .rendered", prompt);
+        Assert.Equal(prompt, (await mine.LoadOnlyItem()).Question.Prompt.Plain);
+    }
+
+    [Fact]
+    public async Task Text_that_a_browser_restores_does_not_overwrite_a_newer_edit()
+    {
+        await using var set = await Workspace.Open(app, Own);
+        var basis = set.Page.Find("[name=basis]").GetAttribute("value")!;
+        await set.Fill("Question", "Newer?");
+        await using var restored = set.OpenAgain();
+
+        await restored.Change("[name=basis]", basis);
+        await restored.Fill("Question", "Typed before the crash?");
+
+        await restored.Expect(".pane-notices", "Not saved");
+        Assert.Equal("Newer?", (await set.LoadOnlyItem()).Question.Prompt.Plain);
+    }
+
+    [Fact]
+    public async Task A_merged_edit_survives_further_typing_and_is_shown_on_request()
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+        await theirs.Fill("Question", "Theirs?");
+
+        await mine.Fill("Option 2", "Mi");
+        await mine.Fill("Option 2", "Mine");
+
+        Assert.Contains("Theirs?\n\n- [ ] A mutex\n- [x] Mine", await LoadText(mine), StringComparison.Ordinal);
+        await mine.Expect(".question-text .rendered", "Which lock expires?");
+        await mine.Press("Show both edits");
+        await mine.Expect(".question-text .rendered", "Theirs?");
+        Assert.Empty(mine.Page.FindAll(".pane-notices .callout"));
+    }
+
+    [Theory]
+    [InlineData("Question")]
+    [InlineData("Option 1")]
+    public async Task Typing_over_a_merged_edit_that_is_not_shown_yet_is_a_conflict(string field)
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+        await theirs.Fill(field, "Theirs");
+        await mine.Fill("Explanation", "Merged.");
+
+        await mine.Fill(field, "Mine");
+
+        await mine.Expect(".pane-notices", "Not saved");
+        Assert.Contains("Theirs", await LoadText(mine), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Restoring_an_earlier_text_also_takes_back_a_merged_edit()
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        var original = await LoadText(mine);
+        await using var theirs = mine.OpenAgain();
+        await theirs.Fill("Question", "Theirs?");
+        await mine.Fill("Option 2", "Mine");
+
+        await mine.Press("More for this question");
+        await mine.OpenDialog("History and comments");
+        await mine.CloseDialog("Restore");
+
+        Assert.Equal(original, await LoadText(mine));
+    }
+
+    private static async Task<string> LoadText(Workspace set) => (await set.LoadOnlyItem()).LatestSource;
+}
