@@ -173,8 +173,13 @@ export class Desk {
   #play({ tried, seed, acts: written, broken }) {
     const acts = readActs(written);
     this.#open({ ...this.run.plan, seed, acts }, Math.max(0, (acts[0]?.at ?? broken.at - 1000) - 500));
-    const how = ["no faults at all", "just one action"][acts.length]
-      ?? `${plural(acts.length, "action")}, all of them necessary. Another run may need fewer`;
+    let how = `${plural(acts.length, "action")}, all of them necessary. Another run may need fewer`;
+    if (acts.length === 0) {
+      how = "no faults at all";
+    } else if (acts.length === 1) {
+      how = "just one action";
+    }
+
     this.say(`Run ${tried.toLocaleString("en-US")} breaks an invariant at ${seconds(broken.at)}. It takes ${how}.`);
     this.stage.querySelector(".sb-stage").scrollIntoView({ block: "nearest" });
   }
