@@ -68,6 +68,7 @@ internal static class AppFeatures
             .AddPerBank<ChapterCatalog>()
             .AddPerBank<BankSearch>()
             .AddPerBank<OwnQuestionSearch>()
+            .AddSingleton<LocalInstallation>()
             .AddScoped<CurrentLearner>()
             .AddScoped<VisitorProgress>()
             .AddScoped<QuestionListReader>()
