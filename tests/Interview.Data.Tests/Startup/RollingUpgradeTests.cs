@@ -15,10 +15,10 @@ namespace Interview.Data.Tests.Startup;
 public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 {
     /// <summary>The last migration of the last release.</summary>
-    private const string Released = "Format7";
+    private const string Released = "Format8";
 
     /// <summary>A migration that has a successor, even right after a release.</summary>
-    private const string Outdated = "Format6";
+    private const string Outdated = "Format7";
 
     /// <summary>
     /// Migrations that drop what the last release no longer uses, each with a comment that says since when.
@@ -151,7 +151,7 @@ public sealed class RollingUpgradeTests(OwnServer server) : IDisposable
 
     private static string FileAt(string path) => $"Data Source={path};Pooling=false";
 
-    private DatabaseOptions OldFile(string format = "6")
+    private DatabaseOptions OldFile(string format = "7")
     {
         var file = Path.Combine(_folder.FullName, "old.db");
         File.Copy(new DataFormat(format).File, file);

@@ -114,6 +114,7 @@ internal sealed class Company(IServiceProvider services)
         await CountGroups(owner, team, assessment);
         await HoldInterview(owner, team, assessment, candidate);
         await UpdateTest(owner, colleague, team);
+        await UpdateTestTwice(owner, colleague, team);
     }
 
     /// <summary>Fixes a typo, and adds the correct option again in other words, after two people answered.</summary>
@@ -135,6 +136,26 @@ internal sealed class Company(IServiceProvider services)
         await Choose(owner, team, current!.Id, "Cy", option: 2);
         await GetService<CandidateDecisions>().Decide(owner, team, ann, Decision.Decline, "By the score", Cancel);
         await GetService<CandidateDecisions>().Decide(owner, team, bob, Decision.Advance, "By the score", Cancel);
+    }
+
+    /// <summary>Turns a question around after Di answered it correctly, and changes its key in a second update.</summary>
+    private async Task UpdateTestTwice(Guid owner, Guid colleague, Guid team)
+    {
+        const string Asked = "- [x] Send an idempotency key\n- [ ] Send a new request ID\n";
+        const string Rekeyed = "- [ ] Send an idempotency key\n- [x] Send a new request ID\n";
+        var opposite = Choice.Replace("payment safe?", "payment unsafe?", StringComparison.Ordinal);
+        var id = GetService<OwnQuestions>().NewIds().First();
+        await Publish(owner, colleague, team, id, Choice + Asked);
+        var test = await Assess(owner, team, id);
+        var set = (await GetService<Assessments>().Find(owner, team, test, Cancel))!.Set;
+        await Choose(owner, team, test, "Di", option: 0);
+        foreach (var text in new[] { opposite + Asked, opposite + Rekeyed })
+        {
+            await Publish(owner, colleague, team, id, text);
+            var pending = await GetService<SetUpdates>().FindPending(owner, team, set, Cancel);
+            var request = new SetUpdateRequest(pending!.Basis, ChangesMeaning: false);
+            Assert.True((await GetService<SetUpdates>().Apply(owner, team, set, request, Cancel)).Succeeded);
+        }
     }
 
     private async Task<Guid> Choose(Guid user, Guid team, Guid test, string name, int option)

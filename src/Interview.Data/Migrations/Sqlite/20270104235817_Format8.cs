@@ -51,37 +51,5 @@ namespace Interview.Data.Migrations.Sqlite
                 table: "contents",
                 column: "question_id");
         }
-
-        /// <inheritdoc />
-        protected override void Down(MigrationBuilder migrationBuilder)
-        {
-            migrationBuilder.DropIndex(
-                name: "ix_contents_question_id",
-                table: "contents");
-
-            migrationBuilder.DropColumn(
-                name: "option_ids",
-                table: "own_questions");
-
-            migrationBuilder.DropColumn(
-                name: "dismissed_decision",
-                table: "live_interviews");
-
-            migrationBuilder.DropColumn(
-                name: "source",
-                table: "item_events");
-
-            migrationBuilder.DropColumn(
-                name: "previous_revised_source",
-                table: "contents");
-
-            migrationBuilder.DropColumn(
-                name: "revised_source",
-                table: "contents");
-
-            migrationBuilder.DropColumn(
-                name: "dismissed_decision",
-                table: "candidates");
-        }
     }
 }

@@ -11,7 +11,7 @@ internal sealed record DocGroup(string Title, ImmutableArray<Document> Documents
     [
         ("Preparing for an interview", ["start", "practice", "mocks", "code", "scenarios", "races", "privacy"]),
         ("Hiring", ["teams", "interviewing", "deciding", "api"]),
-        ("Running the site", ["operating", "settings", "commands", "users", "runbook"]),
+        ("Running the site", ["operating", "settings", "commands", "users", "runbook", "changelog"]),
         ("Writing content", ["question-files", "question-runs", "content-files", "exchange"]),
         ("Reference",
         [
