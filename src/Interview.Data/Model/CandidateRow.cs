@@ -54,6 +54,12 @@ internal sealed record CandidateRow
     /// <summary>Whether the candidate joined through the public link.</summary>
     public bool IsFromOpenLink { get; init; }
 
+    /// <summary>Whether the address that was typed into the public link is known to be the candidate's.</summary>
+    public bool IsEmailProven { get; init; }
+
+    /// <summary>Whether anyone could have typed the address, so that it connects this record with no other.</summary>
+    public bool HasUnprovenEmail => IsFromOpenLink && !IsEmailProven;
+
     /// <summary>The candidate's ID in the team's own system, if any.</summary>
     public string? ExternalId { get; init; }
 

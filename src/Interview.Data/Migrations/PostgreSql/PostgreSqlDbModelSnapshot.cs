@@ -639,6 +639,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("boolean")
                         .HasColumnName("is_colleague");
 
+                    b.Property<bool>("IsEmailProven")
+                        .HasColumnType("boolean")
+                        .HasColumnName("is_email_proven");
+
                     b.Property<bool>("IsFinished")
                         .HasColumnType("boolean")
                         .HasColumnName("is_finished");

@@ -634,6 +634,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("is_colleague");
 
+                    b.Property<bool>("IsEmailProven")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("is_email_proven");
+
                     b.Property<bool>("IsFinished")
                         .HasColumnType("INTEGER")
                         .HasColumnName("is_finished");
