@@ -15,12 +15,23 @@ internal sealed class Caddy : IAsyncDisposable
 
     public string Thumbprint { get; private set; } = "";
 
+    /// <summary>Whether it logs every request, as it does while an operator looks for a problem.</summary>
+    public bool IsDebugging { get; init; }
+
+    /// <summary>What it has logged so far.</summary>
+    public string Log => _process!.GetOutput();
+
     /// <summary>Starts it in front of an app, with the environment variables from the Compose file.</summary>
     public async Task Start(Uri app, IReadOnlyDictionary<string, string> environment)
     {
         Thumbprint = await SelfSignedCertificate.Write(_folder.FullName);
         var shipped = await File.ReadAllTextAsync(Path.Combine(Repository.Deploy, "single-node", "Caddyfile"));
         var options = $"default_bind 127.0.0.1\nhttp_port {HttpAddress.Port}\nhttps_port {HttpsAddress.Port}";
+        if (IsDebugging)
+        {
+            options += "\ndebug";
+        }
+
         var file = Path.Combine(_folder.FullName, "Caddyfile");
         await File.WriteAllTextAsync(file, shipped
             .Replace("admin off", $"admin off\n{options}", StringComparison.Ordinal)

@@ -20,6 +20,12 @@ internal sealed class Nginx : IAsyncDisposable
     /// <summary>The value of <c>TRUSTED_PROXY</c>; null to leave out that file.</summary>
     public string? TrustedProxy { get; init; }
 
+    /// <summary>The URL of the server that redirects to HTTPS.</summary>
+    public Uri RedirectAddress { get; } = ServerProcess.FreeAddress();
+
+    /// <summary>The access log and the error log so far.</summary>
+    public string Log => File.ReadAllText(InFolder("access.log")) + _process!.GetOutput();
+
     /// <summary>Skips the test where nginx is not installed.</summary>
     public static void SkipWhereMissing() => InstalledProgram.Require("nginx");
 
@@ -34,9 +40,10 @@ internal sealed class Nginx : IAsyncDisposable
             site = template.Replace("${TRUSTED_PROXY}", TrustedProxy, StringComparison.Ordinal) + site;
         }
 
-        // One server has both variants. The one that redirects to HTTPS is left out.
-        var redirect = site.IndexOf("#https server {", StringComparison.Ordinal);
-        await File.WriteAllTextAsync(InFolder("site.conf"), site[..redirect]
+        // One server has both variants, so the one that redirects to HTTPS needs another port.
+        await File.WriteAllTextAsync(InFolder("site.conf"), site
+            .Replace("#https     listen 80;", $"listen {RedirectAddress.Authority};", StringComparison.Ordinal)
+            .Replace("/var/log/nginx", _folder.FullName, StringComparison.Ordinal)
             .Replace("\n#https ", "\n", StringComparison.Ordinal)
             .Replace("listen 443", $"listen {HttpsAddress.Authority}", StringComparison.Ordinal)
             .Replace("/etc/letsencrypt/live/interview.example", _folder.FullName, StringComparison.Ordinal)
@@ -72,8 +79,7 @@ internal sealed class Nginx : IAsyncDisposable
         error_log stderr;
         events { worker_connections 4096; }
         http {
-            log_format nodes '$request $upstream_addr';
-            access_log {{InFolder("access.log")}} nodes;
+            access_log {{InFolder("access.log")}};
             client_body_temp_path {{InFolder("body")}};
             proxy_temp_path {{InFolder("proxy")}};
             fastcgi_temp_path {{InFolder("fastcgi")}};

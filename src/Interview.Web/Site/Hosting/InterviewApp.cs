@@ -18,6 +18,7 @@ using Interview.Web.Simulations;
 using Interview.Web.Simulations.Embedding;
 using Interview.Web.Simulations.Widgets;
 using Interview.Web.Site.Hosting.Draining;
+using Interview.Web.Site.Hosting.Logging;
 using Interview.Web.Site.Hosting.Warmup;
 using Interview.Web.Site.Layout;
 using Interview.Web.Study.Preferences;
@@ -175,6 +176,7 @@ internal static class InterviewApp
     private static void AddOperations(WebApplicationBuilder builder)
     {
         builder.Logging.AddConsoleFormatter<JsonLinesFormatter, ConsoleFormatterOptions>();
+        builder.Services.AddSingleton<LoggerFactory>().AddSingleton<ILoggerFactory, RedactingLoggerFactory>();
         builder.Services.AddDraining().AddTelemetry(builder.Configuration).AddHealth().AddSingleton<TempFolderCheck>();
         if (builder.Configuration.GetDatabaseOptions().Provider == DatabaseProvider.PostgreSQL)
         {

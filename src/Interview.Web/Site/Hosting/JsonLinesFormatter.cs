@@ -7,7 +7,6 @@ using Microsoft.Extensions.Logging.Console;
 namespace Interview.Web.Site.Hosting;
 
 /// <summary>Writes each log event as a line of JSON, with its trace.</summary>
-/// <remarks>The built-in JSON formatter would log each request's URL, and some URLs contain a secret key.</remarks>
 internal sealed class JsonLinesFormatter() : ConsoleFormatter(FormatterName)
 {
     /// <summary>The value of <c>Logging:Console:FormatterName</c> that turns it on.</summary>
