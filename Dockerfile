@@ -11,7 +11,7 @@ FROM mcr.microsoft.com/dotnet/aspnet:10.0
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends curl postgresql-client \
     && rm -rf /var/lib/apt/lists/* \
-    && mkdir /data \
+    && mkdir --mode 700 /data \
     && chown "$APP_UID" /data
 COPY --from=build /app /app
 USER $APP_UID

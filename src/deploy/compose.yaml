@@ -62,7 +62,8 @@ services:
       # The IP address or CIDR range of a load balancer. The default matches no client, as nginx has no Unix socket.
       TRUSTED_PROXY: "${TRUSTED_PROXY:-unix:}"
     ports:
-      - "8080:80"
+      # Docker publishes a port past the host's firewall. For a load balancer, set the address that it connects to.
+      - "${BIND_ADDRESS:-127.0.0.1}:8080:80"
     volumes:
       - ./nginx.conf:/etc/nginx/conf.d/default.conf:ro
       - ./trusted-proxy.conf.template:/etc/nginx/templates/trusted-proxy.conf.template:ro

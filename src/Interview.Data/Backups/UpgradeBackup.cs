@@ -50,7 +50,7 @@ internal sealed class UpgradeBackup(DatabaseOptions options, string from, string
 
         try
         {
-            Directory.CreateDirectory(folder);
+            PrivateFile.CreateFolder(folder);
             _firstBackup = FindPending(folder);
             if (_firstBackup is not null)
             {

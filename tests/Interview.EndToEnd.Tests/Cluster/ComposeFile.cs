@@ -12,7 +12,14 @@ internal static class ComposeFile
     /// <param name="file">The file's path in <c>src/deploy</c>.</param>
     /// <param name="settings">The text of the <c>.env</c> file next to it, or null for no file.</param>
     public static async Task<Dictionary<string, Dictionary<string, string>>> ReadEnvironments(
-        string file, string? settings)
+        string file, string? settings) => (await ReadServices(file, settings)).ToDictionary(
+            service => service.Key,
+            service => service.Value!["environment"]?.Deserialize<Dictionary<string, string>>() ?? [],
+            StringComparer.Ordinal);
+
+    /// <summary>Returns the services by name.</summary>
+    /// <inheritdoc cref="ReadEnvironments" path="/param"/>
+    public static async Task<JsonObject> ReadServices(string file, string? settings)
     {
         var program = InstalledProgram.Require("docker-compose");
 
@@ -27,10 +34,7 @@ internal static class ComposeFile
                 await File.WriteAllTextAsync(Path.Combine(folder.FullName, ".env"), settings);
             }
 
-            return JsonNode.Parse(await RunConfig(program, copy))!["services"]!.AsObject().ToDictionary(
-                service => service.Key,
-                service => service.Value!["environment"]?.Deserialize<Dictionary<string, string>>() ?? [],
-                StringComparer.Ordinal);
+            return JsonNode.Parse(await RunConfig(program, copy))!["services"]!.AsObject();
         }
         finally
         {

@@ -10,6 +10,9 @@ namespace Interview.EndToEnd.Tests.Cluster;
 /// <summary>Runs each proxy as its Compose file configures it, in front of a server that echoes headers.</summary>
 public sealed class ProxyTests : IAsyncLifetime
 {
+    /// <summary>As long as a room's key, which is the shortest.</summary>
+    private const string Key = "kQx-LmNpRsTuVwYz_aBcDg";
+
     private readonly WebApplication _echo;
 
     public ProxyTests()
@@ -90,6 +93,66 @@ public sealed class ProxyTests : IAsyncLifetime
         await nginx.Start(EchoAddress, EchoAddress);
 
         await AssertPageWhileStopped(nginx.HttpsAddress, nginx.Thumbprint);
+    }
+
+    [Theory, InlineData(null, "127.0.0.1"), InlineData("BIND_ADDRESS=10.0.1.5", "10.0.1.5")]
+    public async Task The_plain_HTTP_port_is_published_only_on_loopback_by_default(string? settings, string address)
+    {
+        var services = await ComposeFile.ReadServices("compose.yaml", settings);
+
+        var port = Assert.Single(services.SelectMany(service => service.Value!["ports"]?.AsArray() ?? []));
+        Assert.Equal(address, (string?)port!["host_ip"]);
+    }
+
+    [Fact]
+    public async Task Nginx_logs_no_private_link()
+    {
+        await using var nginx = new Nginx();
+        await nginx.Start(EchoAddress, EchoAddress);
+
+        await OpenPrivateLinks(nginx.HttpsAddress, nginx.RedirectAddress, nginx.Thumbprint, () => nginx.Log);
+
+        Assert.DoesNotContain(Key, nginx.Log, StringComparison.Ordinal);
+        Assert.Contains("GET /mock/room/", nginx.Log, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Caddy_logs_no_private_link()
+    {
+        await using var caddy = new Caddy { IsDebugging = true };
+        await caddy.Start(EchoAddress, (await SingleNodeTests.ReadEnvironments())["proxy"]);
+
+        await OpenPrivateLinks(caddy.HttpsAddress, caddy.HttpAddress, caddy.Thumbprint, () => caddy.Log);
+
+        Assert.DoesNotContain(Key, caddy.Log, StringComparison.Ordinal);
+    }
+
+    /// <summary>Opens links while the app runs and while it's stopped, and waits until the log has them.</summary>
+    private async Task OpenPrivateLinks(Uri https, Uri http, string thumbprint, Func<string> readLog)
+    {
+        string[] paths = [$"/mock/room/{Key}", $"/assess/{Key}/file.html", $"/account/reset?token={Key}"];
+        using var client = ServerProcess.CreateClient(thumbprint);
+        client.DefaultRequestHeaders.Referrer = new Uri(https, paths[0]);
+        await OpenAll(http);
+        await OpenAll(https);
+        await _echo.StopAsync(Cancel);
+        await OpenAll(https);
+
+        using var last = await client.DeleteAsync(https, Cancel);
+        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
+        while (!readLog().Contains("DELETE", StringComparison.Ordinal))
+        {
+            await timer.WaitForNextTickAsync(deadline.Token);
+        }
+
+        async Task OpenAll(Uri site)
+        {
+            foreach (var path in paths)
+            {
+                using var response = await client.GetAsync(new Uri(site, path), Cancel);
+            }
+        }
     }
 
     /// <summary>Scripts still see a failure, and only the page for a GET reloads.</summary>

@@ -1,3 +1,4 @@
+using Interview.Data.Backups;
 using MimeKit;
 
 namespace Interview.Web.Accounts.Emails;
@@ -15,9 +16,10 @@ internal sealed class FolderEmailTransport(string folder) : IEmailTransport
     public string Note => $"This site doesn't send emails. It writes them to {folder}.";
 
     /// <inheritdoc/>
-    public Task Send(MimeMessage mail, CancellationToken cancel)
+    public async Task Send(MimeMessage mail, CancellationToken cancel)
     {
-        Directory.CreateDirectory(folder);
-        return mail.WriteToAsync(Path.Combine(folder, $"{Guid.CreateVersion7():n}.eml"), cancel);
+        PrivateFile.CreateFolder(folder);
+        await using var file = PrivateFile.CreateNew(Path.Combine(folder, $"{Guid.CreateVersion7():n}.eml"));
+        await mail.WriteToAsync(file, cancel);
     }
 }

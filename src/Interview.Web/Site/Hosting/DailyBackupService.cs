@@ -1,4 +1,5 @@
 using Interview.Data;
+using Interview.Data.Backups;
 
 namespace Interview.Web.Site.Hosting;
 
@@ -20,7 +21,7 @@ internal sealed partial class DailyBackupService(
         var path = Path.Combine(settings.Folder, name);
         try
         {
-            var folder = Directory.CreateDirectory(settings.Folder);
+            var folder = PrivateFile.CreateFolder(settings.Folder);
             DeleteAbandonedFiles(folder);
             var creation = await DatabaseBackup.FindCreation(database);
             var previousDatabaseBackups = creation is null
