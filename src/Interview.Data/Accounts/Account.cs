@@ -15,4 +15,8 @@ public sealed class Account : IdentityUser<Guid>
 
     /// <summary>When the account was last used, to the hour, or null if no use has been recorded.</summary>
     public DateTimeOffset? SeenAt { get; init; }
+
+    /// <summary>Whether a list has the address. Anyone can sign up with any, so only a confirmed one counts.</summary>
+    public bool HasConfirmedEmailIn(IEnumerable<string> emails) =>
+        EmailConfirmed && emails.Contains(Email, StringComparer.OrdinalIgnoreCase);
 }

@@ -12,6 +12,12 @@ public enum AccountOutcome
     /// <summary>The operator would lock themselves out.</summary>
     SelfLockout,
 
+    /// <summary>The account has no email address.</summary>
+    NoEmail,
+
+    /// <summary>The account's email address may be someone else's, so it can't get a role.</summary>
+    UnconfirmedEmail,
+
     /// <summary>An account can't be merged into itself.</summary>
     SameAccount,
 

@@ -35,4 +35,7 @@ public enum UserAct
 
     /// <summary>The owner merged another account into this one.</summary>
     Merge,
+
+    /// <summary>Someone with access to the server vouched for the account's email address.</summary>
+    ConfirmEmail,
 }

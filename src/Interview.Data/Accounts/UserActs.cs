@@ -66,9 +66,15 @@ public sealed class UserActs
                 return AccountOutcome.SelfLockout;
             }
 
-            if (!await db.Accounts.AnyAsync(row => row.Id == account))
+            if (FindRefusal(act, await db.Accounts.SingleOrDefaultAsync(row => row.Id == account)) is { } refusal)
             {
-                return AccountOutcome.NotFound;
+                return refusal;
+            }
+
+            // It isn't in Apply, which a restore repeats on an account that may have had another address.
+            if (act == UserAct.ConfirmEmail)
+            {
+                await Update(db, account, row => row.SetProperty(user => user.EmailConfirmed, true));
             }
 
             var now = _time.GetNow();
@@ -121,6 +127,14 @@ public sealed class UserActs
         await CandidateApplications.Withdraw(db, user, now);
         await LearnerTables.Delete(db, user, now);
     }
+
+    private static AccountOutcome? FindRefusal(UserAct act, Account? account) => (act, account) switch
+    {
+        (_, null) => AccountOutcome.NotFound,
+        (UserAct.MakeOperator or UserAct.ConfirmEmail, { Email: null }) => AccountOutcome.NoEmail,
+        (UserAct.MakeOperator, { EmailConfirmed: false }) => AccountOutcome.UnconfirmedEmail,
+        _ => null,
+    };
 
     private static async Task Block(InterviewDb db, Guid account, DateTimeOffset now)
     {

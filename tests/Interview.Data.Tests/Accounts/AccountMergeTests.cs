@@ -50,6 +50,8 @@ public abstract class AccountMergeTests(Database database)
     public async Task The_kept_account_keeps_its_address_and_password_and_gains_the_rest()
     {
         var (kept, other) = (await TestTeam.Account(database), await TestTeam.Account(database));
+        await Acts.Perform(UserAct.ConfirmEmail, kept, by: null, Cancel);
+        await Acts.Perform(UserAct.ConfirmEmail, other, by: null, Cancel);
         await Acts.Perform(UserAct.MakeOperator, other, by: null, Cancel);
         await database.Change(kept, (accounts, account) => accounts.ResetAuthenticatorKeyAsync(account));
         var key = await TurnOnApp(other);

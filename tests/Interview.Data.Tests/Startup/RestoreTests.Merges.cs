@@ -35,6 +35,7 @@ public abstract partial class RestoreTests
         var team = await TestTeam.Create(database);
         var blocked = await TestTeam.Account(database);
         var demoted = await TestTeam.Account(database);
+        await team.ConfirmsAddresses();
         await Acts.Perform(UserAct.MakeOperator, team.Curator, by: null, Cancel);
         var backup = await BackUp();
         await Merge(team.Reviewer, into: team.Viewer);

@@ -20,6 +20,7 @@ public sealed class ProblemPageTests(ProblemPageTests.CuratedApp app) : IClassFi
         var (browser, curator) = (app.CreateClient(), app.CreateClient());
         using var registered = await curator.Submit(
             "/account/register", "main form", ("email", Curator), ("password", Owner.Password));
+        await app.Query("UPDATE accounts SET email_confirmed = 1 WHERE email = $email", ("$email", Curator));
         const string Text = "<i>Option 2</i>\nis right, too.";
 
         using var answer = await browser.Submit(Form, "main form", ("kind", "Unclear"), ("text", Text));
@@ -45,8 +46,11 @@ public sealed class ProblemPageTests(ProblemPageTests.CuratedApp app) : IClassFi
         var visitor = app.CreateClient();
         var other = app.CreateClient();
         await other.Register();
+        var unconfirmed = app.CreateClient();
+        using var registered = await unconfirmed.Submit(
+            "/account/register", "main form", ("email", "ada@example.org"), ("password", Owner.Password));
 
-        foreach (var browser in new[] { visitor, other })
+        foreach (var browser in new[] { visitor, other, unconfirmed })
         {
             var page = await browser.Page(List);
             Assert.DoesNotContain("A secret typo", page.Body!.TextContent, StringComparison.Ordinal);

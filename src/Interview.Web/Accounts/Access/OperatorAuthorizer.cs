@@ -7,7 +7,7 @@ namespace Interview.Web.Accounts.Access;
 
 /// <summary>
 /// Decides who can view the app's status and manage its users: accounts that were made operators, and those whose email
-/// addresses are in <c>Site:Operators</c>. Anyone can sign up with any address, so only a confirmed one counts.
+/// addresses are in <c>Site:Operators</c>. Both need a confirmed address.
 /// </summary>
 internal sealed class OperatorAuthorizer(IConfiguration configuration, UserManager<Account> accounts)
 {
@@ -29,6 +29,5 @@ internal sealed class OperatorAuthorizer(IConfiguration configuration, UserManag
         account.BlockedAt is null && (account.IsOperator || IsConfigured(account));
 
     /// <summary>Determines whether <c>Site:Operators</c> lists the account's confirmed email address.</summary>
-    public bool IsConfigured(Account account) =>
-        account.EmailConfirmed && Addresses.Contains(account.Email, StringComparer.OrdinalIgnoreCase);
+    public bool IsConfigured(Account account) => account.HasConfirmedEmailIn(Addresses);
 }

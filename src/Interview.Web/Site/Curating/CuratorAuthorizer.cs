@@ -1,17 +1,16 @@
 using System.Security.Claims;
 using Interview.Data.Accounts;
-using Interview.Web.Accounts.Emails;
 using Interview.Web.Accounts.SigningIn;
 using Microsoft.AspNetCore.Identity;
 
 namespace Interview.Web.Site.Curating;
 
 /// <summary>
-/// Decides who can read and close reports: accounts whose email addresses are in <c>Site:Curators</c>. A local
+/// Decides who can read and close reports: accounts whose confirmed addresses are in <c>Site:Curators</c>. A local
 /// development instance needs no list.
 /// </summary>
 internal sealed class CuratorAuthorizer(
-    IConfiguration configuration, IHostEnvironment environment, UserManager<Account> accounts, EmailOutbox outbox)
+    IConfiguration configuration, IHostEnvironment environment, UserManager<Account> accounts)
 {
     private static readonly char[] Separators = [',', ';', ' '];
 
@@ -33,9 +32,6 @@ internal sealed class CuratorAuthorizer(
             return false;
         }
 
-        // If email is configured, only a confirmed address counts.
-        return await accounts.FindByIdAsync(user.FindFirstValue(ClaimTypes.NameIdentifier)!) is { } account
-            && (account.EmailConfirmed || !outbox.IsConfigured)
-            && curatorEmails.Contains(account.Email, StringComparer.OrdinalIgnoreCase);
+        return await accounts.GetUserAsync(user) is { } account && account.HasConfirmedEmailIn(curatorEmails);
     }
 }

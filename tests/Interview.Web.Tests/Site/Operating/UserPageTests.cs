@@ -39,12 +39,38 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
     [Fact]
     public async Task An_operator_is_made_and_removed_without_a_restart()
     {
-        var (_, page) = await Meet();
+        var (email, page) = await Meet();
+        await Command("confirm-user", email);
 
         using var made = await Press(page, UserAct.MakeOperator);
         await _user.Page(List);
         using var removed = await Press(page, UserAct.RemoveOperator);
 
+        await _user.Page(List, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task The_command_makes_no_operator_of_an_unconfirmed_address_and_says_how_to_confirm_it()
+    {
+        var email = await _user.Register();
+
+        var refusal = await Command("make-operator", email, exitCode: 1);
+
+        Assert.Contains($"confirm-user {email}", refusal, StringComparison.Ordinal);
+        await _user.Page(List, HttpStatusCode.NotFound);
+    }
+
+    [Fact]
+    public async Task The_page_makes_no_operator_of_an_unconfirmed_address()
+    {
+        var (_, page) = await Meet();
+        var shown = await _operator.Page(page);
+        var token = shown.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!;
+
+        using var made = await _operator.Post(
+            $"{page}/act", ("__RequestVerificationToken", token), ("act", "MakeOperator"));
+
+        Assert.Null(shown.QuerySelector("[value=MakeOperator]"));
         await _user.Page(List, HttpStatusCode.NotFound);
     }
 
@@ -98,7 +124,8 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
     [Fact]
     public async Task It_takes_an_operator_who_has_signed_in_recently()
     {
-        var (_, page) = await Meet();
+        var (email, page) = await Meet();
+        await Command("confirm-user", email);
         foreach (var address in new[] { List, page, $"{List}/new" })
         {
             await _user.Page(address, HttpStatusCode.NotFound);
@@ -135,18 +162,21 @@ public sealed class UserPageTests(App app) : IClassFixture<App>
     /// <summary>Makes an operator and a user, and finds the user's page.</summary>
     private async Task<(string Email, string Page)> Meet()
     {
-        await Command("make-operator", await _operator.Register());
+        var operatorEmail = await _operator.Register();
+        await Command("confirm-user", operatorEmail);
+        await Command("make-operator", operatorEmail);
         var email = await _user.Register();
         var found = (await _operator.Page($"{List}?q={email[..20]}")).QuerySelectorAll("tbody a");
         return (email, Assert.Single(found).GetAttribute("href")!);
     }
 
-    private async Task<string> Command(string name, string word)
+    private async Task<string> Command(string name, string word, int exitCode = 0)
     {
         await using var scope = app.Services.CreateAsyncScope();
         using var output = new MemoryStream();
-        var console = ActivatorUtilities.CreateInstance<UserConsole>(scope.ServiceProvider, output, TextWriter.Null);
-        Assert.Equal(0, await UserCommand.All.Single(command => command.Name == name).Work(console, word));
-        return Encoding.UTF8.GetString(output.ToArray());
+        await using var errors = new StringWriter();
+        var console = ActivatorUtilities.CreateInstance<UserConsole>(scope.ServiceProvider, output, errors);
+        Assert.Equal(exitCode, await UserCommand.All.Single(command => command.Name == name).Work(console, word));
+        return $"{Encoding.UTF8.GetString(output.ToArray())}{errors}";
     }
 }

@@ -9,6 +9,7 @@ internal static class UserActionLabels
     public static string DescribeAction(UserAct act) => act switch
     {
         UserAct.Add => "Added",
+        UserAct.ConfirmEmail => "Email address confirmed",
         UserAct.MakeOperator => "Made an operator",
         UserAct.RemoveOperator => "Removed as an operator",
         UserAct.Block => "Blocked",

@@ -21,7 +21,9 @@ internal sealed record UserCommand(string Name, string Summary, Func<UserConsole
         },
         new("add-user",
             "Creates an account, and prints a link to choose its password.", (users, email) => users.Add(email)),
-        CreateForAction("make-operator", "Makes an account an operator.", UserAct.MakeOperator),
+        CreateForAction(
+            "confirm-user", "Vouches that an account belongs to its email address's owner.", UserAct.ConfirmEmail),
+        CreateForAction("make-operator", "Makes a confirmed account an operator.", UserAct.MakeOperator),
         CreateForAction("remove-operator", "Makes an operator an ordinary user.", UserAct.RemoveOperator),
         CreateForAction("block-user", "Signs an account out, and keeps it from signing in.", UserAct.Block),
         CreateForAction("unblock-user", "Lets a blocked account sign in again.", UserAct.Unblock),

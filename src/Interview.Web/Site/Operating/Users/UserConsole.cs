@@ -72,7 +72,7 @@ internal sealed class UserConsole(
         var outcome = await operations.Apply(act, account.Id, by: null);
         if (outcome != AccountOutcome.Succeeded)
         {
-            return await Fail($"The account {emailOrId} no longer exists.");
+            return await Fail(DescribeRefusal(outcome, emailOrId));
         }
 
         switch (act)
@@ -90,6 +90,15 @@ internal sealed class UserConsole(
         await Print(UserActionLabels.DescribeOutcome(act, emailOrId));
         return 0;
     }
+
+    private static string DescribeRefusal(AccountOutcome outcome, string name) => outcome switch
+    {
+        AccountOutcome.NoEmail => $"The account {name} has no email address. Create one that does with add-user.",
+        AccountOutcome.UnconfirmedEmail =>
+            $"The address of {name} isn't confirmed, so anyone could have signed up with it. If its owner tells you "
+            + $"that the account is theirs, run confirm-user {name} first. If not, run delete-user and add-user.",
+        _ => $"The account {name} no longer exists.",
+    };
 
     private string DescribeStatus(Account account)
     {
