@@ -1,4 +1,5 @@
 using Interview.Data.Teams.Members;
+using Interview.Web.Accounts.Access;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -24,6 +25,12 @@ public sealed partial class TeamsPage
     private TeamStore Teams { get; set; } = null!;
 
     [Inject]
+    private OperatorAuthorizer Operators { get; set; } = null!;
+
+    [Inject]
+    private LocalInstallation Installation { get; set; } = null!;
+
+    [Inject]
     private NavigationManager Navigation { get; set; } = null!;
 
     /// <inheritdoc/>
@@ -43,7 +50,11 @@ public sealed partial class TeamsPage
 
     private async Task Create()
     {
-        var team = await Teams.Create(Context.GetMemberId(), Name ?? "");
+        // On a server, anyone who signs up may be a candidate.
+        var getsReservedQuestions = Installation.IsOwner(Context) || await Operators.IsOperator(Context.User);
+        var team = getsReservedQuestions
+            ? await Teams.CreateWithReservedQuestions(Context.GetMemberId(), Name ?? "")
+            : await Teams.Create(Context.GetMemberId(), Name ?? "");
         if (!team.Succeeded)
         {
             _problem = TeamRefusals.DescribeForTeam(team.Outcome);

@@ -8,22 +8,59 @@ using Interview.Web.Hiring.Inviting;
 using Interview.Web.Hiring.Sets.Adding;
 using Interview.Web.Library.Search;
 using Interview.Web.Shared.Configuration;
+using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.AspNetCore.Hosting.Server.Features;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring;
 
-/// <summary>What a team gets by default if someone else created the site's first one.</summary>
+/// <summary>Which teams get the reserved questions by default, and what the others get.</summary>
 public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<DefaultTeamsApp>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task It_invites_with_public_templates_and_is_told_so()
+    public async Task On_a_server_an_operators_team_gets_them_and_the_first_team_does_not()
     {
-        var (owner, team) = await CreateLaterTeam();
+        await using var server = new DefaultTeamsApp();
+        var stranger = await Member.Register(server);
+        var admin = await Member.Register(server);
+        await server.Query("UPDATE accounts SET is_operator = 1 WHERE id = $id", ("$id", admin.Id));
+
+        Assert.False(await NewTeamGetsThem(server, stranger));
+        Assert.True(await NewTeamGetsThem(server, admin));
+    }
+
+    [Theory, InlineData(null, true), InlineData("198.51.100.9", false)]
+    public async Task On_my_own_computer_my_team_gets_them_unless_I_come_through_a_proxy(
+        string? forwardedFor, bool getsThem)
+    {
+        await using var local = new DefaultTeamsApp();
+        local.UseKestrel(0);
+        local.StartServer();
+        var address = local.Services.GetRequiredService<IServer>().Features
+            .GetRequiredFeature<IServerAddressesFeature>().Addresses.Single();
+        using var handler = new SocketsHttpHandler { AllowAutoRedirect = false };
+        using var browser = new HttpClient(handler) { BaseAddress = new Uri(address) };
+        if (forwardedFor is not null)
+        {
+            browser.DefaultRequestHeaders.Add("X-Forwarded-For", forwardedFor);
+        }
+
+        var member = await Member.FindByEmail(local, browser, await browser.Register());
+
+        Assert.Equal(getsThem, await NewTeamGetsThem(local, member));
+    }
+
+    [Fact]
+    public async Task Another_team_invites_with_public_templates_and_is_told_so()
+    {
+        var (owner, team) = await CreateOrdinaryTeam();
         var templates = Get<AssessmentTemplates>().ListForTeam(team);
         var start = $"/teams/{team.Id}/start";
 
@@ -43,7 +80,7 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
     [Fact]
     public async Task A_set_that_names_reserved_questions_cannot_show_try_or_publish_them()
     {
-        var (owner, team) = await CreateLaterTeam();
+        var (owner, team) = await CreateOrdinaryTeam();
         var sets = Get<QuestionSets>();
         var set = (await sets.Create(owner.Id, team.Id, "Senior", Cancel)).Value;
         var reserved = Get<QuestionBank>().ReservedQuestions.ToList();
@@ -65,7 +102,7 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
     [Fact]
     public async Task The_picker_has_no_reserved_question()
     {
-        var (_, team) = await CreateLaterTeam();
+        var (_, team) = await CreateOrdinaryTeam();
         var bank = Get<QuestionBank>();
 
         var catalog = new QuestionCatalog(bank, Get<BankSearch>(), bank.ListReserved(team));
@@ -86,9 +123,14 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
         Assert.Throws<SettingException>(() => TeamServices.ReadReservedPolicy(settings));
     }
 
-    private async Task<(Member Owner, Team Team)> CreateLaterTeam()
+    private static async Task<bool> NewTeamGetsThem(App site, Member owner)
     {
-        await (await Member.Register(app)).CreatesTeam();
+        var id = Guid.Parse((await owner.CreatesTeam()).Split('/')[^1]);
+        return (await site.Services.GetRequiredService<TeamStore>().Find(owner.Id, id, Cancel))!.HasReservedQuestions;
+    }
+
+    private async Task<(Member Owner, Team Team)> CreateOrdinaryTeam()
+    {
         var owner = await Member.Register(app);
         var id = (await Get<TeamStore>().Create(owner.Id, "Payments", Cancel)).Value;
         return (owner, (await Get<TeamStore>().Find(owner.Id, id, Cancel))!);

@@ -114,7 +114,6 @@ internal static class TeamOffboarding
     /// <summary>Deletes a team with its candidates, questions, and all other data.</summary>
     public static async Task DeleteTeam(InterviewDb db, Guid teamId)
     {
-        await FirstTeamCreator.Preserve(db);
         var assessments = db.Assessments.Where(row => row.OrganizationId == teamId);
         var assessmentIds = await assessments.Select(row => row.Id).ToListAsync();
         foreach (var quiz in assessmentIds.Select(GradedAttempts.GetQuizSlug))

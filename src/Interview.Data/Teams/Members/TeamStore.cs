@@ -42,38 +42,21 @@ public sealed class TeamStore
     /// <summary>Creates a team with its first owner.</summary>
     /// <returns>The team's ID.</returns>
     public Task<TeamResult<Guid>> Create(Guid user, string name, CancellationToken cancel = default) =>
-        _transactions.Run<TeamResult<Guid>>(async db =>
+        _transactions.Run(db => Add(db, user, name), cancel);
+
+    /// <summary>Creates a team that has the reserved questions for good. The caller decides who may.</summary>
+    /// <returns>The team's ID.</returns>
+    public Task<TeamResult<Guid>> CreateWithReservedQuestions(
+        Guid user, string name, CancellationToken cancel = default) => _transactions.Run(async db =>
         {
-            await db.LockUser(user);
-            if (!IsValidName(name))
+            var team = await Add(db, user, name);
+            if (team.Succeeded)
             {
-                return TeamOutcome.InvalidTeamName;
+                await db.Organizations.Where(row => row.Id == team.Value)
+                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.LacksReservedQuestions, false));
             }
 
-            if (!await db.Accounts.AnyAsync(account => account.Id == user))
-            {
-                return TeamOutcome.NotFound;
-            }
-
-            if (await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= MaxOwned)
-            {
-                return TeamOutcome.TooManyTeams;
-            }
-
-            var now = _time.GetNow();
-            var id = Guid.CreateVersion7(now);
-            db.Organizations.Add(new OrganizationRow
-            {
-                Id = id,
-                Name = name.Trim(),
-                CreatedAt = now,
-                SkipsQuestionApproval = true,
-                LacksReservedQuestions = !await FirstTeamCreator.Matches(db, user),
-            });
-            db.Members.Add(CreateMemberRow(id, user, TeamRole.Owner, now));
-            await new TeamContext(db, user, id, TeamRole.Owner, now).WriteAuditEntry(
-                TeamAction.CreatedOrganization, id);
-            return id;
+            return team;
         }, cancel);
 
     /// <summary>Lists the teams that a user belongs to, ordered by name.</summary>
@@ -375,5 +358,39 @@ public sealed class TeamStore
         var hash = LinkKey.Hash(key);
         var now = _time.GetNow();
         return TeamOffboarding.QueryAuthorizedInvitations(db).Where(row => row.KeyHash == hash && row.ExpiresAt > now);
+    }
+
+    private async Task<TeamResult<Guid>> Add(InterviewDb db, Guid user, string name)
+    {
+        await db.LockUser(user);
+        if (!IsValidName(name))
+        {
+            return TeamOutcome.InvalidTeamName;
+        }
+
+        if (!await db.Accounts.AnyAsync(account => account.Id == user))
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (await db.Members.CountAsync(row => row.UserId == user && row.Role == TeamRole.Owner) >= MaxOwned)
+        {
+            return TeamOutcome.TooManyTeams;
+        }
+
+        var now = _time.GetNow();
+        var id = Guid.CreateVersion7(now);
+        db.Organizations.Add(new OrganizationRow
+        {
+            Id = id,
+            Name = name.Trim(),
+            CreatedAt = now,
+            SkipsQuestionApproval = true,
+            LacksReservedQuestions = true,
+        });
+        db.Members.Add(CreateMemberRow(id, user, TeamRole.Owner, now));
+        await new TeamContext(db, user, id, TeamRole.Owner, now).WriteAuditEntry(
+            TeamAction.CreatedOrganization, id);
+        return id;
     }
 }
