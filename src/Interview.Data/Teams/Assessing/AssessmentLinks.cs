@@ -1,5 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Outages;
+using Interview.Data.Teams.People;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 
@@ -163,6 +164,7 @@ public sealed class AssessmentLinks
         var created = Invitation.CreateRow(assessment, number, person, key, now) with
         {
             IsFromOpenLink = true,
+            IsEmailProven = await SignUpProofs.IsConfirmedByAccount(db, browser, person.Email),
             BrowserId = browser,
         };
         await InvitationStore.Add(db, [created]);
@@ -170,12 +172,12 @@ public sealed class AssessmentLinks
         return key;
     }
 
-    /// <summary>Finds this browser's sign-up with an address, or else that address's withdrawn invitation.</summary>
+    /// <summary>Finds this browser's sign-up with an address. What others did with it must stay secret.</summary>
     private static async Task<Guid?> FindEarlierInvitation(IQueryable<CandidateRow> invited, Guid browser, string email)
     {
         // A withdrawn invitation has no key, so it sorts last.
         var rows = await invited
-            .Where(row => row.KeyHash == null || (row.IsFromOpenLink && row.BrowserId == browser))
+            .Where(row => row.IsFromOpenLink && row.BrowserId == browser)
             .OrderBy(row => row.KeyHash == null)
             .ToListAsync();
         return rows.Find(row => row.HasEmail(email))?.Id;

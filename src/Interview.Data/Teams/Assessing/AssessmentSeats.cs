@@ -1,6 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Outages;
 using Interview.Data.Sessions;
+using Interview.Data.Teams.People;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -56,6 +57,7 @@ public sealed class AssessmentSeats
             {
                 db.Users.Add(new UserRow { Id = session.UserId, CreatedAt = session.StartedAt });
                 await SessionStarter.Write(db, session, plannedQuestions);
+                await SignUpProofs.ProveByEmailedLink(db, assessment.OrganizationId, result.Value);
             }
 
             return result.Map(invitation => invitation.Row.Id);

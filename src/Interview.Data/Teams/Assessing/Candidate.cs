@@ -38,6 +38,9 @@ public sealed record Candidate(
     /// <summary>Whether this is a colleague trying out the questions.</summary>
     public bool IsColleague { get; init; }
 
+    /// <summary>Whether the address was typed into a public link, and may be someone else's.</summary>
+    public bool HasUnprovenEmail { get; init; }
+
     /// <summary>The candidate's ID in the team's own system, if any.</summary>
     public string? ExternalId { get; init; }
 

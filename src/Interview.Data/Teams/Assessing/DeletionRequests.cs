@@ -61,7 +61,10 @@ public sealed class DeletionRequests
                     item.Row.Name,
                     item.Assessment.Id,
                     item.Assessment.Terms.Title,
-                    item.Row.DeletionAskedAt!.Value))
+                    item.Row.DeletionAskedAt!.Value)
+                {
+                    HasUnprovenEmail = item.Row.IsFromOpenLink && !item.Row.IsEmailProven,
+                })
                 .ToListAsync(cancel), cancel);
 }
 
@@ -73,4 +76,8 @@ public sealed class DeletionRequests
 /// <param name="Title">The assessment's title.</param>
 /// <param name="AskedAt">When the request was made.</param>
 public sealed record DeletionRequest(
-    Guid Candidate, int Number, string? Name, Guid Assessment, string Title, DateTimeOffset AskedAt);
+    Guid Candidate, int Number, string? Name, Guid Assessment, string Title, DateTimeOffset AskedAt)
+{
+    /// <summary>Whether the name and the address were typed into a public link, and may be someone else's.</summary>
+    public bool HasUnprovenEmail { get; init; }
+}

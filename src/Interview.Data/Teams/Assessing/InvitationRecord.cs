@@ -57,6 +57,7 @@ internal sealed class InvitationRecord
         AttemptDeadline = Session?.Deadline,
         ReopenedMinutes = Row.ReopenedMinutes,
         IsColleague = Row.IsColleague,
+        HasUnprovenEmail = Row.HasUnprovenEmail,
         ExternalId = Row.ExternalId,
     };
 }

@@ -23,6 +23,11 @@ internal static partial class InvitationStore
             .SetProperty(row => row.Email, email)
             .SetProperty(row => row.HasSharedEmail, isShared));
 
+    public static Task<int> SetEmailProven(IQueryable<CandidateRow> rows, bool isShared) =>
+        rows.ExecuteUpdateAsync(set => set
+            .SetProperty(row => row.IsEmailProven, true)
+            .SetProperty(row => row.HasSharedEmail, isShared));
+
     /// <summary>Corrects a name, unless the candidate has deleted it.</summary>
     public static Task<int> SetName(IQueryable<CandidateRow> rows, string name) =>
         rows.Where(row => row.Name != null).ExecuteUpdateAsync(set => set.SetProperty(row => row.Name, name));

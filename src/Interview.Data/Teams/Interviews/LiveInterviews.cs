@@ -54,14 +54,12 @@ public sealed class LiveInterviews
             var records = await CandidateIdentity.ListRecords(work, request.Email, request.Name);
             if (request.Candidate is { } candidate)
             {
-                // The address may be another person's, and only an explicit merge may combine two people.
-                var withAddress = await CandidateIdentity.ListRecords(work, request.Email);
-                if (withAddress.Count > 0 && !withAddress.Contains(candidate))
+                // Only an explicit merge may combine two people.
+                records = await CandidateIdentity.ListRecords(work, candidate);
+                if (await IsAnotherPersonsAddress(work, request.Email, records))
                 {
                     return TeamOutcome.InvalidPerson;
                 }
-
-                records = await CandidateIdentity.ListRecords(work, candidate);
             }
 
             var earlier = work.Db.LiveInterviews.Where(row => row.SetId == set && row.CanceledAt == null);
@@ -109,6 +107,13 @@ public sealed class LiveInterviews
     private static IQueryable<AssessmentRow> QueryInterviewOnly(TeamContext work) =>
         work.QueryAllAssessments().Where(row => row.IsInterviewOnly);
 
+    private static async Task<bool> IsAnotherPersonsAddress(TeamContext work, string email, List<Guid> records)
+    {
+        var owners = await CandidateIdentity.ListRecords(work, email);
+        var signUps = await CandidateIdentity.ListUnprovenRecords(work, email);
+        return owners.Count > 0 && !owners.Concat(signUps).Any(records.Contains);
+    }
+
     /// <summary>Finds the record that a new interview joins, so that it's kept and deleted with that test.</summary>
     private static async Task<Guid?> FindRecord(TeamContext work, Guid set, NewLiveInterview request, List<Guid> ids)
     {
@@ -132,7 +137,7 @@ public sealed class LiveInterviews
         }
 
         // Anyone can sign up with any address, and could then download the scorecards.
-        rows.RemoveAll(row => row.IsFromOpenLink && row != chosen);
+        rows.RemoveAll(row => row.HasUnprovenEmail && row != chosen);
 
         // A test with the same set is for the same role, so its page is the one to show the decision.
         var tests = await work.QueryAssessments().Where(row => row.SetId == set).Select(row => row.Id).ToListAsync();
@@ -151,17 +156,24 @@ public sealed class LiveInterviews
 
         if (request.Candidate is not { } candidate)
         {
-            return await AddRecord(work, set, version, new NewCandidate(request.Name, request.Email));
+            var created = await CreateRecord(work, set, version, new NewCandidate(request.Name, request.Email));
+            await InvitationStore.Add(work.Db, [created]);
+            return created.Id;
         }
 
         var known = await work.QueryCandidate(candidate).SingleAsync();
         var email = string.IsNullOrWhiteSpace(request.Email) ? known.Email! : request.Email;
-        var added = await AddRecord(work, set, version, new NewCandidate(known.Name!, email));
-        await CandidateIdentity.Link(work.Db, [.. records, added]);
-        return added;
+        var added = await CreateRecord(work, set, version, new NewCandidate(known.Name!, email));
+
+        // A copy of an unproven address is unproven, too.
+        var isUnproven = known.HasUnprovenEmail && known.HasEmail(email);
+        await InvitationStore.Add(work.Db, [added with { IsFromOpenLink = isUnproven }]);
+        await CandidateIdentity.Link(work.Db, [.. records, added.Id]);
+        return added.Id;
     }
 
-    private static async Task<Guid> AddRecord(TeamContext work, QuestionSetRow set, int version, NewCandidate person)
+    private static async Task<CandidateRow> CreateRecord(
+        TeamContext work, QuestionSetRow set, int version, NewCandidate person)
     {
         var assessment = await QueryInterviewOnly(work)
             .FirstOrDefaultAsync(row => row.SetId == set.Id && row.Version == version && row.Terms.ClosesAt > work.Now);
@@ -176,9 +188,7 @@ public sealed class LiveInterviews
 
         // There's no test to invite the candidate to, so they have no invitation link.
         var number = await TeamQueries.ReserveNextNumber(work.Db, assessment.Id);
-        var candidate = Invitation.CreateRow(assessment, number, person, key: null, work.Now);
-        await InvitationStore.Add(work.Db, [candidate]);
-        return candidate.Id;
+        return Invitation.CreateRow(assessment, number, person, key: null, work.Now);
     }
 
     private static AssessmentRow CreateInterviewOnlyAssessment(TeamContext work, QuestionSetRow set, int version) =>

@@ -140,11 +140,13 @@ public sealed class IdempotentInvitations
         return new InvitationAnswer(links, IsRepeated: false, state) { Assessment = assessment };
     }
 
-    /// <summary>Lists the people who are duplicated or already invited. Withdrawn invitations don't count.</summary>
+    /// <summary>
+    /// Lists the people who are duplicated or already invited. Withdrawn invitations and unproven sign-ups don't count.
+    /// </summary>
     private static async Task<List<NewCandidate>> ListAlreadyInvited(
         TeamContext work, Guid assessment, InvitationRequest request)
     {
-        var invited = await work.Db.QuerySeriesCandidates(assessment)
+        var invited = await work.Db.QuerySeriesCandidates(assessment).ExceptUnproven()
             .Where(row => row.KeyHash != null && row.Email != null)
             .Select(row => new NewCandidate(row.Name!, row.Email!, 0))
             .ToListAsync();

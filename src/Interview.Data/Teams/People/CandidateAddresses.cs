@@ -30,6 +30,10 @@ public static class CandidateAddresses
             letter => char.IsAsciiLetterUpper(letter) ? char.ToLowerInvariant(letter) : letter));
     }
 
+    /// <summary>Leaves out the sign-ups whose address anyone could have typed.</summary>
+    internal static IQueryable<CandidateRow> ExceptUnproven(this IQueryable<CandidateRow> rows) =>
+        rows.Where(row => !row.IsFromOpenLink || row.IsEmailProven);
+
     /// <summary>Narrows records to those that may have one of the addresses. The caller compares their keys.</summary>
     [SuppressMessage("Globalization", "CA1304", Justification = "The database runs ToLower.")]
     [SuppressMessage("Globalization", "CA1311", Justification = "The database runs ToLower.")]
@@ -50,7 +54,7 @@ public static class CandidateAddresses
         var team = db.Assessments.Where(row => row.Id == assessment).Select(row => row.OrganizationId);
         var tests = db.Assessments.Where(row => team.Contains(row.OrganizationId)).Select(row => row.Id);
         var teamRows = db.Candidates.Where(row => tests.Contains(row.AssessmentId));
-        var known = await Query(teamRows, rows.Select(row => row.Email))
+        var known = await Query(teamRows.ExceptUnproven(), rows.Select(row => row.Email))
             .Select(row => new { row.Name, row.Email, row.HasSharedEmail })
             .ToListAsync();
         var taken = known.Select(row => ToKey(row.Email)).ToHashSet(StringComparer.Ordinal);

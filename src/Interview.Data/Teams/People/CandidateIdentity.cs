@@ -8,7 +8,8 @@ namespace Interview.Data.Teams.People;
 /// <remarks>
 /// A team has a record for each invitation, and for each interview without one. A colleague's trial, and the record of
 /// someone who withdrew by deleting their data, belong to no one. A record that came with a known address and another
-/// name connects only to records with both the same address and the same name.
+/// name connects only to records with both the same address and the same name. An address that was typed into a public
+/// link connects nothing until it's proven: see <see cref="SignUpProofs"/>.
 /// </remarks>
 internal static class CandidateIdentity
 {
@@ -49,6 +50,13 @@ internal static class CandidateIdentity
         }
 
         return await ListRecords(work, records.ConvertAll(record => record.Id));
+    }
+
+    /// <summary>Lists the IDs of the sign-ups that claim an address, but haven't proven it.</summary>
+    public static async Task<List<Guid>> ListUnprovenRecords(TeamContext work, string email)
+    {
+        var rows = await CandidateAddresses.Query(work.QueryTeamCandidates(), [email]).ToListAsync();
+        return [.. rows.Where(row => row.HasUnprovenEmail && row.HasEmail(email)).Select(row => row.Id)];
     }
 
     /// <summary>Queries the records that were merged or share an address. Any other is a person's only one.</summary>
@@ -142,14 +150,15 @@ internal static class CandidateIdentity
         work.QueryTeamCandidates().Where(row => row.Name != null && !row.IsColleague);
 
     private static Task<List<Identity>> LoadByEmail(TeamContext work, IEnumerable<string?> emails) =>
-        Load(work, CandidateAddresses.Query(work.QueryTeamCandidates(), emails));
+        Load(work, CandidateAddresses.Query(work.QueryTeamCandidates().ExceptUnproven(), emails));
 
     private static async Task<List<Identity>> Load(TeamContext work, IQueryable<CandidateRow> rows)
     {
         var found = await (
             from row in rows
             from link in work.Db.CandidateLinks.Where(link => link.CandidateId == row.Id).DefaultIfEmpty()
-            select new { row.Id, row.Name, row.Email, row.HasSharedEmail, PersonId = (Guid?)link.PersonId })
+            let email = row.IsFromOpenLink && !row.IsEmailProven ? null : row.Email
+            select new { row.Id, row.Name, Email = email, row.HasSharedEmail, PersonId = (Guid?)link.PersonId })
             .ToListAsync();
         return found.ConvertAll(row =>
             new Identity(row.Id, row.Name!, CandidateAddresses.ToKey(row.Email), row.HasSharedEmail, row.PersonId));

@@ -18,6 +18,9 @@ public sealed record CandidateProfile(ImmutableArray<CandidateRecord> Records)
     public IEnumerable<string> Emails =>
         Records.Select(record => record.Email).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Whether all that's known of them is what they typed into a public link.</summary>
+    public bool HasUnprovenEmail => Records.All(record => record.HasUnprovenEmail);
+
     /// <summary>Whether the member has to score or grade the person before seeing the decision.</summary>
     public bool IsDecisionHidden => Records.Any(record => record.IsDecisionHidden);
 }
@@ -40,8 +43,8 @@ public sealed record CandidateRecord(Guid Id, Guid Assessment, int Number, strin
     /// <summary>Whether the member can read a report on the test.</summary>
     public bool HasResult { get; init; }
 
-    /// <summary>Whether the person signed up themselves, with an address that wasn't verified.</summary>
-    public bool IsFromPublicLink { get; init; }
+    /// <summary>Whether the address was typed into a public link, and may be someone else's.</summary>
+    public bool HasUnprovenEmail { get; init; }
 
     /// <summary>The number of interviews, without canceled ones.</summary>
     public int InterviewCount { get; init; }

@@ -49,7 +49,7 @@ public sealed class CandidateProfiles
         _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
         {
             var matches = search.Contains('@', StringComparison.Ordinal)
-                ? await CandidateIdentity.ListRecords(work, search)
+                ? await ListRecordsWithAddress(work, search)
                 : await ListSimilarRecords(work, search, cancel);
             var ids = await CandidateIdentity.ListRecords(work, matches);
             var rows = work.QueryTeamCandidates().Where(row => ids.Contains(row.Id));
@@ -67,7 +67,7 @@ public sealed class CandidateProfiles
         _authorizer.Read<IReadOnlyList<NameConflict>>(user, teamId, TeamRight.Curate, async work =>
         {
             var emails = people.Select(person => person.Email);
-            var known = await CandidateAddresses.Query(work.QueryTeamCandidates(), emails)
+            var known = await CandidateAddresses.Query(work.QueryTeamCandidates().ExceptUnproven(), emails)
                 .OrderBy(row => row.HasSharedEmail).ThenBy(row => row.Id)
                 .Select(row => new NewCandidate(row.Name!, row.Email!, 0))
                 .ToListAsync(cancel);
@@ -149,10 +149,17 @@ public sealed class CandidateProfiles
 
             var name = await work.QueryCandidate(candidate).Select(row => row.Name!).SingleAsync();
             await DecisionEvents.PublishChanges(work, ids, () => CandidateIdentity.Link(work.Db, ids));
+            await SignUpProofs.ProveByMerge(work, ids);
             await SetName(work, ids, name, loggedByCaller: duplicate);
             await work.WriteAuditEntry(TeamAction.MergedCandidates, duplicate);
             return TeamOutcome.Succeeded;
         }, cancel);
+
+    private static async Task<List<Guid>> ListRecordsWithAddress(TeamContext work, string email) =>
+    [
+        .. await CandidateIdentity.ListRecords(work, email),
+        .. await CandidateIdentity.ListUnprovenRecords(work, email),
+    ];
 
     private static async Task<List<Guid>> ListSimilarRecords(TeamContext work, string name, CancellationToken cancel)
     {

@@ -66,7 +66,7 @@ internal sealed class ProfileReader(
             TestTitle = assessment.IsInterviewOnly ? null : assessment.Terms.Title,
             Status = invitation.Status,
             HasResult = invitation.Session!.FinishedAt != null || invitation.Session.Deadline <= work.Now,
-            IsFromPublicLink = invitation.Row.IsFromOpenLink,
+            HasUnprovenEmail = invitation.Row.IsFromOpenLink && !invitation.Row.IsEmailProven,
             Decision = assessment.IsInterviewOnly ? Decision.Open : invitation.Row.Decision,
             HasDecisions = work.Db.Decisions.Any(decision => decision.CandidateId == invitation.Row.Id),
         });

@@ -50,4 +50,10 @@ public sealed record ListedCandidate(CandidateRound Main, IReadOnlyList<Candidat
 
     /// <summary>Whether someone with another name has their address. Only members who can invite are told.</summary>
     public bool HasSharedEmail { get; init; }
+
+    /// <summary>Whether they typed their address into a public link. Only members who can invite are told.</summary>
+    public bool HasUnprovenEmail { get; init; }
+
+    /// <summary>Whether another candidate has that unproven address, which may mean a second attempt.</summary>
+    public bool MayBeDuplicate { get; init; }
 }

@@ -39,7 +39,23 @@ internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader
 
         var invitations = await InvitationRecord.Query(work.Db, records, work.Now)
             .ToDictionaryAsync(invitation => invitation.Row.Id, cancel);
-        return listed.ConvertAll(person => AddInvitations(person, invitations));
+        return await MarkDuplicates(listed.ConvertAll(person => AddInvitations(person, invitations)));
+    }
+
+    private async Task<List<ListedCandidate>> MarkDuplicates(List<ListedCandidate> people)
+    {
+        var emails = people.Where(person => person.HasUnprovenEmail).Select(person => person.Main.Email).ToList();
+        if (emails.Count == 0)
+        {
+            return people;
+        }
+
+        var records = await CandidateAddresses.Query(work.QueryTeamCandidates(), emails).ToListAsync(cancel);
+        return people.ConvertAll(person => person with
+        {
+            MayBeDuplicate = person.HasUnprovenEmail && records.Exists(record =>
+                record.HasEmail(person.Main.Email) && person.Rounds.All(round => round.Record != record.Id)),
+        });
     }
 
     private ListedCandidate AddInvitations(ListedCandidate person, Dictionary<Guid, InvitationRecord> invitations)
@@ -51,6 +67,7 @@ internal sealed class ListedCandidateLoader(TeamContext work, RoundReader reader
         {
             Invitations = [.. Find(open).Select(invitation => invitation.ToCandidate(work.Now))],
             HasSharedEmail = records.Count > 0 && records.TrueForAll(record => record.Row.HasSharedEmail),
+            HasUnprovenEmail = records.Count > 0 && records.TrueForAll(record => record.Row.HasUnprovenEmail),
         };
 
         IEnumerable<InvitationRecord> Find(IEnumerable<CandidateRound> rounds) =>

@@ -31,7 +31,8 @@ public sealed class TrackedCandidates
                 .Where(row => row.KeyHash != null && !row.IsColleague)
                 .OrderByDescending(row => row.Number)
                 .ToListAsync();
-            var invitation = invited.Find(row => row.ExternalId == application.Id) ?? invited.Find(HasSameEmail);
+            var invitation = invited.Find(row => row.ExternalId == application.Id)
+                ?? invited.Find(row => HasSameEmail(row) && !row.HasUnprovenEmail);
             if (invitation is null)
             {
                 return new Tracking(TrackingState.NotInvited, Guid.Empty);

@@ -115,14 +115,19 @@ public sealed partial class StartLiveInterviewForm(
     /// <summary>Loads the people whom the member may mean. Returns why, or null if there's no doubt.</summary>
     private async Task<string?> FindPossibleMatches()
     {
-        var withAddress = string.IsNullOrWhiteSpace(Email) ? null : await profiles.ListSimilar(User, Team.Id, Email);
-        if (withAddress is not { Count: > 0 })
+        var withAddress = await ListSimilar(Email);
+        if (withAddress.All(profile => profile.HasUnprovenEmail))
         {
-            _similar = await profiles.ListSimilar(User, Team.Id, Name ?? "") ?? [];
+            _similar = [.. withAddress.UnionBy(await ListSimilar(Name), profile => profile.Main.Id)];
+            if (withAddress.Count > 0)
+            {
+                return "someone typed this address into your public link.";
+            }
+
             return _similar.Count > 0 ? "your team has a candidate with a similar name." : null;
         }
 
-        var knownKeys = withAddress.SelectMany(profile => profile.Records)
+        var knownKeys = withAddress.SelectMany(profile => profile.Records).Where(record => !record.HasUnprovenEmail)
             .Select(record => CandidateAddresses.ToPersonKey(record.Name ?? "", record.Email ?? ""));
         if (knownKeys.Contains(CandidateAddresses.ToPersonKey(Name ?? "", Email!), StringComparer.Ordinal))
         {
@@ -132,4 +137,7 @@ public sealed partial class StartLiveInterviewForm(
         _similar = withAddress;
         return "your team has this address under another name.";
     }
+
+    private async Task<IReadOnlyList<CandidateProfile>> ListSimilar(string? search) =>
+        await profiles.ListSimilar(User, Team.Id, search ?? "") ?? [];
 }

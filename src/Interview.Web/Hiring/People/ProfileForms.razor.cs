@@ -8,7 +8,7 @@ namespace Interview.Web.Hiring.People;
 /// <summary>Corrects a candidate's name or address, or merges a duplicate into them.</summary>
 public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationManager navigation)
 {
-    private readonly List<(string Email, string Name)> _sharing = [];
+    private readonly List<(string Email, CandidateProfile Other)> _sharing = [];
     private List<CandidateProfile> _matches = [];
     private string? _error;
 
@@ -50,7 +50,7 @@ public sealed partial class ProfileForms(CandidateProfiles profiles, NavigationM
             var people = await profiles.ListSimilar(Context.GetMemberId(), TeamId, email) ?? [];
             if (people.LastOrDefault(person => person.Main.Id != Profile.Main.Id) is { } other)
             {
-                _sharing.Add((email, other.Name));
+                _sharing.Add((email, other));
             }
         }
 

@@ -7,6 +7,9 @@ namespace Interview.Web.Hiring.People;
 /// <summary>Display text for a team's candidates.</summary>
 internal static class ProfileText
 {
+    /// <summary>Marks someone who signed up through a public link, with what may be another person's address.</summary>
+    public const string UnprovenEmail = "Public link, address not verified";
+
     /// <summary>Lists a person's tests with their status, and then the number of interviews.</summary>
     public static IEnumerable<string> ListActivity(CandidateProfile profile)
     {
@@ -23,8 +26,16 @@ internal static class ProfileText
     }
 
     /// <summary>Describes a person well enough to tell them from a namesake.</summary>
-    public static string Describe(CandidateProfile profile) =>
-        string.Join(" · ", profile.Emails.Concat(ListActivity(profile)));
+    public static string Describe(CandidateProfile profile)
+    {
+        var parts = profile.Emails.ToList();
+        if (profile.HasUnprovenEmail)
+        {
+            parts.Add(UnprovenEmail);
+        }
+
+        return string.Join(" · ", parts.Concat(ListActivity(profile)));
+    }
 
     public static string DescribeStatus(CandidateRecord record) =>
         $"{(record.HasResult ? InvitationStatus.Finished : record.Status)}";

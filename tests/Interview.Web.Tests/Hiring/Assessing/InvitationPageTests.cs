@@ -34,15 +34,15 @@ public sealed class InvitationPageTests(SmallApp app)
         Assert.DoesNotContain("first@example.org", export, StringComparison.Ordinal);
     }
 
-    [Theory, InlineData(false), InlineData(true)]
-    public async Task Signing_up_again_does_not_undo_a_withdrawal(bool usesOtherBrowser)
+    [Fact]
+    public async Task Signing_up_again_does_not_undo_a_withdrawal()
     {
         var team = await CreateTeam();
         var link = $"/assess/{await team.OpenToAll(most: 5)}";
         await Enroll(_browser, link, "first@example.org");
         await team.Withdraw(Assert.Single(await team.ListCandidates()).Id);
 
-        var page = await Enroll(usesOtherBrowser ? app.CreateClient() : _browser, link, "First@Example.org");
+        var page = await Enroll(_browser, link, "First@Example.org");
 
         Assert.Equal(InvitationStatus.Withdrawn, Assert.Single(await team.ListCandidates()).Status);
         Assert.Contains("You can't sign up", await Read(_browser, page), StringComparison.Ordinal);
@@ -117,7 +117,8 @@ public sealed class InvitationPageTests(SmallApp app)
         Assert.DoesNotContain("Delete everything", await Read(_browser, links[1]), StringComparison.Ordinal);
         Assert.Contains("Delete everything", await Read(_browser, links[2]), StringComparison.Ordinal);
         Assert.Contains("made as Some Name", await Read(_browser, "/account/data"), StringComparison.Ordinal);
-        Assert.Equal(2, (await ReadRanking(await SignIn(team), team)).AsSpan().Count("2 attempts"));
+        var ranking = await ReadRanking(await SignIn(team), team);
+        Assert.Equal(2, ranking.AsSpan().Count("Another candidate has this address"));
     }
 
     [Theory, InlineData(true), InlineData(false)]
