@@ -44,10 +44,56 @@ public sealed class PastedListTests
     [InlineData("a) 404\nb) 429 **(correct)**")]
     [InlineData("a) 404\nb) **429 (correct)**")]
     [InlineData("a) 404\nb) 429 <- correct")]
+    [InlineData("a) 404\n*b) 429")]
+    [InlineData("A. 404\n*B. 429")]
+    [InlineData("(a) 404\n*(b) 429")]
+    [InlineData("a) 404\n*b) 429*")]
+    [InlineData("- a) 404\n- *b) 429")]
     [InlineData("- 404\n- 429 (correct)")]
     [InlineData("   1) 404\n   2) 429 (correct)")]
     public void A_marked_option_is_the_key_and_loses_its_mark(string options) =>
         AssertImported($"1) Which?\n{options}", "- [ ] 404\n- [x] 429\n", noteCount: 0);
+
+    [Fact]
+    public void Starred_options_are_the_keys_of_a_text_file()
+    {
+        var import = Read("""
+            1. Which store keeps our sessions?
+            *a) Redis
+            b) A cookie
+            c) The CDN
+
+            2. Which clock never runs backward?
+            a) The wall clock
+            *b) The monotonic clock
+            """);
+
+        Assert.Collection(
+            import.Files,
+            file => Assert.Contains("- [x] Redis\n- [ ] A cookie\n- [ ] The CDN", file.Text, StringComparison.Ordinal),
+            file => Assert.Contains("- [ ] The wall clock\n- [x] The monotonic", file.Text, StringComparison.Ordinal));
+        Assert.Empty(import.Notes);
+        Assert.Empty(import.Unused);
+    }
+
+    [Theory]
+    [InlineData("* a) 404\n* b) 429\nAnswer: b", "- [ ] 404\n- [x] 429")]
+    [InlineData("*a) 2\n*b) 3\nc) 4", "- [x] 2\n- [x] 3\n- [ ] 4")]
+    [InlineData("*a) 2\n*b) 3", "- [x] 2\n- [x] 3")]
+    public void A_star_marks_each_right_option_unless_it_is_a_bullet(string options, string expected) =>
+        AssertImported($"1) Which?\n{options}", expected, noteCount: 0);
+
+    [Theory]
+    [InlineData("a) 404\nb) 429*")]
+    [InlineData("a) *ptr\nb) &ptr")]
+    [InlineData("* a) 404\nb) 429")]
+    public void A_star_that_may_be_text_or_a_bullet_is_not_taken_for_the_key(string options)
+    {
+        var import = Read($"1) Which?\n{options}");
+
+        Assert.Empty(import.Files);
+        Assert.Contains("No option is marked", Assert.Single(import.Notes).What, StringComparison.Ordinal);
+    }
 
     [Fact]
     public void Several_options_can_be_marked() =>

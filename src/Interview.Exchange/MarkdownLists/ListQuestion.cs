@@ -129,7 +129,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         var answerStart = TakeAnswerLabels();
         var hasLabel = answerStart < _lines.Count;
         var options = FindOptions(answerStart);
-        var hasKey = hasLabel || (options.Count > 1 && options.Exists(option => HasCorrectMark(option.Match.Value)));
+        var hasKey = hasLabel || (options.Count > 1 && options.Exists(option => IsMarked(option.Match)));
         var isLetteredWithoutKey = !hasKey && options.Count > 0 && options[0].Match.Groups["letter"].Success;
 
         var areParts = options.Count > 1 && options.TrueForAll(option => Asks(option.Match));
@@ -204,6 +204,9 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         return isUnbroken && (_isPromptBelow || linesAbove == 0) ? items : [];
     }
 
+    private static bool IsMarked(Match option) =>
+        option.Groups["mark"].Value is "x" or "X" or "*" || HasCorrectMark(option.Value);
+
     private static bool HasCorrectMark(string option) => ListSyntax.CorrectMarkRegex().IsMatch(option);
 
     private static string RemoveMark(string option)
@@ -253,7 +256,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         var optionEnds = options.Skip(1).Select(option => option.Index).Append(end);
         var texts = options.Zip(optionEnds, GetOptionText).ToList();
         var correct = Enumerable.Range(0, options.Count)
-            .Where(index => options[index].Match.Groups["mark"].Value is "x" or "X" || texts[index].Contains('✅'))
+            .Where(index => IsMarked(options[index].Match) || texts[index].Contains('✅'))
             .Union(Enumerable.Range(0, options.Count).Where(index => HasCorrectMark(texts[index])))
             .ToArray();
         texts = texts.ConvertAll(RemoveMark);
@@ -288,6 +291,12 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         if (boldContinuesPastLetter)
         {
             text = text.Replace("**", "", StringComparison.Ordinal);
+        }
+
+        // In "*b) 429*", the stars are italics, and the second one would give the answer away.
+        if (groups["mark"].Value == "*" && text.AsSpan().Count('*') == 1)
+        {
+            text = text.TrimEnd().TrimEnd('*');
         }
 
         return $"{text}\n{Join((option.Index + 1)..end)}".Trim();

@@ -95,7 +95,9 @@ internal static partial class ListSyntax
     [GeneratedRegex(@"^\s*([-*+]|\d+\.)\s+\[(?<mark>[ x]?)\](\s+|$)(?<text>.*)", Options)]
     public static partial Regex TaskOptionRegex();
 
-    [GeneratedRegex(@"^\s*([-*+]\s+)?(?<bold>\*\*)?\(?(?<letter>[a-i])[.):](?<end>\*\*)?(\s+|$)(?<text>.*)", Options)]
+    /// <summary>Matches "b) 429", and "*b) 429", whose star marks it as correct.</summary>
+    [GeneratedRegex(
+        @"^\s*([-*+]\s+)?((?<bold>\*\*)|(?<mark>\*))?\(?(?<letter>[a-i])[.):](?<end>\*\*)?(\s+|$)(?<text>.*)", Options)]
     public static partial Regex LetterOptionRegex();
 
     [GeneratedRegex(
