@@ -8,6 +8,9 @@ namespace Interview.Data.Mocks;
 /// <summary>Records an outage as a pause in the mock rounds that it interrupted.</summary>
 internal static class MockOutages
 {
+    /// <summary>The text of the events that the app adds. They don't show that anyone is in the round.</summary>
+    private const string OutageText = "outage";
+
     /// <summary>The idle time after which a round counts as abandoned.</summary>
     private static readonly TimeSpan MaxIdleTime = TimeSpan.FromHours(1);
 
@@ -17,8 +20,7 @@ internal static class MockOutages
     /// <summary>Determines whether a round's clock runs, and the round wasn't abandoned by a given time.</summary>
     public static Task<bool> IsAnyRunning(InterviewDb db, DateTimeOffset at, CancellationToken cancel)
     {
-        var since = at - MaxIdleTime;
-        return db.MockEvents.Where(row => row.At > since).Select(row => row.SessionId).Distinct()
+        return QueryActivity(db, at - MaxIdleTime).Select(row => row.SessionId).Distinct()
             .Select(id => db.MockEvents.Where(row => row.SessionId == id && ClockEvents.Contains(row.Kind))
                 .OrderByDescending(row => row.Number)
                 .Select(row => (MockEventKind?)row.Kind)
@@ -28,8 +30,7 @@ internal static class MockOutages
 
     public static async Task Compensate(InterviewDb db, DateTimeOffset start, DateTimeOffset end)
     {
-        var since = start - MaxIdleTime;
-        var active = db.MockEvents.Where(row => row.At > since && row.Kind != MockEventKind.Resumed);
+        var active = QueryActivity(db, start - MaxIdleTime);
         foreach (var id in await active.Select(row => row.SessionId).Distinct().ToListAsync())
         {
             await MockSessionStore.Lock(db, id);
@@ -44,8 +45,7 @@ internal static class MockOutages
             }
 
             // A round that began or was picked up after the last heartbeat shows that the site was up until then.
-            var activeSince = await db.MockEvents.Where(row => row.SessionId == id && row.At > since)
-                .MinAsync(row => row.At);
+            var activeSince = await active.Where(row => row.SessionId == id).MinAsync(row => row.At);
             var pausedAt = new[] { start, activeSince, events[^1].At }.Max();
             if (end - pausedAt >= SiteHeartbeat.MinOutage)
             {
@@ -53,6 +53,9 @@ internal static class MockOutages
             }
         }
     }
+
+    private static IQueryable<MockEventRow> QueryActivity(InterviewDb db, DateTimeOffset since) =>
+        db.MockEvents.Where(row => row.At > since && !(ClockEvents.Contains(row.Kind) && row.Text == OutageText));
 
     private static async Task AddPause(InterviewDb db, Guid round, DateTimeOffset start, DateTimeOffset end)
     {
@@ -63,6 +66,13 @@ internal static class MockOutages
         await MockSessionStore.SetLastChange(db, round, number + 2);
     }
 
-    private static MockEventRow CreateEvent(Guid round, int number, MockEventKind kind, DateTimeOffset at) =>
-        new() { SessionId = round, Number = number, At = at, By = MockRole.Interviewer, Kind = kind, Text = "" };
+    private static MockEventRow CreateEvent(Guid round, int number, MockEventKind kind, DateTimeOffset at) => new()
+    {
+        SessionId = round,
+        Number = number,
+        At = at,
+        By = MockRole.Interviewer,
+        Kind = kind,
+        Text = OutageText,
+    };
 }

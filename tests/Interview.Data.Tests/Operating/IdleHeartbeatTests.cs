@@ -79,6 +79,21 @@ public abstract class IdleHeartbeatTests(Database database) : IAsyncLifetime
         Assert.False(await WritesWithin(Minute));
     }
 
+    [Fact]
+    public async Task Starting_the_app_a_day_after_a_mock_round_was_left_keeps_the_database_idle()
+    {
+        var round = await Round.Alone(database);
+        await round.Clock(MockEventKind.Started);
+        await StayUp(Minute);
+        await Pass(24 * Hour);
+
+        await Restart();
+
+        Assert.Equal(1, await ReadMinutes(round));
+        await StayUp(Minute);
+        Assert.False(await WritesWithin(SiteHeartbeat.Interval));
+    }
+
     [Theory, InlineData(false), InlineData(true)]
     public async Task Clocks_that_start_after_an_idle_day_get_no_time_for_it(bool isOnNewNode)
     {

@@ -95,7 +95,10 @@ internal sealed class MockScoreReader(
         MockHistoryItem round, SoloRound solo, Func<DateTimeOffset, DateOnly> dayOf)
     {
         var score = SoloScore.OfAnswered(solo);
-        var at = solo.Round.Session.Events[^1].At;
+
+        // The app itself pauses and resumes a round when it starts after an outage.
+        var at = solo.Round.Session.Events
+            .Last(mockEvent => mockEvent.Kind is not (MockEventKind.Paused or MockEventKind.Resumed)).At;
         return new ScoreRow(ScoreKind.Mock, round.Session.Id.ToString(), dayOf(at), at)
         {
             Title = round.Title,
