@@ -18,7 +18,8 @@ public sealed record SaveFailure(SaveFailureCause Cause, string Message)
         is PostgresException { SqlState: PostgresErrorCodes.DiskFull }
         or SqliteException { SqliteErrorCode: SQLITE_FULL };
 
-    internal static SaveFailure Of(Exception error, DatabaseStatus database)
+    /// <summary>Classifies a database error.</summary>
+    public static SaveFailure Of(Exception error, DatabaseStatus database)
     {
         var message = error.GetBaseException().Message;
         if (IsFullDisk(error))

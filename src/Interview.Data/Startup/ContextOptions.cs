@@ -39,6 +39,7 @@ internal static class ContextOptions
             // These errors are also thrown, and the code that catches them reports them.
             .Log((RelationalEventId.ConnectionError, LogLevel.Debug))
             .Log((CoreEventId.QueryIterationFailed, LogLevel.Debug))
+            .Log((CoreEventId.SaveChangesFailed, LogLevel.Debug))
             // Checking the model against the migrations would slow down startup, so a test does it instead.
             .Ignore(RelationalEventId.PendingModelChangesWarning));
 }

@@ -16,9 +16,19 @@ internal sealed partial class OutageMiddleware(
     DatabaseStatus database,
     OperatingFallback operating,
     IServiceScopeFactory scopes,
+    RecentErrors errors,
+    TimeProvider time,
     ILogger<OutageMiddleware> log)
 {
     private const string RetryAfterSeconds = "3";
+
+    /// <summary>A failure belongs to the same outage as the one before it, unless this much time is between.</summary>
+    private static readonly TimeSpan OutageGap = TimeSpan.FromMinutes(10);
+
+    // The logging generator needs this field, because RecentErrors is a logger, too.
+    private readonly ILogger _log = log;
+    private readonly Lock _lock = new();
+    private readonly Dictionary<SaveFailureCause, long> _lastFailures = [];
 
     public async Task InvokeAsync(HttpContext context)
     {
@@ -77,16 +87,36 @@ internal sealed partial class OutageMiddleware(
         });
     }
 
-    /// <summary>A known outage is logged once, not for every request.</summary>
+    /// <summary>Logs an outage once, not for every request. The site monitor logs a server that's down.</summary>
     private void LogUnlessKnown(Exception error)
     {
-        if (database.IsOverload(error))
+        if (database.IsDown)
+        {
+            return;
+        }
+
+        var cause = SaveFailure.Of(error, database).Cause;
+        if (DatabaseUnavailableException.IsOutage(error) && ContinuesOutage(cause))
+        {
+            errors.Add(error);
+        }
+        else if (cause == SaveFailureCause.Overload)
         {
             RequestOverloaded(error);
         }
-        else if (!database.IsDown)
+        else
         {
             RequestFailed(error);
+        }
+    }
+
+    private bool ContinuesOutage(SaveFailureCause cause)
+    {
+        lock (_lock)
+        {
+            var continues = _lastFailures.TryGetValue(cause, out var last) && time.GetElapsedTime(last) < OutageGap;
+            _lastFailures[cause] = time.GetTimestamp();
+            return continues;
         }
     }
 

@@ -72,11 +72,15 @@ internal sealed class RecentErrors(TimeProvider time, IHttpContextAccessor reque
         Exception? exception,
         Func<TState, Exception?, string> formatter)
     {
-        if (!IsEnabled(logLevel))
+        if (IsEnabled(logLevel))
         {
-            return;
+            Add(exception);
         }
+    }
 
+    /// <summary>Counts an error, whether or not it's logged.</summary>
+    public void Add(Exception? exception)
+    {
         var page = Classify(exception);
         lock (_lock)
         {
