@@ -72,19 +72,17 @@ public static class DatabaseBackup
     }
 
     /// <summary>Verifies a backup and replaces the database with it. The app must be stopped.</summary>
-    /// <remarks>It ends all sessions, and reapplies what was blocked, deleted, or revoked since the backup.</remarks>
+    /// <remarks>
+    /// It ends all sessions, reapplies what was blocked, deleted, or revoked since the backup, and drops the messages
+    /// that were delivered or canceled. All of that happens in a staged copy, which replaces the database in one step.
+    /// </remarks>
     /// <param name="file">The copy; a relative path starts at the current folder.</param>
     /// <param name="cancel">Cancels the restore, leaving the database unchanged.</param>
     /// <returns>What the database holds now, and what the operator still has to do.</returns>
     /// <exception cref="DatabaseUnavailableException">The restore failed; the database is unchanged.</exception>
-    public static async Task<RestoreResult> Restore(
-        DatabaseOptions database, string file, CancellationToken cancel = default)
-    {
-        var provider = BackupProvider.Create(database);
-        var replay = await RevocationReplay.Read(provider);
-        var restored = await Replace(provider, file, cancel);
-        return await replay.Apply(restored, TimeProvider.System) with { PreviousFile = provider.PreviousFile };
-    }
+    public static Task<RestoreResult> Restore(
+        DatabaseOptions database, string file, CancellationToken cancel = default) =>
+        Restore(database, file, TimeProvider.System, onStep: _ => { }, cancel);
 
     /// <summary>Moves a SQLite database to another file, deleting the old file once the copy is verified.</summary>
     /// <param name="database">The destination.</param>
@@ -99,11 +97,32 @@ public static class DatabaseBackup
             throw new DatabaseUnavailableException($"'{file.Path}' is in use: stop the app that's running first.");
         }
 
-        await Replace(BackupProvider.Create(database), file.Path, cancel);
+        var provider = BackupProvider.Create(database);
+        await Replace(
+            provider,
+            file.Path,
+            copy => provider.Restore(copy, db => StoredData.Count(db, cancel), onStep: _ => { }, cancel),
+            cancel);
         File.Delete(file.Path);
     }
 
-    private static async Task<StoredData> Replace(BackupProvider provider, string file, CancellationToken cancel)
+    /// <summary>Restores a backup, and reports each step as it's reached.</summary>
+    internal static Task<RestoreResult> Restore(
+        DatabaseOptions database, string file, TimeProvider time, Action<RestoreStep> onStep, CancellationToken cancel)
+    {
+        var provider = BackupProvider.Create(database);
+        return Replace(provider, file, RestoreAndReplay, cancel);
+
+        async Task<RestoreResult> RestoreAndReplay(string copy)
+        {
+            var replay = await RevocationReplay.Read(provider);
+            var result = await provider.Restore(copy, db => replay.Apply(db, time, onStep), onStep, cancel);
+            return result with { PreviousFile = provider.PreviousFile };
+        }
+    }
+
+    private static async Task<T> Replace<T>(
+        BackupProvider provider, string file, Func<string, Task<T>> restore, CancellationToken cancel)
     {
         var copy = Path.GetFullPath(file);
         if (!File.Exists(copy))
@@ -115,7 +134,8 @@ public static class DatabaseBackup
         {
             // Open the file first, because the database's error for an unreadable file is less clear.
             await File.OpenRead(copy).DisposeAsync();
-            return await provider.Restore(copy, cancel);
+            await provider.PrepareForRestore(cancel);
+            return await restore(copy);
         }
         catch (Exception reason) when (DatabaseInitializer.FindStorageError(reason) is { } cause)
         {

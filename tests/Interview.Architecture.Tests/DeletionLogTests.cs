@@ -30,6 +30,7 @@ public sealed class DeletionLogTests
 
         // These are part of a restore.
         "CredentialRevocations.cs", "DeletedRows.cs", "RevocationReplay.cs", "TeamRevocations.cs",
+        "RestoredDeliveries.cs", "RestoredEmails.cs",
     ];
 
     [Fact]

@@ -6,6 +6,13 @@ using Interview.Data.Visitors;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
+var database = new DatabaseOptions(Enum.Parse<DatabaseProvider>(args[0]), args[1]);
+if (args is [_, _, "restore", var backup, var step])
+{
+    await KilledRestore.Run(database, backup, step);
+    return;
+}
+
 // Answers as fast as it can and prints "session index try" of every answer that is acknowledged, until it is killed.
 const int Learners = 32;
 
@@ -13,7 +20,7 @@ var services = new ServiceCollection();
 services.AddLogging();
 services.AddSingleton<IQuestionSource, SelfGradedBank>();
 services.AddSingleton(TimeProvider.System);
-services.AddInterviewData(new DatabaseOptions(Enum.Parse<DatabaseProvider>(args[0]), args[1]));
+services.AddInterviewData(database);
 await using var app = services.BuildServiceProvider();
 await app.PrepareInterviewDatabase();
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
@@ -8,21 +7,13 @@ namespace Interview.Data.Backups;
 /// <summary>Finds the copies that upgrades and restores left behind. In doubt, a file is an operator's.</summary>
 internal sealed partial class AutomaticCopyFinder(DatabaseOptions options, IDbContextFactory<InterviewDb> contexts)
 {
-    /// <summary>A file that was written this long after the time in its name is someone's copy of the app's.</summary>
-    private static readonly TimeSpan MaxWriteTime = TimeSpan.FromDays(1);
-
     public async Task<List<AutomaticCopy>> List(CancellationToken cancel)
     {
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var database = options.Provider == DatabaseProvider.Sqlite ? options.DescribeLocation() : null;
-        string?[] folders = [UpgradeBackup.FindFolder(options), Path.GetDirectoryName(database)];
-        var files = folders.OfType<string>().Where(Directory.Exists)
-            .SelectMany(folder => new DirectoryInfo(folder).GetFiles())
-            .Where(file => file.LinkTarget is null)
-            .DistinctBy(file => file.FullName, StringComparer.Ordinal);
+        var database = FindDatabaseFile();
         var migrations = db.Database.GetMigrations().ToList();
         var copies = new List<AutomaticCopy>();
-        foreach (var file in files)
+        foreach (var file in ListFiles())
         {
             var madeAt = database is not null && file.FullName.StartsWith($"{database}.", StringComparison.Ordinal)
                 ? await FindRestoreTime(db, file, suffix: file.FullName[database.Length..], cancel)
@@ -36,29 +27,41 @@ internal sealed partial class AutomaticCopyFinder(DatabaseOptions options, IDbCo
         return copies;
     }
 
+    /// <summary>Lists the files that say when a copy was first seen, if it has since been renamed or deleted.</summary>
+    public IEnumerable<FileInfo> ListOrphanedDates() =>
+        from file in ListFiles()
+        where file.Name.EndsWith(AutomaticCopy.FirstSeenSuffix, StringComparison.Ordinal)
+        where !File.Exists(file.FullName[..^AutomaticCopy.FirstSeenSuffix.Length])
+        where AutomaticCopy.ParseTime(File.ReadAllText(file.FullName)) is not null
+        select file;
+
+    private string? FindDatabaseFile() =>
+        options.Provider == DatabaseProvider.Sqlite ? options.DescribeLocation() : null;
+
+    private IEnumerable<FileInfo> ListFiles()
+    {
+        string?[] folders = [UpgradeBackup.FindFolder(options), Path.GetDirectoryName(FindDatabaseFile())];
+        return folders.OfType<string>().Where(Directory.Exists)
+            .SelectMany(folder => new DirectoryInfo(folder).GetFiles())
+            .Where(file => file.LinkTarget is null)
+            .DistinctBy(file => file.FullName, StringComparer.Ordinal);
+    }
+
     private static async Task<DateTimeOffset?> FindRestoreTime(
         InterviewDb db, FileInfo file, string suffix, CancellationToken cancel)
     {
-        // A restore that was killed leaves this file.
+        // Up to release 1.3.0, a restore that was killed left this file.
         if (suffix == DatabaseBackup.PartialFileSuffix)
         {
             return GetWriteTime(file);
         }
 
-        if (suffix.StartsWith(SqliteBackupProvider.PreviousFileInfix, StringComparison.Ordinal))
+        if (suffix.StartsWith(SqliteSwap.PreviousFileInfix, StringComparison.Ordinal))
         {
-            return ConfirmTime(file, suffix[SqliteBackupProvider.PreviousFileInfix.Length..]);
+            return AutomaticCopy.ParseTime(suffix[SqliteSwap.PreviousFileInfix.Length..]);
         }
 
         return await LegacyRestoreCopies.FindTime(db, file, suffix, cancel);
-    }
-
-    /// <summary>Returns the time in a file's name, unless the file was written much later.</summary>
-    private static DateTimeOffset? ConfirmTime(FileInfo file, string text)
-    {
-        var isTime = DateTimeOffset.TryParseExact(
-            text, AutomaticCopy.TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
-        return isTime && GetWriteTime(file) - time <= MaxWriteTime ? time : null;
     }
 
     private static DateTimeOffset GetWriteTime(FileInfo file) => new(file.LastWriteTimeUtc);
@@ -85,6 +88,6 @@ internal sealed partial class AutomaticCopyFinder(DatabaseOptions options, IDbCo
         }
 
         // A retry's name has the time of the first attempt.
-        return name.Groups["retry"].Success ? GetWriteTime(file) : ConfirmTime(file, name.Groups["time"].Value);
+        return name.Groups["retry"].Success ? GetWriteTime(file) : AutomaticCopy.ParseTime(name.Groups["time"].Value);
     }
 }

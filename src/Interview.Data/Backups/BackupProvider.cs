@@ -23,8 +23,15 @@ internal abstract class BackupProvider
         await db.RecordBackup(cancel);
     }
 
-    /// <summary>Verifies a backup, then replaces the database with it.</summary>
-    public abstract Task<StoredData> Restore(string copy, CancellationToken cancel);
+    /// <summary>Checks that the app is stopped, and cleans up after a restore that was killed.</summary>
+    /// <exception cref="DatabaseUnavailableException">The database is in use.</exception>
+    public abstract Task PrepareForRestore(CancellationToken cancel);
+
+    /// <summary>Verifies a backup, stages it, and then replaces the database with it in one atomic step.</summary>
+    /// <param name="change">Changes the staged copy, in a transaction. If it throws, nothing is replaced.</param>
+    /// <returns>The result of <paramref name="change"/>.</returns>
+    public abstract Task<T> Restore<T>(
+        string copy, Func<InterviewDb, Task<T>> change, Action<RestoreStep> onStep, CancellationToken cancel);
 
     /// <summary>Opens the database, without creating it.</summary>
     public abstract InterviewDb Open();

@@ -22,38 +22,44 @@ internal sealed partial class CopyRetentionService(
     /// <inheritdoc/>
     protected override async Task RunOnce(CancellationToken cancel)
     {
-        var now = Time.GetUtcNow();
-        var nowWithoutJumps = _startedAt + Time.GetElapsedTime(_startTimestamp);
         foreach (var copy in await finder.List(cancel))
         {
-            if (_announced.Add(copy))
+            try
             {
-                CopyExpires(copy.Path, copy.ExpiresAt);
+                AnnounceOrDelete(copy);
             }
-            else if (copy.ExpiresAt <= now && copy.ExpiresAt <= nowWithoutJumps)
+            catch (Exception reason) when (reason is IOException or UnauthorizedAccessException)
             {
-                Delete(copy);
+                // The other copies can still be deleted, and one warning for this one is enough.
+                if (_undeletable.Add(copy))
+                {
+                    CopyNotDeleted(copy.Path, reason.Message);
+                }
             }
+        }
+
+        foreach (var file in finder.ListOrphanedDates())
+        {
+            file.Delete();
         }
     }
 
     [LoggerMessage(LogLevel.Warning, "Expired copies of the database weren't deleted; retrying in ten minutes.")]
     protected override partial void LogFailure(Exception reason);
 
-    private void Delete(AutomaticCopy copy)
+    private void AnnounceOrDelete(AutomaticCopy copy)
     {
-        try
+        var now = Time.GetUtcNow();
+        var nowWithoutJumps = _startedAt + Time.GetElapsedTime(_startTimestamp);
+        var expiresAt = copy.GetOrSetExpiry(now);
+        if (_announced.Add(copy))
+        {
+            CopyExpires(copy.Path, expiresAt);
+        }
+        else if (expiresAt <= now && expiresAt <= nowWithoutJumps)
         {
             copy.Delete();
             CopyDeleted(copy.Path, AutomaticCopy.RetentionDays);
-        }
-        catch (Exception reason) when (reason is IOException or UnauthorizedAccessException)
-        {
-            // The other copies can still be deleted, and one warning for this one is enough.
-            if (_undeletable.Add(copy))
-            {
-                CopyNotDeleted(copy.Path, reason.Message);
-            }
         }
     }
 
@@ -65,6 +71,6 @@ internal sealed partial class CopyRetentionService(
     [LoggerMessage(LogLevel.Information, "Deleted the app's copy of the database, {Path}, after {Days} days.")]
     private partial void CopyDeleted(string path, int days);
 
-    [LoggerMessage(LogLevel.Warning, "The expired copy of the database, {Path}, couldn't be deleted. {Reason}")]
+    [LoggerMessage(LogLevel.Warning, "The app's copy of the database, {Path}, can't be deleted. {Reason}")]
     private partial void CopyNotDeleted(string path, string reason);
 }

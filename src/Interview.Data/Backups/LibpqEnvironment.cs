@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Interview.Data.Backups;
 
-/// <summary>Translates an Npgsql connection string into environment variables for pg_dump and psql.</summary>
+/// <summary>Translates an Npgsql connection string into environment variables for pg_dump.</summary>
 /// <remarks>A command line would show the password to every user of the machine.</remarks>
 internal sealed class LibpqEnvironment : IDisposable
 {

@@ -1,6 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Startup;
 using Microsoft.EntityFrameworkCore;
+using Npgsql;
 
 namespace Interview.Data.Backups;
 
@@ -23,9 +24,6 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
         END $$
         """;
 
-    /// <summary>The line that ends the rows of a <c>COPY</c> statement.</summary>
-    private const string EndOfCopyData = @"\.";
-
     /// <summary>Discards everything written to it.</summary>
     private static readonly string NullDevice = OperatingSystem.IsWindows() ? "NUL" : "/dev/null";
 
@@ -45,43 +43,9 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
     }
 
     /// <inheritdoc/>
-    /// <remarks>
-    /// Converting the backup to a script first verifies the whole file. The script runs in one transaction.
-    /// </remarks>
-    public override async Task<StoredData> Restore(string copy, CancellationToken cancel)
+    public override async Task PrepareForRestore(CancellationToken cancel)
     {
-        await using var db = PostgreSqlDb.Open(server);
-        await ThrowIfInUse(db, cancel);
-        var folder = Directory.CreateTempSubdirectory("interview-restore-");
-        try
-        {
-            var script = Path.Combine(folder.FullName, "restore.sql");
-            await _programs.Run(
-                "pg_restore",
-                ["--no-owner", "--no-privileges", "--clean", "--if-exists", $"--file={script}", copy],
-                cancel);
-            DatabaseInitializer.ThrowIfNewer($"'{copy}'", ReadMigrations(script, copy), db);
-            await RestoreScript.AdaptForOlderServers(script, cancel);
-            await _programs.Run(
-                "psql",
-                [
-                    "--no-psqlrc", "--quiet", "--single-transaction", "--set=ON_ERROR_STOP=1",
-                    $"--command={DropTablesSql}", $"--file={script}",
-                ],
-                cancel);
-            return await StoredData.Count(db, cancel);
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
-    }
-
-    /// <inheritdoc/>
-    public override InterviewDb Open() => PostgreSqlDb.Open(server);
-
-    private async Task ThrowIfInUse(InterviewDb db, CancellationToken cancel)
-    {
+        await using var db = Open();
         var others = await db.Database.SqlQuery<int>(
             $"""
             SELECT count(*)::int AS "Value" FROM pg_stat_activity
@@ -95,24 +59,45 @@ internal sealed class PostgreSqlBackupProvider(PostgreSqlServer server) : Backup
         }
     }
 
-    /// <summary>Reads the migrations in a script from the first column of their table.</summary>
-    private static List<string> ReadMigrations(string script, string copy)
+    /// <inheritdoc/>
+    /// <remarks>The staged copy is one transaction, which the server rolls back if the restore is killed.</remarks>
+    public override async Task<T> Restore<T>(
+        string copy, Func<InterviewDb, Task<T>> change, Action<RestoreStep> onStep, CancellationToken cancel)
     {
-        var rows = File.ReadLines(script)
-            .SkipWhile(line => !StartsMigrationRows(line))
-            .Skip(1)
-            .TakeWhile(line => line != EndOfCopyData)
-            .Select(line => line.Split('\t')[0])
-            .ToList();
-        if (rows.Count == 0)
+        await using var db = Open();
+        DatabaseInitializer.ThrowIfNewer($"'{copy}'", await ReadMigrations(copy, cancel), db);
+
+        db.Database.SetCommandTimeout(TimeSpan.Zero);
+        await using var transaction = await db.Database.BeginTransactionAsync(cancel);
+        await db.Database.ExecuteSqlRawAsync(DropTablesSql, cancel);
+        var connection = (NpgsqlConnection)db.Database.GetDbConnection();
+        await _programs.ReadScript(
+            ["--no-owner", "--no-privileges", "--clean", "--if-exists", copy],
+            script => RestoreScript.Run(script, connection, () => onStep(RestoreStep.Loading), cancel),
+            cancel);
+        onStep(RestoreStep.Loaded);
+        var result = await change(db);
+        onStep(RestoreStep.Swapping);
+        await transaction.CommitAsync(cancel);
+        onStep(RestoreStep.Swapped);
+        return result;
+    }
+
+    /// <inheritdoc/>
+    public override InterviewDb Open() => PostgreSqlDb.Open(server);
+
+    private async Task<List<string>> ReadMigrations(string copy, CancellationToken cancel)
+    {
+        List<string> migrations = [];
+        await _programs.ReadScript(
+            ["--data-only", "--table=__EFMigrationsHistory", copy],
+            async script => migrations = await RestoreScript.ReadFirstColumn(script, cancel),
+            cancel);
+        if (migrations.Count == 0)
         {
             throw new DatabaseUnavailableException($"'{copy}' isn't a backup of this app.");
         }
 
-        return rows;
+        return migrations;
     }
-
-    private static bool StartsMigrationRows(string line) =>
-        line.StartsWith("COPY ", StringComparison.Ordinal)
-        && line.Contains("\"__EFMigrationsHistory\" (", StringComparison.Ordinal);
 }

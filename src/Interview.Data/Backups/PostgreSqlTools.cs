@@ -12,35 +12,50 @@ internal sealed class PostgreSqlTools(PostgreSqlServer server)
     public async Task Run(string program, IEnumerable<string> arguments, CancellationToken cancel)
     {
         using var environment = new LibpqEnvironment(server);
-        using var process = Start(program, arguments, environment);
+        await Run(program, arguments, environment.Variables, output => output.ReadToEndAsync(cancel), cancel);
+    }
+
+    /// <summary>Has pg_restore convert a backup to a SQL script, which is read as it comes and never stored.</summary>
+    /// <exception cref="DatabaseUnavailableException">The program is missing, or the script is incomplete.</exception>
+    public Task ReadScript(IEnumerable<string> arguments, Func<TextReader, Task> read, CancellationToken cancel) =>
+        Run("pg_restore", ["--file=-", .. arguments], variables: [], read, cancel);
+
+    private async Task Run(
+        string program,
+        IEnumerable<string> arguments,
+        Dictionary<string, string?> variables,
+        Func<TextReader, Task> readOutput,
+        CancellationToken cancel)
+    {
+        using var process = Start(program, arguments, variables);
         try
         {
-            var output = process.StandardOutput.ReadToEndAsync(cancel);
-            var errors = await process.StandardError.ReadToEndAsync(cancel);
-            await output;
+            var errors = process.StandardError.ReadToEndAsync(cancel);
+            await readOutput(process.StandardOutput);
             await process.WaitForExitAsync(cancel);
             if (process.ExitCode != 0)
             {
                 throw new DatabaseUnavailableException(
-                    $"{program} failed, and {server} is unchanged: {errors.Trim().ReplaceLineEndings(" ")}");
+                    $"{program} failed, and {server} is unchanged: {(await errors).Trim().ReplaceLineEndings(" ")}");
             }
         }
-        catch (OperationCanceledException)
+        finally
         {
+            // It's still running if its output wasn't read to the end.
             process.Kill();
-            throw;
         }
     }
 
-    private static Process Start(string program, IEnumerable<string> arguments, LibpqEnvironment environment)
+    private static Process Start(string program, IEnumerable<string> arguments, Dictionary<string, string?> variables)
     {
         var start = new ProcessStartInfo(program, arguments)
         {
             RedirectStandardOutput = true,
+            StandardOutputEncoding = RestoreScript.Bytes,
             RedirectStandardError = true,
             UseShellExecute = false,
         };
-        foreach (var (name, value) in environment.Variables.Where(variable => variable.Value is not null))
+        foreach (var (name, value) in variables.Where(variable => variable.Value is not null))
         {
             start.Environment[name] = value;
         }

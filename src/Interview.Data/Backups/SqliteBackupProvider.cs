@@ -1,4 +1,3 @@
-using System.Globalization;
 using Interview.Data.Model;
 using Interview.Data.Startup;
 using Microsoft.Data.Sqlite;
@@ -9,9 +8,6 @@ namespace Interview.Data.Backups;
 /// <inheritdoc/>
 internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
 {
-    /// <summary>What comes between the database's name and the time, in the name of a replaced database.</summary>
-    public const string PreviousFileInfix = ".before-restore-";
-
     /// <inheritdoc/>
     public override string ToString() => $"'{file.Path}'";
 
@@ -30,31 +26,44 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
     }
 
     /// <inheritdoc/>
-    /// <remarks>The previous database is kept next to the new one, as an <see cref="AutomaticCopy"/>.</remarks>
-    public override async Task<StoredData> Restore(string copy, CancellationToken cancel)
+    public override Task PrepareForRestore(CancellationToken cancel)
     {
-        if (SqliteLockProbe.IsInUse(file))
-        {
-            throw new DatabaseUnavailableException($"{this} is in use: stop the app first.");
-        }
+        SqliteSwap.UndoUnfinished(file.Path);
+        ThrowIfInUse();
+        return Task.CompletedTask;
+    }
 
+    /// <inheritdoc/>
+    /// <remarks>The previous database is kept next to the new one, as an <see cref="AutomaticCopy"/>.</remarks>
+    public override async Task<T> Restore<T>(
+        string copy, Func<InterviewDb, Task<T>> change, Action<RestoreStep> onStep, CancellationToken cancel)
+    {
         if (Path.GetDirectoryName(file.Path) is { Length: > 0 } folder)
         {
             Directory.CreateDirectory(folder);
         }
 
-        var newFile = file.Path + DatabaseBackup.PartialFileSuffix;
+        var swap = SqliteSwap.Of(file.Path, DateTimeOffset.UtcNow);
         try
         {
-            PrivateFile.Create(newFile);
-            Copy(new SqliteFile(copy, BuildUnpooledConnectionString(copy)), newFile);
-            var data = await Check(newFile, copy, cancel);
-            Replace(newFile);
-            return data;
+            PrivateFile.Create(swap.Staged);
+            onStep(RestoreStep.Loading);
+            Copy(new SqliteFile(copy, BuildUnpooledConnectionString(copy)), swap.Staged);
+            onStep(RestoreStep.Loaded);
+            var result = await CheckAndChange(swap.Staged, copy, change, cancel);
+
+            // The app may have been started in the meantime.
+            ThrowIfInUse();
+            cancel.ThrowIfCancellationRequested();
+            swap.SetLogsAside();
+            onStep(RestoreStep.Swapping);
+            PreviousFile = swap.Commit();
+            onStep(RestoreStep.Swapped);
+            return result;
         }
         finally
         {
-            File.Delete(newFile);
+            swap.UndoIfUnfinished();
         }
     }
 
@@ -70,7 +79,8 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
         database.BackupDatabase(copy);
     }
 
-    private static async Task<StoredData> Check(string file, string name, CancellationToken cancel)
+    private static async Task<T> CheckAndChange<T>(
+        string file, string name, Func<InterviewDb, Task<T>> change, CancellationToken cancel)
     {
         await using var db = SqliteDb.Open(new SqliteFile(file, BuildUnpooledConnectionString(file)));
         if (!await IsIntact(db, cancel))
@@ -79,7 +89,13 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
         }
 
         DatabaseInitializer.ThrowIfNewer($"'{name}'", await db.Database.GetAppliedMigrationsAsync(cancel), db);
-        return await StoredData.Count(db, cancel);
+
+        // Without a write-ahead log, the one file has everything that's committed.
+        await db.Database.ExecuteSqlRawAsync("PRAGMA journal_mode = DELETE; PRAGMA foreign_keys = ON", cancel);
+        await using var transaction = await db.Database.BeginTransactionAsync(cancel);
+        var result = await change(db);
+        await transaction.CommitAsync(cancel);
+        return result;
     }
 
     private static async Task<bool> IsIntact(InterviewDb db, CancellationToken cancel)
@@ -90,20 +106,12 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
         return await command.ExecuteScalarAsync(cancel) is "ok";
     }
 
-    private void Replace(string newFile)
+    /// <summary>The probe also moves what a crash left in the write-ahead log into the database's own file.</summary>
+    private void ThrowIfInUse()
     {
-        // These belong to the old database, and exist only if it wasn't closed cleanly.
-        File.Delete(file.Path + "-wal");
-        File.Delete(file.Path + "-shm");
-        if (File.Exists(file.Path))
+        if (SqliteLockProbe.IsInUse(file))
         {
-            var time = DateTimeOffset.UtcNow.ToString(AutomaticCopy.TimeFormat, CultureInfo.InvariantCulture);
-            PreviousFile = file.Path + PreviousFileInfix + time;
-            File.Replace(newFile, file.Path, PreviousFile);
-        }
-        else
-        {
-            File.Move(newFile, file.Path);
+            throw new DatabaseUnavailableException($"{this} is in use: stop the app first.");
         }
     }
 

@@ -1,3 +1,4 @@
+using Interview.Data.Backups;
 using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Microsoft.Data.Sqlite;
@@ -29,6 +30,7 @@ internal sealed partial class SqliteInitializer(
     /// <inheritdoc/>
     protected override async Task Open(InterviewDb db, CancellationToken cancel)
     {
+        SqliteSwap.UndoUnfinished(file.Path);
         if (Path.GetDirectoryName(file.Path) is { Length: > 0 } folder)
         {
             Directory.CreateDirectory(folder);

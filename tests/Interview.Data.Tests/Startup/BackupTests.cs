@@ -1,5 +1,6 @@
 using Interview.Data.Operating;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Formats;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -71,6 +72,53 @@ public sealed class BackupTests(SqliteDatabase database) : IClassFixture<SqliteD
         Assert.Equal(first.Data, second.Data);
         Assert.Equal(2, Directory.EnumerateFiles(Path.GetDirectoryName(target.DescribeLocation())!).Count());
         Assert.Single(Directory.EnumerateFiles(Path.GetDirectoryName(copy)!, Path.GetFileName(copy) + "*"));
+    }
+
+    [Theory, MemberData(nameof(DataFormat.Names), MemberType = typeof(DataFormat))]
+    [Trait("Category", "Slow")]
+    public async Task A_released_format_is_restored_with_its_own_tables_and_columns(string name)
+    {
+        const string Columns = """
+            SELECT group_concat(tables.name || '.' || columns.name) || (SELECT count(*) FROM __EFMigrationsHistory)
+            FROM (SELECT name FROM sqlite_schema ORDER BY name) AS tables, pragma_table_info(tables.name) AS columns
+            """;
+        var backup = Copy;
+        File.Copy(new DataFormat(name).File, backup);
+        var target = await NewFile(database);
+
+        var result = await DatabaseBackup.Restore(target, backup, Learner.Cancel);
+
+        await using var released = new SqliteConnection($"Data Source={backup};Pooling=False");
+        await using var restored = new SqliteConnection($"{target.ConnectionString};Pooling=False");
+        await released.OpenAsync(Learner.Cancel);
+        await restored.OpenAsync(Learner.Cancel);
+        Assert.Equal(await Scalar(released, Columns), await Scalar(restored, Columns));
+        Assert.DoesNotContain(result.Warnings, line => line.Contains("SQLite Error", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task What_a_crash_left_in_the_write_ahead_log_counts_and_is_not_mixed_into_the_backup()
+    {
+        await using var crashed = new SqliteDatabase();
+        await crashed.InitializeAsync();
+        var deleted = await crashed.Visitors.Create(Learner.Cancel);
+        var backup = await DatabaseBackup.Write(await crashed.Options(), Copy, Learner.Cancel);
+        await crashed.Data.Delete(deleted, Learner.Cancel);
+        await crashed.Visitors.Create(Learner.Cancel);
+        var target = await NewFile(crashed);
+        var file = target.DescribeLocation();
+        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+        File.Copy(crashed.File, file);
+        File.Copy($"{crashed.File}-wal", $"{file}-wal");
+
+        var result = await DatabaseBackup.Restore(target, backup, Learner.Cancel);
+
+        await using var restored = new SqliteConnection($"Data Source={file};Pooling=False");
+        await using var previous = new SqliteConnection($"Data Source={result.PreviousFile};Pooling=False");
+        await restored.OpenAsync(Learner.Cancel);
+        await previous.OpenAsync(Learner.Cancel);
+        Assert.Equal(0L, await Scalar(restored, "SELECT count(*) FROM users"));
+        Assert.Equal(1L, await Scalar(previous, "SELECT count(*) FROM users"));
     }
 
     [Fact]

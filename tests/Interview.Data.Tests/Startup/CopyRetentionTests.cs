@@ -4,6 +4,7 @@ using Interview.Data.Tests.Databases;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Tests.Startup;
 
@@ -26,15 +27,64 @@ public sealed class CopyRetentionTests : IAsyncLifetime
     [InlineData($"{Upgrade}.db"), InlineData($"{Upgrade}.dump"), InlineData($"{Upgrade}.retry.db")]
     [InlineData($"{Upgrade}.db.part"), InlineData("before-upgrade-20260301-090000-000-TeamInterviews.db")]
     [InlineData("interview.db.before-restore-20260301-090000-000"), InlineData("interview.db.part")]
-    public async Task A_copy_that_the_app_made_is_deleted_after_30_days(string name)
+    [InlineData("before-upgrade-20260101-090000-000-Format6.db")] // copied here two months after it was made
+    public async Task A_copy_that_the_app_made_is_deleted_30_days_after_the_app_first_sees_it(string name)
     {
         var copy = AddFile(name);
+        await RunAfter(days: 100);
 
         await RunAfter(days: 29);
         Assert.True(File.Exists(copy));
         await RunAfter(days: 1);
 
+        Assert.Empty(Directory.GetFiles(Folder, $"{name}*"));
+    }
+
+    [Fact]
+    public async Task A_copy_keeps_its_date_when_its_folder_is_copied_and_the_log_names_both()
+    {
+        var copy = AddFile($"{Upgrade}.db");
+        await RunAfter(days: 2);
+        _database.Clock.Advance(TimeSpan.FromDays(20));
+        foreach (var file in Directory.GetFiles(Folder, $"{Upgrade}*"))
+        {
+            File.SetLastWriteTimeUtc(file, _database.Clock.Now.UtcDateTime);
+        }
+
+        var log = new LogLines<CopyRetentionService>();
+        await using var node =
+            await _database.Start(services => services.AddSingleton<ILogger<CopyRetentionService>>(log));
+        await RunAfter(days: 10, node);
+
         Assert.False(File.Exists(copy));
+        Assert.Contains($"{copy}, is due for deletion at 2026-04-02 09:00:00Z", log.All[0], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_copy_that_was_renamed_and_gets_its_name_back_has_30_more_days()
+    {
+        var copy = AddFile($"{Upgrade}.db");
+        await RunAfter(days: 0);
+        File.Move(copy, $"{copy}.keep");
+        await RunAfter(days: 40);
+
+        File.Move($"{copy}.keep", copy);
+        await RunAfter(days: 1);
+
+        Assert.True(File.Exists(copy));
+    }
+
+    [Fact]
+    public async Task A_clock_that_is_behind_when_the_app_first_sees_a_copy_does_not_shorten_its_time()
+    {
+        var copy = AddFile($"{Upgrade}.db");
+        var clock = new SettableClock(_database.Clock) { Error = TimeSpan.FromDays(-400) };
+        await using var node = await _database.Start(services => services.AddSingleton<TimeProvider>(clock));
+        await node.RunPeriodicServices();
+
+        await RunAfter(days: 1);
+
+        Assert.True(File.Exists(copy));
     }
 
     [Theory]
@@ -43,10 +93,10 @@ public sealed class CopyRetentionTests : IAsyncLifetime
     [InlineData("before-upgrade.db"), InlineData("before-upgrade-20260301.db"), InlineData("daily-2026-03-01.db")]
     [InlineData("interview.db.20260301-090000"), InlineData("interview.db.before-restore"), InlineData("my.db.part")]
     [InlineData("other.db.before-restore-20260301-090000-000")]
-    [InlineData("before-upgrade-20260101-090000-000-Format6.db")] // copied here two months after it was made
     public async Task A_file_that_an_operator_made_or_renamed_stays(string name)
     {
         var file = AddFile(name);
+        await RunAfter(days: 0);
 
         await RunAfter(days: 400);
 
@@ -59,6 +109,7 @@ public sealed class CopyRetentionTests : IAsyncLifetime
         var copy = AddFile($"{Upgrade}.db");
         var location = isOther ? "/other/interview.db" : _database.File;
         await File.WriteAllTextAsync($"{copy}.pending", $"Upgrading {location} to Format7", Cancel);
+        await RunAfter(days: 0);
 
         await RunAfter(days: 31);
 
@@ -74,6 +125,7 @@ public sealed class CopyRetentionTests : IAsyncLifetime
         var result = await DatabaseBackup.Restore(options, backup, Cancel);
         var previous = Assert.Single(Directory.GetFiles(Folder, "interview.db.*-*-*"), IsDatabase);
         _database.Clock.Advance(DateTimeOffset.UtcNow - _database.Clock.Now);
+        await RunAfter(days: 0);
 
         await RunAfter(days: 31);
 
@@ -89,6 +141,7 @@ public sealed class CopyRetentionTests : IAsyncLifetime
         var copiedByHand = AddEarlierCopy(namedSecondsAgo: 5, writtenSecondsAgo: 5, "WAL");
         var backedUp = AddEarlierCopy(namedSecondsAgo: 9, writtenSecondsAgo: 6, "DELETE");
         var unrelated = AddEarlierCopy(namedSecondsAgo: 3600, writtenSecondsAgo: 3600, "DELETE");
+        await RunAfter(days: 0);
 
         await RunAfter(days: 31);
 
@@ -114,6 +167,7 @@ public sealed class CopyRetentionTests : IAsyncLifetime
     public async Task A_clock_that_is_ahead_when_the_app_starts_deletes_nothing_if_it_is_corrected_soon()
     {
         var copy = AddFile($"{Upgrade}.db");
+        await RunAfter(days: 0);
         var clock = new SettableClock(_database.Clock) { Error = TimeSpan.FromDays(400) };
         await using var node = await _database.Start(services => services.AddSingleton<TimeProvider>(clock));
         await node.RunPeriodicServices();

@@ -62,14 +62,39 @@ public sealed class PostgreSqlBackupTests(PostgreSqlDatabase database, OwnServer
     [Fact]
     public async Task The_script_of_a_newer_client_runs_on_an_older_server()
     {
-        await File.WriteAllTextAsync(
-            Copy, "SET lock_timeout = 0;\nSET transaction_timeout = 0;\nSET row_security = off;\n", Learner.Cancel);
+        using var script = new StringReader(
+            "\\restrict abc\nSET transaction_timeout = 0;\nCREATE TABLE notes (text text);\n"
+            + "COPY notes (text) FROM stdin;\nCOMMIT;\n\\.\n\\unrestrict abc\n");
+        await using var connection = new NpgsqlConnection($"{await server.CreateDatabase()};Pooling=false");
+        await connection.OpenAsync(Learner.Cancel);
 
-        await RestoreScript.AdaptForOlderServers(Copy, Learner.Cancel);
+        await RestoreScript.Run(script, connection, () => { }, Learner.Cancel);
 
-        Assert.Equal(
-            ["SET lock_timeout = 0;", "--  transaction_timeout = 0;", "SET row_security = off;"],
-            await File.ReadAllLinesAsync(Copy, Learner.Cancel));
+        await using var read = new NpgsqlCommand("SELECT text FROM notes", connection);
+        Assert.Equal("COMMIT;", await read.ExecuteScalarAsync(Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task A_role_that_only_owns_its_database_restores_any_text_and_refuses_a_backup_that_is_cut_short()
+    {
+        const string Note = "Zoë 😀\t\\.\r\n\\.\nCOMMIT;\u0085 @name $$";
+        var user = await database.Visitors.Create(Learner.Cancel);
+        await database.Kept.SaveNote(user, "guide/a", Note, Learner.Cancel);
+        await DatabaseBackup.Write(await database.Options(), Copy, Learner.Cancel);
+        var target = new DatabaseOptions(DatabaseProvider.PostgreSQL, await CreateOwnedDatabase());
+        await DatabaseBackup.Restore(target, Copy, Learner.Cancel);
+        var bytes = await File.ReadAllBytesAsync(Copy, Learner.Cancel);
+        await File.WriteAllBytesAsync(Copy, bytes[..^100], Learner.Cancel);
+
+        var refusal = await Assert.ThrowsAsync<DatabaseUnavailableException>(
+            () => DatabaseBackup.Restore(target, Copy, Learner.Cancel));
+
+        Assert.StartsWith("pg_restore failed", refusal.Message, StringComparison.Ordinal);
+        await using var source = database.Context();
+        await using var restored = BackupProvider.Create(target).Open();
+        var note = (await source.KeptItems.SingleAsync(Learner.Cancel)).Note;
+        Assert.Contains("😀", note, StringComparison.Ordinal);
+        Assert.Equal(note, (await restored.KeptItems.SingleAsync(Learner.Cancel)).Note);
     }
 
     [Fact]
@@ -82,5 +107,17 @@ public sealed class PostgreSqlBackupTests(PostgreSqlDatabase database, OwnServer
             () => DatabaseBackup.Restore(target, Copy, Learner.Cancel));
 
         Assert.StartsWith("pg_restore failed", refusal.Message, StringComparison.Ordinal);
+    }
+
+    /// <summary>Creates a role and its database as the manual does, and returns the connection string.</summary>
+    private async Task<string> CreateOwnedDatabase()
+    {
+        var name = $"owner_{Guid.NewGuid():n}";
+        await using var source = NpgsqlDataSource.Create(server.Connection("postgres"));
+        await using var role = source.CreateCommand($"CREATE ROLE {name} LOGIN PASSWORD '{OwnServer.Password}'");
+        await role.ExecuteNonQueryAsync(Learner.Cancel);
+        await using var create = source.CreateCommand($"CREATE DATABASE {name} OWNER {name}");
+        await create.ExecuteNonQueryAsync(Learner.Cancel);
+        return $"{server.Connection(name)};Username={name}";
     }
 }

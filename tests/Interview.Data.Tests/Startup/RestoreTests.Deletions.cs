@@ -183,10 +183,7 @@ public abstract partial class RestoreTests
     /// <summary>Stops the app, removes its tables, and starts it again.</summary>
     private async Task LoseDatabase()
     {
-        var options = await database.Options();
-        await database.Services.DisposeAsync();
-        await CloseConnections(options);
-        await DeleteDatabase(options);
+        await DeleteDatabase(await Stop());
         await database.InitializeAsync();
     }
 

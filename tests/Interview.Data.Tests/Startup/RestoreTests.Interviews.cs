@@ -1,7 +1,11 @@
 using Interview.Data.Crash;
+using Interview.Data.Emails;
 using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Teams;
+using Interview.Data.Tests.Teams.Messages;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -30,5 +34,36 @@ public abstract partial class RestoreTests
         Assert.NotNull(interview.CanceledAt);
         Assert.Equivalent(new[] { team.Owner, team.Reviewer }, panel.Select(member => member.MemberId), strict: true);
         Assert.Empty(result.Losses);
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task An_interviews_queued_decision_shows_as_told_only_if_the_old_database_sent_it(bool hasOldDatabase)
+    {
+        var team = await TestTeam.Create(database);
+        var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id));
+        var request = new NewLiveInterview([team.Owner]) { Name = "Ann", Email = "ann@example.org" };
+        await database.Services.GetRequiredService<LiveInterviews>().Start(team.Owner, team.Id, set, request, Cancel);
+        var interview = await database.Transactions.Run(async db =>
+        {
+            await db.LiveInterviews.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Decision, Decision.Decline));
+            return await db.LiveInterviews.Select(row => row.Id).SingleAsync();
+        }, Cancel);
+        var letter = new DecisionMailing(Decision.Decline, "Sorry", [interview])
+        {
+            Write = to => new Email(to.Person.Email, "Your interview", "Sorry"),
+        };
+        await Messages.Send(team.Curator, team.Id, letter, Cancel);
+        var backup = await BackUp();
+        Assert.Single(await database.Delivers());
+        if (!hasOldDatabase)
+        {
+            await LoseDatabase();
+        }
+
+        await RestoreNow(backup);
+
+        Assert.Empty(await database.Delivers());
+        var status = (await Messages.ListRecipients(team.Curator, team.Id, [interview], Cancel))![0].Status;
+        Assert.Equal((hasOldDatabase, !hasOldDatabase), (status.Sent?.Email == EmailState.Sent, status.IsWaiting));
     }
 }

@@ -243,7 +243,7 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
             ReportLinks = await db.ReportLinks.CountAsync(Cancel),
             Invitations = await db.MemberInvitations.CountAsync(Cancel),
             Members = await db.Members.OrderBy(row => row.UserId).ToListAsync(Cancel),
-            Candidates = await db.Candidates.OrderBy(row => row.Number).Select(row => row.KeyHash).ToListAsync(Cancel),
+            Candidates = await db.Candidates.OrderBy(row => row.Id).Select(row => row.KeyHash).ToListAsync(Cancel),
         });
     }
 
@@ -263,12 +263,17 @@ public abstract partial class RestoreTests(Database database) : IAsyncLifetime
     /// <summary>Stops the app, restores the backup, and starts the app again.</summary>
     private async Task<RestoreResult> Restore(string backup)
     {
+        var result = await DatabaseBackup.Restore(await Stop(), backup, Cancel);
+        await database.InitializeAsync();
+        return result;
+    }
+
+    private async Task<DatabaseOptions> Stop()
+    {
         var options = await database.Options();
         await database.Services.DisposeAsync();
         await CloseConnections(options);
-        var result = await DatabaseBackup.Restore(options, backup, Cancel);
-        await database.InitializeAsync();
-        return result;
+        return options;
     }
 }
 

@@ -52,10 +52,6 @@ internal sealed class LossRecorder(Dictionary<Guid, TeamSnapshot> oldTeams, Time
     private (List<AuditEntryRow> Entries, List<AuditEntryRow> Withdrawals) Compare(
         Dictionary<Guid, TeamSnapshot> teams, DateTimeOffset now)
     {
-        // Reset, because a failed transaction is retried.
-        Warnings.Clear();
-        Losses.Clear();
-
         Warnings.AddRange(teams.Keys.Except(oldTeams.Keys).Select(id =>
             $"Couldn't find team {id} in the old database, so its losses are unknown. It may have been deleted, "
                 + "and candidates who started after the backup can start again."));

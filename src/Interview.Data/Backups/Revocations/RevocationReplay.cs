@@ -1,5 +1,5 @@
-using System.Data;
 using Interview.Data.Backups.Losses;
+using Interview.Data.Backups.Messages;
 using Interview.Data.Deletions;
 using Interview.Data.Model;
 using Interview.Data.Startup;
@@ -10,10 +10,13 @@ namespace Interview.Data.Backups.Revocations;
 /// <summary>Reads revocations from the database that a restore replaces, and applies them to the backup.</summary>
 /// <remarks>
 /// A missing row is never treated as a deletion: the old database may be empty, damaged, or older than the backup.
-/// Neither database is migrated, so a restore can roll back an upgrade. Failures become warnings.
+/// Neither database is migrated, so a restore can roll back an upgrade. A change that the backup refuses becomes a
+/// warning, but a full disk or a lost connection stops the restore.
 /// </remarks>
 internal sealed class RevocationReplay
 {
+    private const string Savepoint = "change";
+
     private readonly BackupProvider _database;
     private readonly List<Revocation> _revocations = [new("ending all sessions", TryEndSessions)];
     private readonly List<string> _reapplied = [];
@@ -22,6 +25,7 @@ internal sealed class RevocationReplay
     private readonly HashSet<string> _unreadSubjects = new(StringComparer.Ordinal);
     private Dictionary<Guid, TeamSnapshot> _oldTeams = [];
     private DeletionReplay _deletions = DeletionReplay.Empty;
+    private MessageSnapshot _oldMessages = MessageSnapshot.Unknown;
     private DatabaseOriginRow? _oldOrigin;
     private bool _wasUnused;
 
@@ -42,6 +46,7 @@ internal sealed class RevocationReplay
             "deleted users, candidates, keys, and other records",
             async db => replay._deletions = await DeletionReplay.Read(db));
         await replay.ReadSubject("candidates' attempts", async db => replay._oldTeams = await TeamSnapshot.ReadAll(db));
+        await replay.TryRead(async db => replay._oldMessages = await MessageSnapshot.Read(db));
         await replay.TryRead(async db =>
         {
             replay._oldOrigin = await DatabaseOrigin.Find(db);
@@ -50,27 +55,35 @@ internal sealed class RevocationReplay
         return replay;
     }
 
-    /// <summary>Applies the revocations, and logs the losses. It can't be canceled: the old database is gone.</summary>
-    public async Task<RestoreResult> Apply(StoredData restored, TimeProvider time)
+    /// <summary>Applies the revocations, logs the losses, and settles the outgoing messages.</summary>
+    /// <param name="db">The staged backup, in a transaction.</param>
+    public async Task<RestoreResult> Apply(InterviewDb db, TimeProvider time, Action<RestoreStep> onStep)
     {
-        await using var db = _database.Open();
         await WarnAboutUnreadChanges(db);
-        await Reapply(db, _revocations);
-
-        // Deletions come after the changes of members, because deleting a team's only member deletes the team.
-        await ReapplyDeletions(db);
-
         var recorder = new LossRecorder(_oldTeams, time);
-        await TryCommitOrWarn(
-            db, "withdraw the invitations of lost attempts, or tell teams", () => recorder.Record(db));
-        await TryCommitOrWarn(db, "record the time of the restore", () => RestoreLog.Add(db, time.GetNow()));
-
-        var data = restored;
-        if (_reapplied.Count > 0)
+        await PendingSchema.AddTemporarily(db, async () =>
         {
-            data = await StoredData.Count(db, CancellationToken.None);
-        }
+            var messages = await MessageSettlement.Begin(db, _oldMessages);
+            await Reapply(db, _revocations);
 
+            // Deletions come after the changes of members, because deleting a team's only member deletes the team.
+            await ReapplyDeletions(db);
+            onStep(RestoreStep.Revoked);
+
+            await TryWriteOrWarn(
+                db, "withdraw the invitations of lost attempts, or tell teams", () => recorder.Record(db));
+            await TryWriteOrWarn(db, "record the time of the restore", () => RestoreLog.Add(db, time.GetNow()));
+            onStep(RestoreStep.LossesRecorded);
+
+            if (await messages.Complete(time.GetNow()) is { } warning)
+            {
+                _warnings.Add(warning);
+            }
+
+            onStep(RestoreStep.MessagesSettled);
+        });
+
+        var data = await StoredData.Count(db, CancellationToken.None);
         return new RestoreResult(data, _reapplied, [.. _warnings, .. recorder.Warnings]) { Losses = recorder.Losses };
     }
 
@@ -109,6 +122,7 @@ internal sealed class RevocationReplay
         {
             _warnings.Add("The old database was new, and isn't the one that this backup was taken from.");
             _unreadSubjects.UnionWith(_subjects);
+            _oldMessages = MessageSnapshot.Unknown;
         }
 
         foreach (var subject in _subjects.Where(_unreadSubjects.Contains))
@@ -132,7 +146,7 @@ internal sealed class RevocationReplay
     private async Task ReapplyDeletions(InterviewDb db)
     {
         List<Revocation> missing = [];
-        await TryCommitOrWarn(db, "repeat the deletions", async () => missing = await _deletions.ListMissing(db));
+        await TryWriteOrWarn(db, "repeat the deletions", async () => missing = await _deletions.ListMissing(db));
         await Reapply(db, missing);
 
         if (_deletions.NeedsLog && !await db.HasDataFormat(DeletionLog.DataFormat))
@@ -147,58 +161,38 @@ internal sealed class RevocationReplay
         foreach (var revocation in revocations)
         {
             var wasNecessary = false;
-            var isCommitted = await TryCommitOrWarn(
+            var isWritten = await TryWriteOrWarn(
                 db, $"reapply {revocation.Description}", async () => wasNecessary = await revocation.Apply(db));
-            if (isCommitted && wasNecessary)
+            if (isWritten && wasNecessary)
             {
                 _reapplied.Add(revocation.Description);
             }
         }
     }
 
-    private async Task<bool> TryCommitOrWarn(InterviewDb db, string action, Func<Task> write)
+    private async Task<bool> TryWriteOrWarn(InterviewDb db, string action, Func<Task> write)
     {
-        var failure = await TryCommit(db, write);
-        if (failure is null)
-        {
-            return true;
-        }
-
-        // Few writes need a newer table or column, and adding one is slow, so only the second try does.
-        var retryFailure = await TryCommit(db, () => PendingSchema.AddTemporarily(db, write));
-        if (retryFailure is null)
-        {
-            return true;
-        }
-
-        _warnings.Add($"Couldn't {action}. {failure}");
-        return false;
-    }
-
-    /// <summary>Returns why the transaction failed, or null if it was committed.</summary>
-    private static async Task<string?> TryCommit(InterviewDb db, Func<Task> write)
-    {
+        var transaction = db.Database.CurrentTransaction!;
+        await transaction.CreateSavepointAsync(Savepoint);
+        var isWritten = false;
         try
         {
-            if (db.Database.GetDbConnection().State != ConnectionState.Open)
-            {
-                await db.Database.OpenConnectionAsync();
-            }
-
-            await using var transaction = await db.Database.BeginTransactionAsync();
             await write();
             await db.SaveChangesAsync();
-            await transaction.CommitAsync();
-            return null;
+            isWritten = true;
         }
-        catch (Exception error)
-            when (error is InvalidOperationException || DatabaseInitializer.FindStorageError(error) is not null)
+        catch (Exception error) when (IsRefusal(error))
         {
-            return error.GetBaseException().Message.ReplaceLineEndings(" ");
+            await transaction.RollbackToSavepointAsync(Savepoint);
+            _warnings.Add($"Couldn't {action}. {error.GetBaseException().Message.ReplaceLineEndings(" ")}");
         }
-        finally
-        {
-            db.ChangeTracker.Clear();
-        }
+
+        await transaction.ReleaseSavepointAsync(Savepoint);
+        db.ChangeTracker.Clear();
+        return isWritten;
     }
+
+    private static bool IsRefusal(Exception error) =>
+        (error is InvalidOperationException || DatabaseInitializer.FindStorageError(error) is not null)
+        && !DatabaseUnavailableException.IsOutage(error);
 }

@@ -26,6 +26,12 @@ internal static class LegacyRestoreCopies
         var isTime = DateTimeOffset.TryParseExact(
             suffix, "'.'yyyyMMdd-HHmmss", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
 
+        // Copying the folder changes the date by which a file was recognized.
+        if (isTime && File.Exists(file.FullName + AutomaticCopy.FirstSeenSuffix))
+        {
+            return time;
+        }
+
         // A restore renamed the file within that second. A backup is written after its name was chosen.
         if (!isTime || file.LastWriteTimeUtc - time.UtcDateTime >= TimeSpan.FromSeconds(1))
         {

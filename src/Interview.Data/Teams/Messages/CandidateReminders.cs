@@ -11,7 +11,7 @@ namespace Interview.Data.Teams.Messages;
 /// <summary>Reminds candidates who haven't started, once, two days before their deadline.</summary>
 public sealed class CandidateReminders
 {
-    private static readonly TimeSpan LeadTime = TimeSpan.FromDays(2);
+    internal static readonly TimeSpan LeadTime = TimeSpan.FromDays(2);
 
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;

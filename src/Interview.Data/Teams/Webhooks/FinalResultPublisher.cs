@@ -20,6 +20,11 @@ internal sealed class FinalResultPublisher(
     TimeProvider time,
     ILogger<FinalResultPublisher> log)
 {
+    /// <summary>
+    /// The due time of a result that may have been published before a restore. It's recorded, but not published again.
+    /// </summary>
+    public static readonly DateTimeOffset PossiblyPublished = DateTimeOffset.UnixEpoch;
+
     /// <summary>Records that any of an assessment's results may have changed.</summary>
     public static Task FlagAssessment(TeamContext work, Guid assessment) =>
         Flag(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment));
@@ -53,8 +58,10 @@ internal sealed class FinalResultPublisher(
 
     private async Task<bool> TryPublishChange(InterviewDb db, Guid candidateId)
     {
-        // Clear the flag first: any change that commits after this sets it again.
         var query = db.Candidates.Where(row => row.Id == candidateId);
+        var isPossiblyPublished = await query.AnyAsync(row => row.ResultDueAt == PossiblyPublished);
+
+        // Clear the flag first: any change that commits after this sets it again.
         var cleared = await InvitationStore.SetResultDue(query.Where(row => row.ResultDueAt != null), dueAt: null);
         if (cleared == 0)
         {
@@ -78,6 +85,11 @@ internal sealed class FinalResultPublisher(
         }
 
         await InvitationStore.SetPublishedResult(query, result);
+        if (isPossiblyPublished)
+        {
+            return false;
+        }
+
         var type = candidate.ToldResult is null ? WebhookEvents.ResultFinal : WebhookEvents.ResultCorrected;
         await WebhookEvents.Publish(db, type, await query.SingleAsync(), time.GetNow());
         return true;

@@ -1,0 +1,95 @@
+using Interview.Data.Emails;
+using Interview.Data.Model;
+using Interview.Data.Partners;
+using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
+using Microsoft.EntityFrameworkCore;
+
+namespace Interview.Data.Backups.Messages;
+
+/// <summary>What the database that a restore replaces had sent, and what it still had to send.</summary>
+/// <remarks>If it lacks a row, that row's messages may have been delivered or canceled, so they aren't sent.</remarks>
+internal sealed class MessageSnapshot
+{
+    /// <summary>The first data format in which an interview's decision can be sent.</summary>
+    private const int InterviewMessageDataFormat = 7;
+
+    /// <summary>Stands for a database that's gone, damaged, or another site's.</summary>
+    public static MessageSnapshot Unknown { get; } = new();
+
+    public Dictionary<Guid, QueuedEmail> Emails { get; private init; } = [];
+
+    public HashSet<Guid> Notices { get; private init; } = [];
+
+    public Dictionary<Guid, DeliveryRow> Deliveries { get; private init; } = [];
+
+    public Dictionary<Guid, Candidate> Candidates { get; private init; } = [];
+
+    /// <summary>The messages about decisions, by candidate for a test, or by interview.</summary>
+    public Dictionary<Guid, ToldDecision> Decisions { get; private init; } = [];
+
+    public Dictionary<Guid, Assessment> Assessments { get; private init; } = [];
+
+    public Dictionary<Guid, Learner> Learners { get; private init; } = [];
+
+    public Dictionary<(Guid Match, Guid User), Seat> Seats { get; private init; } = [];
+
+    /// <summary>Reads few columns, so that it also fits an earlier release's database.</summary>
+    public static async Task<MessageSnapshot> Read(InterviewDb old)
+    {
+        var decisions = await ToldDecision.ReadForTests(old);
+        if (await old.HasDataFormat(InterviewMessageDataFormat))
+        {
+            decisions = decisions.Concat(await ToldDecision.ReadForInterviews(old)).ToDictionary();
+        }
+
+        return new MessageSnapshot
+        {
+            Emails = await old.Emails.Select(row => new QueuedEmail(row.Id, row.Tries, row.DueAt, row.ExpiresAt))
+                .ToDictionaryAsync(email => email.Id),
+            Notices = await old.Notices.Select(row => row.Id).ToHashSetAsync(),
+            Deliveries = await old.Deliveries.ToDictionaryAsync(row => row.Id),
+            Candidates = await QueryCandidates(old).ToDictionaryAsync(candidate => candidate.Id),
+            Decisions = decisions,
+            Assessments = await old.Assessments
+                .Select(row => new Assessment(row.Id, row.IsClosed, row.Terms.Reminds, row.DeletionWarnedOf))
+                .ToDictionaryAsync(assessment => assessment.Id),
+            Learners = await old.Settings
+                .Select(row => new Learner(row.UserId, row.Settings.EmailsReviews, row.RemindedAt))
+                .ToDictionaryAsync(learner => learner.Id),
+            Seats = await old.MatchSeats
+                .Select(row => new Seat(row.MatchId, row.UserId, row.News, row.RemindAt, row.IsReminded))
+                .ToDictionaryAsync(seat => (seat.Match, seat.User)),
+        };
+    }
+
+    private static IQueryable<Candidate> QueryCandidates(InterviewDb db) => db.Candidates.Select(row =>
+        new Candidate(row.Id, row.KeyHash, row.EmailState, row.PublishedStatus, row.ToldResult)
+        {
+            FinishedSession = row.IsFinished ? row.SessionId : null,
+            IsResultDue = row.ResultDueAt != null,
+            AwaitsReminder = (row.AwaitsReminder && row.SessionId == null && row.Decision == Decision.Open
+                    && row.EmailState != EmailState.GivenUp)
+                || db.Emails.Any(email => email.CandidateId == row.Id && email.Later == FollowUpEmailKind.Reminder),
+        });
+
+    internal sealed record QueuedEmail(Guid Id, int Tries, DateTimeOffset DueAt, DateTimeOffset ExpiresAt);
+
+    internal sealed record Candidate(
+        Guid Id, string? KeyHash, EmailState? EmailState, InvitationStatus? PublishedStatus, string? ToldResult)
+    {
+        /// <summary>The attempt whose end was published, if any.</summary>
+        public required Guid? FinishedSession { get; init; }
+
+        public required bool IsResultDue { get; init; }
+
+        /// <summary>Whether their reminder was still to come, or queued.</summary>
+        public required bool AwaitsReminder { get; init; }
+    }
+
+    internal sealed record Assessment(Guid Id, bool IsClosed, bool Reminds, DateTimeOffset? DeletionWarnedOf);
+
+    internal sealed record Learner(Guid Id, bool EmailsReviews, DateTimeOffset RemindedAt);
+
+    internal sealed record Seat(Guid Match, Guid User, MatchEmailKind? News, DateTimeOffset? RemindAt, bool IsReminded);
+}
