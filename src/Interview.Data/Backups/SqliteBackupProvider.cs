@@ -40,7 +40,7 @@ internal sealed class SqliteBackupProvider(SqliteFile file) : BackupProvider
     {
         if (Path.GetDirectoryName(file.Path) is { Length: > 0 } folder)
         {
-            Directory.CreateDirectory(folder);
+            PrivateFile.CreateFolder(folder);
         }
 
         var swap = SqliteSwap.Of(file.Path, DateTimeOffset.UtcNow);
