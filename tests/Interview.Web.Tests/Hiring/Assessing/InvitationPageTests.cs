@@ -49,6 +49,24 @@ public sealed class InvitationPageTests(SmallApp app)
     }
 
     [Fact]
+    public async Task An_interview_with_a_sign_ups_name_and_address_asks_whether_it_is_the_same_person()
+    {
+        var team = await CreateTeam();
+        await Enroll(_browser, $"/assess/{await team.OpenToAll(most: 5)}", "first@example.org");
+        var owner = await SignIn(team);
+
+        using var asked = await owner.Submit(
+            $"{team.Address}/candidates",
+            ".start-interview form",
+            ("name", "Some Name"),
+            ("email", "first@example.org"));
+
+        Assert.Null(asked.Headers.Location);
+        var choices = (await asked.Page()).QuerySelector("fieldset.people")!.TextContent;
+        Assert.Contains("address not verified", choices, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Deadlines_follow_a_postponed_opening()
     {
         var terms = HiringTeam.Terms with { DaysToStart = 2 };
