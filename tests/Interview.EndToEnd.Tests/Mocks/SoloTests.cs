@@ -73,7 +73,13 @@ public sealed class SoloTests(Chromium chromium, AppProcess app) : BrowserTest(c
     public async Task An_answer_is_dictated_only_after_the_page_has_said_where_the_voice_goes()
     {
         await Page.AddInitScriptAsync(
-            "window.SpeechRecognition = class { start() { window.ear = this; } abort() { window.ear = null; } };");
+            """
+            window.SpeechRecognition = class {
+                start() { window.ear = this; }
+                stop() { queueMicrotask(() => this.onend()); }
+                abort() { window.ear = null; }
+            };
+            """);
         await Page.GotoAsync("/mock/add-a-node");
         await Solo.Press("Start", "I'm done asking", "Next", "Ask me about it");
         await Solo.Button("Dictate").ClickAsync();

@@ -6,10 +6,58 @@ namespace Interview.EndToEnd.Tests.Today;
 
 public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
+    /// <summary>A recognizer that delivers its <c>rest</c> only after it was asked to stop.</summary>
+    private const string Recognizer = """
+        window.SpeechRecognition = class {
+            start() { window.ear = this; }
+            abort() {}
+            stop() {
+                requestAnimationFrame(() => {
+                    this.rest && this.onresult({ results: [[{ transcript: this.rest }]] });
+                    this.onend();
+                });
+            }
+        };
+        """;
+
+    [Theory]
+    [InlineData("it looks up the code in")]
+    [InlineData("")]
+    public async Task Sending_while_dictating_waits_for_the_last_words(string heard)
+    {
+        await Dictate(heard, "it looks up the code in the cache");
+
+        await Press("Send");
+
+        await Expect(Page.Locator(".mine")).ToContainTextAsync("it looks up the code in the cache");
+    }
+
+    [Fact]
+    public async Task Stopping_a_dictation_keeps_its_last_words()
+    {
+        await Dictate("it looks up the code in", "it looks up the code in the cache");
+
+        await Press("Dictate");
+
+        await Expect(Page.Locator(".say textarea")).ToHaveValueAsync("it looks up the code in the cache");
+    }
+
+    [Fact]
+    public async Task Following_a_link_while_dictating_leaves_the_last_words_in_the_draft()
+    {
+        await Dictate("it looks up the code in", "it looks up the code in the cache");
+
+        await Page.Locator("a[href^='/guides']:visible").First.ClickAsync();
+        await Expect(Page.Locator(".say")).ToHaveCountAsync(0);
+        await Page.GoBackAsync();
+
+        await Expect(Page.Locator(".say textarea")).ToHaveValueAsync("it looks up the code in the cache");
+    }
+
     [Fact]
     public async Task A_spoken_answer_continues_after_a_pause_and_leaves_a_transcript()
     {
-        await Page.AddInitScriptAsync("window.SpeechRecognition = class { start() { window.ear = this; } abort() {} }");
+        await Page.AddInitScriptAsync(Recognizer);
         await Page.Clock.InstallAsync();
         await Page.GotoAsync("/speak/guide/replication/quorum");
         await Press("Dictate");
@@ -49,6 +97,18 @@ public sealed class ShortInterviewTests(Chromium chromium, AppProcess app) : Bro
         await Page.Clock.FastForwardAsync("11:00");
 
         await Expect(clock).ToContainTextAsync("over");
+    }
+
+    private async Task Dictate(string heard, string said)
+    {
+        await Page.AddInitScriptAsync(Recognizer);
+        await Page.GotoAsync("/speak/guide/replication/quorum");
+        await Page.EvaluateAsync("customElements.whenDefined('room-speech').then(() => {})");
+        await Press("Dictate");
+        await Press("Turn on microphone");
+        await Page.EvaluateAsync(
+            "([transcript, rest]) => { ear.rest = rest; ear.onresult({ results: [[{ transcript }]] }); }",
+            new[] { heard, said });
     }
 
     private Task Press(string name) =>

@@ -1,5 +1,6 @@
 const Recognition = window.SpeechRecognition ?? window.webkitSpeechRecognition;
 const silenceMs = 2000;
+const finishMostMs = 3000; // for the last words, after it was asked to stop
 const troubles = { "not-allowed": "denied", "service-not-allowed": "disabled", "audio-capture": "microphone" };
 
 // Hears by the browser's own recognition. Its listener is told: talking(), guessed(words) so far, heard(words) for
@@ -9,6 +10,9 @@ export class BrowserEar {
   #listener;
   #recognition = null;
   #words = "";
+  #results = [];
+  #taken = 0; // results of this recognition that were heard for good
+  #finishing = null;
   #silence = 0;
   #isOn = false;
   #isHeld = false;
@@ -21,10 +25,10 @@ export class BrowserEar {
     this.#begin();
   }
 
-  // What was said so far still counts.
+  // What was said so far still counts. Resolves once the listener has all of it.
   stop() {
     this.#isOn = false;
-    this.#pause();
+    return this.#finish();
   }
 
   abort() {
@@ -39,7 +43,6 @@ export class BrowserEar {
     isHeld ? this.#drop() : this.#begin();
   }
 
-  // A recognition for each utterance: an old one would send corrections of what is said already.
   #begin() {
     if (!this.#isOn || this.#isHeld || this.#recognition) {
       return;
@@ -58,7 +61,8 @@ export class BrowserEar {
   }
 
   #hear(results) {
-    const words = [...results].map(([{ transcript }]) => transcript.trim()).filter(Boolean).join(" ");
+    this.#results = [...results];
+    const words = this.#results.slice(this.#taken).map(([{ transcript }]) => transcript.trim()).filter(Boolean).join(" ");
     if (words !== this.#words) {
       this.#words = words;
       this.#listener.talking();
@@ -75,11 +79,36 @@ export class BrowserEar {
     this.#quickEnds < 5 ? this.#begin() : this.#listener.failed("service");
   }
 
+  // Final results never change, so their recognition goes on. Any other could correct what is said already.
   #pause() {
-    clearTimeout(this.#silence);
-    this.#drop();
+    if (!this.#results.every(({ isFinal }) => isFinal)) {
+      this.#finish();
+      return;
+    }
+
+    this.#taken = this.#results.length;
+    this.#listener.heard(this.#words);
+    this.#words = "";
     this.#listener.paused();
-    this.#begin();
+  }
+
+  // Unlike abort(), stop() has the recognition deliver the audio that it's still working on.
+  #finish() {
+    return this.#finishing ??= new Promise((resolve) => {
+      if (this.#recognition) {
+        setTimeout(resolve, finishMostMs);
+        this.#recognition.onend = resolve;
+        this.#recognition.stop();
+      } else {
+        resolve();
+      }
+    }).then(() => {
+      this.#finishing = null;
+      clearTimeout(this.#silence);
+      this.#drop();
+      this.#listener.paused();
+      this.#begin();
+    });
   }
 
   #drop() {
@@ -88,6 +117,8 @@ export class BrowserEar {
       this.#recognition = null;
       this.#listener.heard(this.#words);
       this.#words = "";
+      this.#results = [];
+      this.#taken = 0;
     }
   }
 }

@@ -51,6 +51,7 @@ export class EndpointEar {
   stop() {
     this.#utterances.end();
     this.abort();
+    return this.#work;
   }
 
   abort() {

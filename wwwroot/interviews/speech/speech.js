@@ -12,11 +12,14 @@ const troubles = {
   missed: "We couldn't turn that into text. Say it again, or type it.",
   spent: "You've reached this hour's limit for speech. You can still type.",
 };
+const finishing = "Adding your last words…";
 
 // <room-speech hears="address">: without an address, the browser turns speech into text.
 class RoomSpeech extends HTMLElement {
   #left = new AbortController();
   #ear = null;
+  #stopping = null; // resolves, once the last words are in the field, to whether nothing went wrong with them
+  #failures = 0;
   #hasAgreed = false;
   #guess = ""; // what stands in the field, but may still be heard differently
 
@@ -26,6 +29,7 @@ class RoomSpeech extends HTMLElement {
     this.#left = new AbortController();
     const { signal } = this.#left;
     this.addEventListener("click", ({ target }) => this.#press(target.dataset.does), { signal });
+    window.addEventListener("click", (event) => this.#finishFirst(event), { signal, capture: true });
     window.addEventListener("pagehide", () => this.#end(), { signal });
   }
 
@@ -41,11 +45,14 @@ class RoomSpeech extends HTMLElement {
 
   #button(does) { return this.querySelector(`[data-does=${does}]`); }
 
-  #press(does) {
+  async #press(does) {
+    if (this.#stopping) {
+      await this.#stopping;
+    }
+
     const Ear = this.hasAttribute("hears") ? EndpointEar : BrowserEar;
     if (does === "listen" && this.#ear) {
-      this.#ear.stop();
-      this.#stopped();
+      this.#stop();
     } else if (does === "listen" && !Ear.isSupported) {
       this.#tell(troubles.unsupported);
     } else if (does === "listen" && !this.#hasAgreed) {
@@ -61,6 +68,41 @@ class RoomSpeech extends HTMLElement {
     }
   }
 
+  #stop() {
+    const [ear, failures] = [this.#ear, this.#failures];
+    if (ear) {
+      this.#stopped();
+      this.#tell(finishing);
+      this.#stopping = ear.stop().then(() => {
+        this.#stopping = null;
+        this.#failures === failures && this.#tell("");
+        return this.#failures === failures;
+      });
+    }
+
+    return this.#stopping;
+  }
+
+  // A button or a link that leaves the step waits for the last words.
+  async #finishFirst(event) {
+    const pressed = event.target.closest("a[href], button");
+    const opensTab = pressed?.matches("a") && (event.ctrlKey || event.metaKey || event.shiftKey || pressed.target);
+    const leaves = pressed?.matches("a") ? !opensTab : pressed?.type === "submit" && pressed.form;
+    if (!leaves || !(this.#ear ?? this.#stopping)) {
+      return;
+    }
+
+    event.preventDefault();
+    event.stopPropagation();
+    if (!pressed.hasAttribute("aria-busy")) {
+      pressed.setAttribute("aria-busy", "true");
+      const isComplete = await this.#stop();
+      await new Promise((resolve) => setTimeout(resolve)); // browsers ignore a click during another one
+      pressed.removeAttribute("aria-busy");
+      isComplete && pressed.click();
+    }
+  }
+
   #listen(Ear) {
     const ear = this.#ear = new Ear({
       talking: () => this.#talking(),
@@ -68,6 +110,7 @@ class RoomSpeech extends HTMLElement {
       heard: (words) => this.#write(words, ""),
       paused: () => this.#pause(),
       failed: (trouble) => {
+        this.#failures++;
         if (trouble !== "missed" && ear === this.#ear) {
           ear.abort();
           this.#stopped();
@@ -83,7 +126,6 @@ class RoomSpeech extends HTMLElement {
 
   #stopped() {
     this.#ear = null;
-    this.#guess = "";
     this.#setTalking(false);
     this.#button("listen").setAttribute("aria-pressed", false);
     this.#tell("");
