@@ -3,13 +3,14 @@
 
 const release = new URL(location).searchParams.get("v"); // a new release has a cache of its own
 const offlinePage = "/offline";
+const moduleList = "/simulations/modules"; // see PictureModules.cs
 const patienceMs = (page) => page === "/" ? 10000 : 3000; // an old list misleads, an old guide doesn't
 
 const isSaved = ({ pathname }) => /^\/(practice\/offline|interview-day|guides(\/[^/]+){0,2})?$/.test(pathname);
 const startsPractice = ({ pathname }) => /^\/(today\/(open|next|more)|practice\/(start|list|weak-topics))$/.test(pathname);
 const isVersioned = ({ pathname, search }) =>
   /\.[a-z0-9]{10}\.(styles\.)?(css|js|svg)$/.test(pathname) || search.startsWith("?v=");
-const isWidgetModule = ({ pathname }) => /^\/simulations\/(stage|widget)\/[^/]+\.js$/.test(pathname);
+const isWidgetModule = ({ pathname }) => /^\/simulations\/(sandbox|stage|widget)\/[^/]+\.js$/.test(pathname);
 const isPage = ({ headers }, { pathname }) => headers.get("accept")?.startsWith("text/html") && !pathname.includes(".");
 
 addEventListener("install", (event) => event.waitUntil(install()));
@@ -107,6 +108,7 @@ async function withStoppedNotice(page) {
   return new Response((await page.text()).replace('class="reconnect"', 'class="reconnect" data-stopped'), page);
 }
 
+let savingModules = null;
 let requests = 0;
 const savedBy = new Map(); // for each page, the number of the request whose answer is saved
 
@@ -118,7 +120,10 @@ async function save(page, coming) {
     const text = await answer.clone().text();
     const named = [...text.matchAll(/(?:href|src|data-loads)="([^"]+)"/g)].map(([, name]) => new URL(name, location));
     await Promise.all(named.filter(isVersioned).map(({ href }) => file(href)));
-    await Promise.all(named.filter(isWidgetModule).map(saveModule));
+    if (named.some(isWidgetModule)) {
+      await (savingModules ??= saveModules().finally(() => { savingModules = null; }));
+    }
+
     const cache = await caches.open(release);
     if (request > (savedBy.get(page) ?? 0)) {
       savedBy.set(page, request);
@@ -128,9 +133,11 @@ async function save(page, coming) {
 }
 
 // A saved guide needs these to draw its pictures.
-async function saveModule({ href }) {
-  const imports = (await (await file(href)).text()).matchAll(/(?:^import .* from |await import\()"(.+)"/gm);
-  await Promise.all([...imports].map(([, name]) => saveModule(new URL(name, href))));
+async function saveModules() {
+  const list = await file(moduleList);
+  const saved = new Set((await (await caches.open(release)).keys()).map(({ url }) => new URL(url).pathname));
+  const missing = list.ok ? (await list.json()).filter((module) => !saved.has(module)) : [];
+  await Promise.all(missing.map(file));
 }
 
 // Its address names its version, so it never changes.

@@ -153,7 +153,8 @@ test("a saved guide can load its picture's modules offline", async () => {
   const worker = startWorker();
   await worker.get("/guides/replication", serve({
     "/guides/replication": '<scenario-widget data-painter-src="/simulations/stage/lanes.js">',
-    "/simulations/stage/lanes.js": 'import { text } from "./paint.js";',
+    "/simulations/modules": '["/simulations/stage/lanes.js", "/simulations/stage/paint.js"]',
+    "/simulations/stage/lanes.js": 'export { text } from "./paint.js";',
     "/simulations/stage/paint.js": "Saved module",
   }));
 

@@ -49,6 +49,48 @@ public sealed class OfflineTests(Chromium chromium, AppProcess app)
     }
 
     [Fact]
+    public async Task Every_saved_guide_draws_its_pictures_offline()
+    {
+        await Page.GotoAsync("/guides");
+        await Page.GetByRole(AriaRole.Button, new() { Name = "Save for offline" }).ClickAsync();
+        await Expect(Page.GetByText("Saved. You can read all guides")).ToBeVisibleAsync(new() { Timeout = 120_000 });
+        await GoOffline();
+
+        // Importing a painter loads all that it imports, so one page can check the pictures of every guide.
+        var results = await Page.EvaluateAsync<string[]>(
+            """
+            async (guides) => {
+                const results = [];
+                for (const guide of guides) {
+                    const html = await (await caches.match(guide)).text();
+                    const page = new DOMParser().parseFromString(html, "text/html");
+                    for (const { dataset } of page.querySelectorAll("scenario-widget")) {
+                        results.push(await import(dataset.painterSrc).then(() => "loaded", () => guide));
+                    }
+                }
+                return results;
+            }
+            """,
+            Repository.Bank.Guides.Select(guide => $"/guides/{guide.Topic}").ToArray());
+
+        Assert.Equal("loaded", string.Join(' ', results.Distinct(StringComparer.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_guide_that_was_opened_draws_its_picture_offline()
+    {
+        const string Commit = "/guides/transactions/two-phase-commit";
+        await Page.GotoAsync(Commit);
+        await Page.WaitUntilSaved(Commit);
+
+        await GoOffline();
+        await Page.ReloadAsync();
+        await Page.Locator("scenario-widget").First.ScrollIntoViewIfNeededAsync();
+
+        await Expect(Page.Locator(".widget-picture svg text").First).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task Any_other_page_says_that_it_needs_a_connection_and_what_is_saved()
     {
         await Page.GotoAsync(Guide);

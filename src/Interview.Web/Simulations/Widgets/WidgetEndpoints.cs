@@ -19,6 +19,7 @@ internal static class WidgetEndpoints
     {
         routes.MapGet(Route, (string slug, HttpContext context) => GetFrames(slug, context)).ExcludeFromDescription();
         routes.MapGet(ProgramRoute, GetProgramFrames).ExcludeFromDescription();
+        routes.MapGet(PictureModules.Route, PictureModules.List).ExcludeFromDescription();
     }
 
     public static bool IsFramesRequest(this HttpContext context) =>
