@@ -121,6 +121,7 @@ public static class DataServices
     private static void AddLearners(IServiceCollection services) => services
         .AddService<VisitorAccounts>()
         .AddService<IdleVisitors>()
+        .AddService<VisitorHistories>()
         .AddService<Learners>()
         .AddService<LearnerStates>()
         .AddService<AnswerLog>()

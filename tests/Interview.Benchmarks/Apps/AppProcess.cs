@@ -64,6 +64,7 @@ internal sealed class AppProcess : IAsyncDisposable
         settings["ASPNETCORE_ENVIRONMENT"] = "Production";
         settings["DOTNET_gcServer"] = "0"; // as in the Dockerfile
         settings["DOTNET_GCgen0size"] = "0x1000000";
+        settings["STATE_DIRECTORY"] = "/var/lib/interview"; // a server, although it listens only on loopback
         return Start(assembly, core, settings, LoadFirstPage, cancel);
     }
 

@@ -36,6 +36,9 @@ public class AppProcess : IAsyncLifetime
     /// <summary>Whether the app warms up, which takes twice the CPU time of the rest of a start.</summary>
     protected virtual bool WarmsUp => false;
 
+    /// <summary>Whether the app offers one visitor's history to the next. If not, it runs as under systemd.</summary>
+    protected virtual bool IsPersonal => false;
+
     private DirectoryInfo Folder => _folder ??= Directory.CreateTempSubdirectory("interview-e2e-");
 
     /// <summary>Starts the app unless it's running, and waits until it answers.</summary>
@@ -77,7 +80,12 @@ public class AppProcess : IAsyncLifetime
             .. Settings,
         ])
     {
-        Environment = { ["ASPNETCORE_ENVIRONMENT"] = "Development", ["Content__Path"] = Content },
+        Environment =
+        {
+            ["ASPNETCORE_ENVIRONMENT"] = "Development",
+            ["Content__Path"] = Content,
+            ["STATE_DIRECTORY"] = IsPersonal ? null : Folder.FullName,
+        },
         WorkingDirectory = Folder.FullName,
     };
 

@@ -43,11 +43,16 @@ internal static class VisitorCookie
         var id = context.Features.Get<UnknownVisitorFeature>() is { } unknown
             ? await visitors.CreateWithId(unknown.Id, context.RequestAborted)
             : await visitors.Create(context.RequestAborted);
+        await context.WriteVisitorCookie(id);
+        return id;
+    }
 
+    /// <summary>Sets the cookie that identifies a visitor without an account.</summary>
+    public static Task WriteVisitorCookie(this HttpContext context, Guid id)
+    {
         // Leave the identity unauthenticated. Antiforgery tokens name only authenticated users, so forms that are
         // already open stay valid.
         var identity = new ClaimsIdentity([new Claim(ClaimTypes.NameIdentifier, id.ToString())]);
-        await context.SignInAsync(new ClaimsPrincipal(identity), new AuthenticationProperties { IsPersistent = true });
-        return id;
+        return context.SignInAsync(new ClaimsPrincipal(identity), new AuthenticationProperties { IsPersistent = true });
     }
 }

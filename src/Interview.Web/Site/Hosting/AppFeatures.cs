@@ -1,4 +1,5 @@
 using Interview.Web.Accounts;
+using Interview.Web.Accounts.SigningIn;
 using Interview.Web.Hiring;
 using Interview.Web.Hiring.Api;
 using Interview.Web.Hiring.Assessing;
@@ -85,6 +86,7 @@ internal static class AppFeatures
         routes.MapCode();
         routes.MapOutageSafeEndpoints();
         routes.MapAccounts();
+        routes.MapHistory();
         routes.MapDataExport();
         routes.MapUsers();
         routes.MapPracticeStart();
