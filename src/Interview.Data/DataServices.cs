@@ -122,6 +122,7 @@ public static class DataServices
         .AddService<VisitorAccounts>()
         .AddService<IdleVisitors>()
         .AddService<VisitorHistories>()
+        .AddService<DeletedSubjects>()
         .AddService<Learners>()
         .AddService<LearnerStates>()
         .AddService<AnswerLog>()

@@ -14,6 +14,7 @@ const failures = { 400: "refused", 401: "refused", 404: "refused", 413: "large" 
 const troubles = {
   large: "Not saved: this is too long. Shorten it, or copy it somewhere safe.",
   refused: "Not saved: you can't change this here anymore. This browser keeps your text.",
+  deleted: "Not saved: this was deleted, or you've lost access to it.",
 };
 
 // The numbers of the drafts that this tab had saved when it was reloaded, by address.
@@ -27,12 +28,14 @@ class Draft extends EventTarget {
   static all = new Map();
   fields = null; // null while they are as the page came
   number = 0;
-  state = "clean"; // or saving, slow, saved, conflict, large, refused
+  state = "clean"; // or saving, slow, saved, conflict, large, refused, deleted
   other = null; // in a conflict, what the server has
+  sent = null; // the digest of a tab's fields from when their form is sent until its response or the next change
   #own = []; // digests of what it has held: a reply may be lost, or another tab may have sent it
   #timer = 0;
   #since = 0;
   #sending = null;
+  #isDeleted = false; // what it's about is gone, so the browser must not store it either
 
   static at(address, storage = localStorage) {
     return Draft.all.get(address) ?? Draft.all.set(address, new Draft(address, storage)).get(address);
@@ -59,6 +62,7 @@ class Draft extends EventTarget {
 
   change(fields) {
     this.fields = fields;
+    this.sent = null;
     this.#own = [...this.#own.slice(-200), digest(fields)];
     this.#keep();
     if (this.state !== "conflict") {
@@ -113,6 +117,10 @@ class Draft extends EventTarget {
       keepalive: body.size < keepaliveMost,
       signal: AbortSignal.timeout(answerMostMs),
     });
+    if (answer.status === 404 && (await answer.json().catch(() => null))?.isDeleted) {
+      return "deleted";
+    }
+
     return answer.ok ? answer.json() : failures[answer.status] ?? "slow";
   }
 
@@ -123,6 +131,11 @@ class Draft extends EventTarget {
       const slow = setTimeout(() => this.#enter("slow"), slowMs);
       const reply = await this.transport(fields).catch(() => "slow");
       clearTimeout(slow);
+      if (reply === "deleted") {
+        this.#isDeleted = true;
+        this.forget();
+      }
+
       if (typeof reply === "string") {
         this.#enter(reply);
         this.#later(retryMs);
@@ -133,7 +146,9 @@ class Draft extends EventTarget {
     }
   }
 
-  #take({ number, other }, sent) {
+  #take({ number, other, owner }, sent) {
+    this.#isDeleted = false;
+    this.owner = owner ?? this.owner; // the first save may have created the visitor
     if (other && !this.#own.includes(digest(other))) {
       this.other = { number, fields: other };
       this.#enter("conflict");
@@ -165,6 +180,10 @@ class Draft extends EventTarget {
   }
 
   #keep() {
+    if (this.#isDeleted) {
+      return;
+    }
+
     const { fields, number, owner, isLive } = this;
     try {
       const kept = { fields, number, owner, isLive, own: this.#own, at: Date.now() };
@@ -186,6 +205,9 @@ function digest(fields) {
 }
 
 const isPick = (field) => field.matches("[type=radio], [type=checkbox]");
+const isChanged = (field) => field.options
+  ? field.selectedIndex !== Math.max(0, [...field.options].findIndex((option) => option.defaultSelected))
+  : field.value !== field.defaultValue;
 
 // <saved-draft href="address" number="3">: ties a draft to the form around it. SavedDraft.razor explains its attributes.
 class SavedDraft extends HTMLElement {
@@ -232,7 +254,9 @@ class SavedDraft extends HTMLElement {
       this.#show();
     }, { signal });
     form.addEventListener("focusout", () => draft.save(), { signal });
-    form.addEventListener("submit", (sent) => this.#keeper === "Tab" && !sent.defaultPrevented && this.#drop(), { signal });
+    form.addEventListener("submit", () => {
+      draft.sent = this.#keeper === "Tab" ? digest(read(this.inputs)) : null;
+    }, { signal });
     draft.addEventListener("state", () => this.#show(), { signal });
     draft.form = form;
     const hasField = (name) => this.inputs.some((field) => field.name === name);
@@ -240,7 +264,9 @@ class SavedDraft extends HTMLElement {
     const typed = keepsText ? Object.keys(draft.fields).filter((name) => name !== "basis") : []; // sets.js adds that
     this.missing = typed.filter((name) => !hasField(name));
     this.querySelector("unsaved-text")?.remove();
+    this.#adoptResponse();
     this.#fill(draft.fields);
+    form.dispatchEvent(new Event("draftrestored", { bubbles: true }));
     this.querySelector(":scope > button")?.remove();
     this.prepend(...this.#isDraft ? [button("Discard draft", () => this.#discard())] : []);
     this.#show();
@@ -282,9 +308,14 @@ class SavedDraft extends HTMLElement {
     return draft;
   }
 
-  #drop() {
-    this.draft.forget();
-    Draft.all.delete(this.draft.address);
+  // The response to a form can have another text than was sent, such as a file's. What was typed since then wins.
+  #adoptResponse() {
+    const { draft } = this;
+    if (this.hasAttribute("response") && draft.sent !== null && draft.sent !== digest(read(this.inputs))) {
+      draft.change(read(this.inputs));
+    }
+
+    draft.sent = null;
   }
 
   #tellCircuit(fields) {
@@ -307,12 +338,8 @@ class SavedDraft extends HTMLElement {
       return;
     }
 
-    const fields = draft.isLive && draft.isUnsaved ? { ...draft.fields } : {};
-    const read = draft.isLive ? [target] : inputs;
-    read.forEach(({ name }) => { fields[name] = []; });
-    read.filter((field) => !isPick(field) || field.checked)
-      .forEach(({ name, value }) => fields[name].push(value.toWellFormed?.() ?? value));
-    draft.change(fields);
+    const earlier = draft.isLive && draft.isUnsaved ? draft.fields : {};
+    draft.change({ ...earlier, ...read(draft.isLive ? [target] : inputs) });
   }
 
   #fill(fields) {
@@ -341,7 +368,12 @@ class SavedDraft extends HTMLElement {
     const sent = this.querySelector("input");
     sent?.setAttribute("value", sent.value.replace(/^\d+/, number));
     this.dataset.state = state;
+    if (this.draft.owner) {
+      this.setAttribute("owner", this.draft.owner);
+    }
+
     if (this.#keeper === "Tab") {
+      this.toggleAttribute("data-changed", this.inputs.some(isChanged));
       return;
     }
 
@@ -405,6 +437,13 @@ class SavedDraft extends HTMLElement {
   }
 }
 
+function read(inputs) {
+  const fields = Object.fromEntries(inputs.map(({ name }) => [name, []]));
+  inputs.filter((field) => !isPick(field) || field.checked)
+    .forEach(({ name, value }) => fields[name].push(value.toWellFormed?.() ?? value));
+  return fields;
+}
+
 function button(words, pressed) {
   return Object.assign(
     document.createElement("button"), { type: "button", className: "small", textContent: words, onclick: pressed });
@@ -453,6 +492,17 @@ class AllSaved extends HTMLElement {
     }
   }
 }
+
+// [data-ends-draft="address"]: a tab's draft ends when a page with this element loads, or when this form is sent.
+function endDraft(element) {
+  if (element?.dataset.endsDraft) {
+    sessionStorage.removeItem(prefix + element.dataset.endsDraft);
+    Draft.all.delete(element.dataset.endsDraft);
+  }
+}
+
+endDraft(document.querySelector(":not(form)[data-ends-draft]"));
+document.addEventListener("submit", ({ target }) => endDraft(target));
 
 // What an earlier page couldn't send goes now, wherever it was typed.
 for (const key of Object.keys(localStorage).filter((name) => name.startsWith(prefix))) {

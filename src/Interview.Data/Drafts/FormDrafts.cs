@@ -48,11 +48,16 @@ public sealed class FormDrafts
     /// <param name="name">The form.</param>
     /// <param name="draft">The new text, with the version number of the draft it replaces.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    /// <returns>The current draft, or null if the write would exceed a storage limit.</returns>
+    /// <returns>The current draft, or null if its subject is gone or the write would exceed a storage limit.</returns>
     public Task<Draft?> Write(Guid user, string name, Draft draft, CancellationToken cancel = default) =>
         _transactions.Run(async db =>
         {
             await db.LockUser(user);
+            if (name.Length > MaxNameLength || !await DraftSubjects.TryLock(db, user, name))
+            {
+                return null;
+            }
+
             var draftQuery = QueryByName(db, user, name);
             var before = await draftQuery.Select(row => new Draft(row.Text, row.Number)).SingleOrDefaultAsync();
             if (before is not null && (before.Text == draft.Text || before.Number != draft.Number))
@@ -60,7 +65,7 @@ public sealed class FormDrafts
                 return before;
             }
 
-            if (name.Length > MaxNameLength || !await HasRoom(db, user, name, draft.Text.Length))
+            if (!await HasRoom(db, user, name, draft.Text.Length))
             {
                 return null;
             }
@@ -97,7 +102,10 @@ public sealed class FormDrafts
     internal static Task DeleteForSubject(InterviewDb db, IQueryable<Guid> users, Guid subject)
     {
         var id = subject.ToString();
-        return db.Drafts.Where(row => users.Contains(row.UserId) && row.Name.Contains(id)).ExecuteDeleteAsync();
+        var compactId = subject.ToString("n");
+        return db.Drafts
+            .Where(row => users.Contains(row.UserId) && (row.Name.Contains(id) || row.Name.Contains(compactId)))
+            .ExecuteDeleteAsync();
     }
 
     /// <summary>

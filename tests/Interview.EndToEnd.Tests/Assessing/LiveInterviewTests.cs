@@ -1,4 +1,5 @@
 using Interview.Data;
+using Interview.Data.Teams.Assessing;
 using Interview.EndToEnd.Tests.App;
 using Interview.EndToEnd.Tests.Browser;
 using Interview.EndToEnd.Tests.Pages;
@@ -83,17 +84,44 @@ public sealed class LiveInterviewTests(Chromium chromium, AppProcess app)
         await Expect(Page.Locator(".scorecards")).ToContainTextAsync("0.5 of 1");
     }
 
+    [Fact]
+    public async Task Notes_on_a_candidate_who_was_deleted_meanwhile_are_kept_nowhere()
+    {
+        await StartInterview();
+        var notes = Page.GetByLabel("Notes", new() { Exact = true });
+        await notes.FillAsync("Hesitant");
+        await Expect(Page.GetByText("Draft saved")).ToBeVisibleAsync();
+        var name = await Page.Locator("saved-draft [name=draft]").InputValueAsync();
+        var ids = name.Split('/', '#');
+        Visitor.ExpectNotFound();
+        await using (var services = CreateServices())
+        {
+            var owner = Guid.Parse((await Page.Locator("saved-draft").GetAttributeAsync("owner"))!);
+            await services.GetRequiredService<CandidateData>()
+                .Delete(owner, Guid.Parse(ids[2]), Guid.Parse(ids[^1]), TestContext.Current.CancellationToken);
+        }
+
+        await notes.FillAsync("Hesitant at first");
+
+        await Expect(Page.Locator("saved-draft")).ToContainTextAsync("Not saved: this was deleted");
+        await notes.PressAsync("!");
+        Assert.DoesNotContain(
+            "Hesitant", await Page.EvaluateAsync<string>("JSON.stringify(localStorage)"), StringComparison.Ordinal);
+    }
+
     private Task Press(string button) =>
         Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
 
+    private ServiceProvider CreateServices() => new ServiceCollection()
+        .AddLogging()
+        .AddSingleton(TimeProvider.System)
+        .AddSingleton(Repository.Bank)
+        .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={App.Database.File}"))
+        .BuildServiceProvider();
+
     private async Task StartInterview()
     {
-        await using var services = new ServiceCollection()
-            .AddLogging()
-            .AddSingleton(TimeProvider.System)
-            .AddSingleton(Repository.Bank)
-            .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={App.Database.File}"))
-            .BuildServiceProvider();
+        await using var services = CreateServices();
         var team = await HiringTeam.Create(services, TeamSetup.Terms, "replication/quorum-overlap");
         await new AccountPages(Page, App) { Email = team.Email }.SignIn(HiringTeam.Password);
         await Expect(Page.GetByRole(AriaRole.Link, new() { Name = "Account", Exact = true })).ToBeVisibleAsync();

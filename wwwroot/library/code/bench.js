@@ -19,6 +19,7 @@ export class CodeBench extends HTMLElement {
     this.addEventListener("submit", (event) => event.target === this.#form && this.#judge(event), true);
     this.addEventListener("input", ({ target }) => target.matches("textarea") && this.#edit());
     this.addEventListener("change", ({ target }) => target.files?.length > 0 && this.#button.click());
+    this.addEventListener("draftrestored", () => this.#dropLinkedVerdict());
     this.addEventListener("click", (event) => this.#click(event));
     this.addEventListener("keydown", (event) => {
       if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && !event.defaultPrevented) {
@@ -34,7 +35,10 @@ export class CodeBench extends HTMLElement {
   get #button() { return this.querySelector("[data-judges]"); }
 
   // Leaving closes the request, which takes it out of the judge's queue.
-  connectedCallback() { window.Blazor.addEventListener("enhancednavigationstart", this.leave); }
+  connectedCallback() {
+    window.Blazor.addEventListener("enhancednavigationstart", this.leave);
+    this.#dropLinkedVerdict();
+  }
 
   disconnectedCallback() {
     window.Blazor.removeEventListener("enhancednavigationstart", this.leave);
@@ -102,6 +106,17 @@ export class CodeBench extends HTMLElement {
     }
   }
 
+  // A link's verdict is about the link's code, which a draft may have replaced.
+  #dropLinkedVerdict() {
+    const field = this.querySelector("code-editor textarea");
+    if (field && this.querySelector("#code-head .code-mark")) {
+      this.#judged = field.defaultValue;
+      if (field.value !== field.defaultValue) {
+        this.#showTask(null);
+      }
+    }
+  }
+
   #edit() {
     if (this.#judged !== null && !this.hasAttribute("data-busy")) {
       this.#say(this.#editor.code === this.#judged ? "" : "You've changed the code since this verdict.");
@@ -128,6 +143,7 @@ export class CodeBench extends HTMLElement {
       this.#judged = null;
       this.querySelectorAll("[data-part]").forEach((part) => patch(part, answer.page));
       this.#editor.mark([]);
+      helpId === null && this.#say("");
     }
 
     document.getElementById(helpId)?.toggleAttribute("open", true);

@@ -20,6 +20,13 @@ function openLink() {
 
 document.addEventListener("change", ({ target }) => target.matches("#try [type=file]") && target.value && send());
 
+// After an edit, a reload must not open the link again.
+document.addEventListener("input", ({ target, isTrusted }) => {
+  if (isTrusted && target.form === form() && location.hash.startsWith("#shared=")) {
+    history.replaceState(history.state, "", location.pathname + location.search);
+  }
+});
+
 document.addEventListener("keydown", (event) => {
   if (event.key !== "Enter" || !event.target.matches(".try-pager input")) return;
   event.preventDefault();

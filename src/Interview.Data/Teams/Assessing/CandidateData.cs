@@ -143,18 +143,26 @@ public sealed class CandidateData
             await LearnerTables.DeleteRows(db, learner);
         }
 
-        var team = db.Assessments.Where(assessmentRow => assessmentRow.Id == row.AssessmentId)
-            .Select(assessmentRow => assessmentRow.OrganizationId);
-        await FormDrafts.DeleteForSubject(
-            db,
-            db.Members.Where(member => team.Contains(member.OrganizationId)).Select(memberRow => memberRow.UserId),
-            row.Id);
         await AuditLog.RedactCandidate(db, row);
         await DemographicSurveys.CountDeleted(db, row);
         await WebhookEvents.DeleteForCandidate(db, row);
         var candidate = db.Candidates.Where(candidateRow => candidateRow.Id == row.Id);
         await CandidateMocks.DeleteTeamHosted(db, candidate);
         await InvitationStore.Delete(candidate);
+        await DeleteDrafts(db, row);
+    }
+
+    /// <summary>Deletes members' unsent notes. A grading form is named for the attempt, to keep it blind.</summary>
+    private static async Task DeleteDrafts(InterviewDb db, CandidateRow row)
+    {
+        var team = db.Assessments.Where(assessmentRow => assessmentRow.Id == row.AssessmentId)
+            .Select(assessmentRow => assessmentRow.OrganizationId);
+        var members = db.Members.Where(member => team.Contains(member.OrganizationId)).Select(member => member.UserId);
+        await FormDrafts.DeleteForSubject(db, members, row.Id);
+        if (row.SessionId is { } attempt)
+        {
+            await FormDrafts.DeleteForSubject(db, members, attempt);
+        }
     }
 
     /// <summary>Saves the grades under new IDs that don't reveal a timestamp.</summary>

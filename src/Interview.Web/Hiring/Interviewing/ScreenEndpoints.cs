@@ -84,7 +84,7 @@ internal static class ScreenEndpoints
 
         if (await screens.SaveBoard(key, new Draft(drawing, change.Number)) is not { } current)
         {
-            return TypedResults.NotFound();
+            return await screens.Find(key) is null ? DraftChange.Deleted : TypedResults.NotFound();
         }
 
         return DraftChange.CreateResponse(drawing, current, other => new { Text = new[] { other } });

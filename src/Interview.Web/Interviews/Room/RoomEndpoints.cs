@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Drafts;
 using Interview.Data.Mocks;
 using Interview.Data.Preferences;
 using Interview.Data.Visitors;
@@ -141,7 +142,12 @@ internal static class RoomEndpoints
     }
 
     private static async Task<IResult> SaveDraft(
-        Guid id, MockDocument paper, DraftChange change, MockDocuments documents, HttpContext context)
+        Guid id,
+        MockDocument paper,
+        DraftChange change,
+        MockDocuments documents,
+        DeletedSubjects subjects,
+        HttpContext context)
     {
         var field = paper == MockDocument.Code ? "code" : "text";
         var text = string.Concat(change.GetValues(field));
@@ -152,19 +158,22 @@ internal static class RoomEndpoints
 
         if (context.User.GetVisitorId() is not { } user)
         {
-            return TypedResults.NotFound();
+            return await Refuse();
         }
 
         var result = await documents.Write(user, id, paper, text, change.Number);
         if (result.Value is not { } written)
         {
-            return TypedResults.NotFound();
+            return await Refuse();
         }
 
         return DraftChange.CreateResponse(
             text,
             new(written.Text, written.Number),
             otherText => new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [otherText] });
+
+        async Task<IResult> Refuse() =>
+            await subjects.IsMockDeleted(id) ? DraftChange.Deleted : TypedResults.NotFound();
     }
 
     private static async Task<IResult> SwapRoles(

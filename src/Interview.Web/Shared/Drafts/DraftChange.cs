@@ -12,6 +12,9 @@ internal sealed record DraftChange(Dictionary<string, string?[]?>? Fields, int N
     /// <summary>The 413 response for a draft that's too long.</summary>
     public static IResult TooLarge => TypedResults.Text("", statusCode: StatusCodes.Status413PayloadTooLarge);
 
+    /// <summary>The 404 response for a draft of something that's gone. The browser then deletes its copy.</summary>
+    public static IResult Deleted => TypedResults.NotFound<object>(new { IsDeleted = true });
+
     /// <summary>Gets a field's values in a form that every database accepts.</summary>
     public string[] GetValues(string name) =>
     [
@@ -23,11 +26,12 @@ internal sealed record DraftChange(Dictionary<string, string?[]?>? Fields, int N
     /// <param name="sent">The text to save.</param>
     /// <param name="current">The currently stored draft.</param>
     /// <param name="fields">Converts a draft's text to form fields.</param>
-    public static IResult CreateResponse(string sent, Draft current, Func<string, object> fields)
+    /// <param name="owner">Whose draft it is, for a page that was rendered before they were a visitor.</param>
+    public static IResult CreateResponse(string sent, Draft current, Func<string, object> fields, Guid? owner = null)
     {
         if (current.Text == sent)
         {
-            return TypedResults.Ok<object>(new { current.Number });
+            return TypedResults.Ok<object>(new { current.Number, Owner = owner });
         }
 
         return TypedResults.Ok<object>(new { current.Number, Other = fields(current.Text) });

@@ -67,11 +67,20 @@ internal static class DraftEndpoints
     }
 
     private static async Task<IResult> WriteForm(
-        string name, DraftChange change, FormDrafts drafts, VisitorAccounts visitors, HttpContext context)
+        string name,
+        DraftChange change,
+        FormDrafts drafts,
+        DeletedSubjects subjects,
+        VisitorAccounts visitors,
+        HttpContext context)
     {
+        if (change.Owner is { } owner && owner != context.User.GetVisitorId())
+        {
+            return await subjects.IsUserDeleted(owner) ? DraftChange.Deleted : TypedResults.NotFound();
+        }
+
         var isInterviewDraft = name.StartsWith(FormDrafts.InterviewPrefix, StringComparison.OrdinalIgnoreCase);
-        var hasOtherOwner = change.Owner is { } owner && owner != context.User.GetVisitorId();
-        if (name.Any(char.IsControl) || isInterviewDraft || hasOtherOwner)
+        if (name.Any(char.IsControl) || isInterviewDraft)
         {
             return TypedResults.NotFound();
         }
@@ -82,15 +91,23 @@ internal static class DraftEndpoints
         var stored = await drafts.Write(user, name, new Draft(text, change.Number));
         if (stored is null)
         {
-            return DraftChange.TooLarge;
+            var isDeleted = name.Length <= FormDrafts.MaxNameLength && await subjects.IsFormDeleted(user, name);
+            return isDeleted ? DraftChange.Deleted : DraftChange.TooLarge;
         }
 
-        return DraftChange.CreateResponse(text, stored, json => JsonElement.Parse(json.Length == 0 ? "{}" : json));
+        return DraftChange.CreateResponse(
+            text, stored, json => JsonElement.Parse(json.Length == 0 ? "{}" : json), user);
     }
 
     [DefersCookieCheck]
     private static async Task<IResult> WriteAnswer(
-        Guid session, int index, DraftChange change, TypedAnswers answers, PendingAnswers pending, HttpContext context)
+        Guid session,
+        int index,
+        DraftChange change,
+        TypedAnswers answers,
+        PendingAnswers pending,
+        DeletedSubjects subjects,
+        HttpContext context)
     {
         var gaps = change.GetValues("answer");
         var text = gaps.Length == 1 ? gaps[0] : JoinGaps(gaps);
@@ -101,7 +118,7 @@ internal static class DraftEndpoints
 
         if (context.User.GetVisitorId() is not { } user || context.Features.Get<DeferredCookieCheck>() is not { } check)
         {
-            return TypedResults.NotFound();
+            return await Refuse();
         }
 
         var draft = new Draft(text, change.Number);
@@ -123,7 +140,10 @@ internal static class DraftEndpoints
             return DraftChange.TooLarge;
         }
 
-        return stored is null ? TypedResults.NotFound() : DraftChange.CreateResponse(text, stored, ToFields);
+        return stored is null ? await Refuse() : DraftChange.CreateResponse(text, stored, ToFields);
+
+        async Task<IResult> Refuse() =>
+            await subjects.IsSessionDeleted(session) ? DraftChange.Deleted : TypedResults.NotFound();
 
         object ToFields(string storedText) =>
             new { Answer = gaps.Length > 1 ? storedText.Split(ClozeQuestion.Separator) : [storedText] };
