@@ -123,13 +123,13 @@ internal sealed class TeamThings
         return outcome is TeamOutcome.NotFound ? null : outcome ?? result;
     }
 
-    /// <summary>Re-scores a question, and gives it yet another text.</summary>
+    /// <summary>Re-scores a question, and gives it its first text back.</summary>
     private static async Task Correct(TestTeam team, Guid assessment, Question asked)
     {
         var corrected = team.Database.Bank.Put(SelfGraded.Ask(asked.Id, "A corrected wording"));
-        await team.Database.Corrections.Apply(
-            team.Curator, team.Id, assessment, new(asked.ContentHash, corrected.ContentHash), "Why", Learner.Cancel);
-        team.Database.Bank.Put(SelfGraded.Ask(asked.Id, "A third wording"));
+        var request = await team.Confirms(assessment, new(asked.ContentHash, corrected.ContentHash));
+        await team.Database.Corrections.Apply(team.Curator, team.Id, assessment, request, "Why", Learner.Cancel);
+        team.Database.Bank.Put(asked);
     }
 
     /// <summary>A question in review.</summary>
@@ -255,7 +255,7 @@ internal sealed class TeamThings
         "basis" when method.DeclaringType == typeof(ItemHistories) => _item.Source,
         "basis" or "source" when method.DeclaringType == typeof(ItemAutosave) => _item.Source,
         "basis" when method.DeclaringType == typeof(SetDiscards) => Basis,
-        "update" => new SetUpdateRequest(Basis, ChangesMeaning: false),
+        "update" => new SetUpdateRequest(Basis),
         "applied" => new AppliedUpdate(Team.Id, Guid.Empty, []),
         "discarded" => Discarded,
         "basis" or "changed" => new SetDraft("Some words", SetDefinition.Empty),

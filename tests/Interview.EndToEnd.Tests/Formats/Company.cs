@@ -130,7 +130,7 @@ internal sealed class Company(IServiceProvider services)
         var bob = await Choose(owner, team, test, "Bob", option: 1);
         await Publish(owner, colleague, team, id, Choice + Edited);
         var pending = await GetService<SetUpdates>().FindPending(owner, team, set, Cancel);
-        var request = new SetUpdateRequest(pending!.Basis, ChangesMeaning: false);
+        var request = new SetUpdateRequest(pending!.Basis);
         Assert.True((await GetService<SetUpdates>().Apply(owner, team, set, request, Cancel)).Succeeded);
         var current = await GetService<Assessments>().FindCurrent(owner, team, test, Cancel);
         await Choose(owner, team, current!.Id, "Cy", option: 2);
@@ -138,7 +138,7 @@ internal sealed class Company(IServiceProvider services)
         await GetService<CandidateDecisions>().Decide(owner, team, bob, Decision.Advance, "By the score", Cancel);
     }
 
-    /// <summary>Turns a question around after Di answered it correctly, and changes its key in a second update.</summary>
+    /// <summary>Turns a question around after Di answered correctly, and changes its key in a second update.</summary>
     private async Task UpdateTestTwice(Guid owner, Guid colleague, Guid team)
     {
         const string Asked = "- [x] Send an idempotency key\n- [ ] Send a new request ID\n";
@@ -153,7 +153,7 @@ internal sealed class Company(IServiceProvider services)
         {
             await Publish(owner, colleague, team, id, text);
             var pending = await GetService<SetUpdates>().FindPending(owner, team, set, Cancel);
-            var request = new SetUpdateRequest(pending!.Basis, ChangesMeaning: false);
+            var request = new SetUpdateRequest(pending!.Basis);
             Assert.True((await GetService<SetUpdates>().Apply(owner, team, set, request, Cancel)).Succeeded);
         }
     }

@@ -183,11 +183,16 @@ public sealed partial class EveryKindTests(TeamApp app)
         await team.Writes(sample.Corrected, question);
 
         // An answer that can't be mapped keeps its score too, but the preview lists it.
-        var preview = await Get<Corrections>().Preview(team.Owner, team.Id, assessmentId, request, Cancel);
+        var choices = (await Preview())!.EarlierTexts.Select(text => text.Choice with { ConfirmedBasis = text.Basis });
+        request = request with { Choices = [.. choices] };
+        var preview = await Preview();
         Assert.NotNull(preview);
         Assert.Empty(preview.Kept);
         Assert.Equal(TeamOutcome.Succeeded, await Apply());
         Assert.Equal("1", (await team.Browser.Page(assessment)).QuerySelector(".points strong")!.TextContent.Trim());
+
+        Task<CorrectionPreview?> Preview() =>
+            Get<Corrections>().Preview(team.Owner, team.Id, assessmentId, request, Cancel);
 
         Task<TeamOutcome> Apply() =>
             Get<Corrections>().Apply(team.Owner, team.Id, assessmentId, request, "Reordered", Cancel);

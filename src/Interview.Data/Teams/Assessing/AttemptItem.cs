@@ -42,8 +42,7 @@ public sealed record AttemptItem(
     {
         get
         {
-            var latest = Scoring.Corrections.LastOrDefault(correction => !correction.IsLeftOut);
-            if (latest is not { Entry.Key: { } key, Text: ChoiceQuestion choice })
+            if (Scoring.Correction is not { Entry.Key: { } key, Text: ChoiceQuestion choice })
             {
                 return Solution.RightAnswer;
             }
@@ -55,7 +54,13 @@ public sealed record AttemptItem(
         }
     }
 
-    /// <summary>The inputs to the automatic score.</summary>
+    /// <summary>For a written answer, the question's latest text, if it has another wording, or null.</summary>
+    public Question? LaterWording { get; init; }
+
+    /// <summary>The texts and keys of its question.</summary>
+    internal KeyHistory History { get; init; } = null!;
+
+    /// <summary>The automatic score, and the key that gave it.</summary>
     internal AnswerScoring Scoring { get; init; } = null!;
 
     /// <summary>The answer as it was saved, with the text that the candidate saw.</summary>
@@ -63,9 +68,6 @@ public sealed record AttemptItem(
 
     /// <summary>The question's first ID in this assessment. The team's copy of a public question has another.</summary>
     internal string OriginalId { get; init; } = Question.Id;
-
-    /// <summary>The latest wording of the text that's used for grading, if an update changed it.</summary>
-    internal Question? LatestWording { get; init; }
 
     /// <summary>Typed text that doesn't count as the answer, if any.</summary>
     public UncountedText? Uncounted { get; init; }
@@ -122,11 +124,11 @@ public sealed record AttemptItem(
     /// <summary>Whether two reviewers' grades differ enough to require a third.</summary>
     public bool NeedsThird => MarksMissing > 0 && Marks.Length == 2;
 
-    /// <summary>The last correction of its question, or null.</summary>
-    public Correction? Correction => Scoring.Corrections is [.., var last] ? last : null;
+    /// <summary>The exclusion of its question, or else the correction that scores the answer, or null.</summary>
+    public Correction? Correction => IsLeftOut ? History.Corrections[^1] : Scoring.Correction;
 
     /// <summary>Whether the team excluded the question from scoring.</summary>
-    public bool IsLeftOut => Correction?.IsLeftOut == true;
+    public bool IsLeftOut => History.IsLeftOut;
 
     /// <summary>The reviewers' grades.</summary>
     internal ImmutableArray<ReviewerGrade> Marks { get; init; } = [];

@@ -37,6 +37,18 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
     public static IQueryable<Guid> QueryFinishedIds(InterviewDb db, Guid assessment, DateTimeOffset now) =>
         QueryFinished(db, assessment, now).Select(row => row.Id);
 
+    /// <summary>Counts an assessment's unfinished attempts, by the hash of each question text that they have.</summary>
+    public static Task<Dictionary<string, int>> CountRunning(
+        InterviewDb db, Guid assessment, DateTimeOffset now, CancellationToken cancel)
+    {
+        var running = QuerySessions(db, assessment).Where(row => row.FinishedAt == null && row.Deadline > now)
+            .Select(row => row.Id);
+        return db.SessionItems.Where(item => running.Contains(item.SessionId))
+            .GroupBy(item => item.ContentHash)
+            .Select(group => new { group.Key, Count = group.Count() })
+            .ToDictionaryAsync(text => text.Key, text => text.Count, StringComparer.Ordinal, cancel);
+    }
+
     /// <summary>Loads and grades all attempts, or just one.</summary>
     /// <param name="session">The only attempt to read; null for all.</param>
     /// <param name="now">The time by which an attempt must have ended.</param>
@@ -61,13 +73,18 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
     public async Task<List<GradedAttempt>> Revise(
         InterviewDb db, List<GradedAttempt> attempts, CancellationToken cancel)
     {
-        var items = attempts.SelectMany(attempt => attempt.Items);
-        var revise = await revisions.Load(db, items.SelectMany(item => new[] { item.Question, item.Solution }), cancel);
+        var texts = attempts.SelectMany(attempt => attempt.Items)
+            .SelectMany(item => new[] { item.Question, item.Solution, item.LaterWording });
+        var revise = await revisions.Load(db, texts.OfType<Question>(), cancel);
         return attempts.ConvertAll(
             attempt => new GradedAttempt(attempt.Metadata, [.. attempt.Items.Select(ReviseItem)]));
 
-        AttemptItem ReviseItem(AttemptItem item) =>
-            item with { Question = revise(item.Question), Solution = revise(item.Solution) };
+        AttemptItem ReviseItem(AttemptItem item) => item with
+        {
+            Question = revise(item.Question),
+            Solution = revise(item.Solution),
+            LaterWording = item.LaterWording is { } later ? revise(later) : null,
+        };
     }
 
     /// <summary>Loads the given attempts as stored.</summary>
@@ -220,6 +237,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
         var map = VersionMap.Of(assessment);
         var askedHashes = attempts.SelectMany(attempt => attempt.Answers)
             .Select(answer => map.GetOriginalHash(answer.ContentHash))
+            .Concat(map.Texts.Select(text => text.OriginalHash))
             .ToHashSet(StringComparer.Ordinal);
         var texts = new Dictionary<string, Question>(StringComparer.Ordinal);
         foreach (var item in set.Items.Where(item => askedHashes.Contains(item.ContentHash)))
@@ -227,7 +245,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
             texts[item.ContentHash] = await LoadQuestion(db, item, cancel);
         }
 
-        foreach (var text in map.Texts.Where(text => askedHashes.Contains(text.OriginalHash)))
+        foreach (var text in map.Texts)
         {
             texts[text.Hash] = await questions.Load(db, text.Question, text.Hash, cancel);
         }
@@ -246,7 +264,7 @@ internal sealed class GradedAttempts(QuestionSnapshots questions, QuestionRevisi
             foreach (var entry in CorrectionEntry.Deserialize(row))
             {
                 var text = await questions.Load(db, row.QuestionId, entry.CorrectedHash, cancel);
-                corrections.Add(new Correction(corrections.Count + 1, text, entry));
+                corrections.Add(new Correction(text, entry) { Number = corrections.Count + 1 });
             }
 
             all = all.Add(row.ContentHash, [.. corrections]);

@@ -10,12 +10,13 @@ using Interview.Data.Teams.Updates;
 using Interview.Judge;
 using Interview.Practice.Scoring;
 using Interview.Questions;
+using Interview.Questions.Kinds.Open;
 
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Attempts as stored. Scores are derived from them, so other corrections can be previewed.</summary>
 /// <param name="Attempts">Each attempt with its answers, by place and try.</param>
-/// <param name="Texts">The questions that were asked, by content hash.</param>
+/// <param name="Texts">The questions that were asked or updated, by content hash.</param>
 /// <param name="Corrections">Their corrections, the oldest first, by the same hash.</param>
 internal sealed record StoredAttempts(
     AssessmentRow Assessment,
@@ -42,6 +43,14 @@ internal sealed record StoredAttempts(
 
     public ImmutableArray<Correction> GetCorrections(string hash) => Corrections.GetValueOrDefault(hash, []);
 
+    /// <summary>Returns the texts and keys of one of <see cref="Set"/>'s questions.</summary>
+    public KeyHistory GetHistory(Question original)
+    {
+        var updates = Map.Texts.Where(text => text.OriginalHash == original.ContentHash)
+            .Select(text => (text, Texts[text.Hash]));
+        return new KeyHistory(original, [.. updates], GetCorrections(original.ContentHash));
+    }
+
     /// <summary>Grades the attempts.</summary>
     /// <param name="drawsVariants">
     /// Whether to generate each candidate's variant, which is slow and not needed for scores.
@@ -50,6 +59,8 @@ internal sealed record StoredAttempts(
     {
         var slots = SetSlot.ListForSet(Set);
         var itemsByHash = Set.Items.ToDictionary(item => item.ContentHash, StringComparer.Ordinal);
+        var histories = Texts.Where(text => itemsByHash.ContainsKey(text.Key))
+            .ToDictionary(text => text.Key, text => GetHistory(text.Value), StringComparer.Ordinal);
         return Attempts.ConvertAll(attempt =>
         {
             var freeSlots = slots.ToList();
@@ -65,7 +76,7 @@ internal sealed record StoredAttempts(
                     var original = itemsByHash[Map.GetOriginalHash(answer.ContentHash)];
                     var slot = SetSlot.Take(freeSlots, sectionIndex, original, answer.SetRow);
                     var section = Set.Definition.Sections[slot?.Section ?? sectionIndex];
-                    var item = BuildItem(answer, section, slot, tookMs, drawsVariants);
+                    var item = BuildItem(answer, histories[original.ContentHash], section, slot, tookMs, drawsVariants);
                     items.Add(ReviewScoring.ApplyGrades(item, attempt.Sitting, Assessment.HasOneReviewer));
                     tookMs = 0;
                 }
@@ -94,19 +105,10 @@ internal sealed record StoredAttempts(
         }
     }
 
-    /// <summary>An answer that no correction could map is still scored by an earlier text.</summary>
-    private static Question FindSolution(ScoredAnswer result, Question? latest, ImmutableArray<Correction> corrections)
-    {
-        var hasLatestKey = corrections.IsEmpty || corrections[^1].Text.ContentHash == result.Question.ContentHash;
-        return hasLatestKey ? latest?.DrawLike(result.Question) ?? result.Question : result.Question;
-    }
-
-    private Question? FindLatestWording(string hash, ImmutableArray<Correction> corrections)
-    {
-        var latest = Map.FindLatest(hash);
-        var gradingHash = corrections.IsEmpty ? hash : corrections[^1].Text.ContentHash;
-        return latest?.GradingHash == gradingHash ? Texts.GetValueOrDefault(latest.Hash) : null;
-    }
+    private static Question? FindLaterWording(KeyHistory history, Question asked) =>
+        asked is OpenQuestion && !TextComparison.HasVariant(history.Latest, asked)
+            ? history.Latest.DrawLike(asked)
+            : null;
 
     private ScoredAnswer ReadAnswer(SavedAnswer answer, bool needsVariant)
     {
@@ -117,38 +119,30 @@ internal sealed record StoredAttempts(
             answer.Score ?? 0);
     }
 
-    private AttemptItem BuildItem(SavedAnswer answer, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
+    private AttemptItem BuildItem(
+        SavedAnswer answer, KeyHistory history, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)
     {
-        var hash = Map.GetOriginalHash(answer.ContentHash);
-        var isUpdated = hash != answer.ContentHash;
-        var corrections = GetCorrections(hash);
-        var saved = ReadAnswer(answer, drawsVariant || isUpdated || !corrections.IsEmpty);
-        var scoring = new AnswerScoring(saved, answer.Reread, corrections);
-        if (isUpdated)
-        {
-            var text = Map.Find(answer.ContentHash)!;
-            scoring = scoring with { Saved = text.MapToOriginal(saved, Texts[hash]), Updated = (saved, text.Places) };
-        }
-
+        var isUpdated = history.Original.ContentHash != answer.ContentHash;
+        var saved = ReadAnswer(answer, drawsVariant || isUpdated || !history.Corrections.IsEmpty);
+        var scoring = history.Score(saved, answer.Reread);
         var result = scoring.Result;
-        var latest = FindLatestWording(hash, corrections);
-        var solution = drawsVariant ? FindSolution(result, latest, corrections) : result.Question;
         var isUndecided = answer.Verdict is StoredVerdicts.Pending or StoredVerdicts.Unknown;
         return new AttemptItem(
             answer.Index,
             Assessment.UpdatedVersion is null ? section.Title : answer.SectionTitle,
             saved.Question,
-            hash,
+            history.Original.ContentHash,
             slot?.Points ?? section.Points,
-            scoring.AcceptedReread ?? saved.Response,
+            scoring.AcceptsReread ? answer.Reread ?? saved.Response : saved.Response,
             isUndecided ? null : result.Score,
             TimeSpan.FromMilliseconds(tookMs))
         {
-            Solution = solution,
+            Solution = drawsVariant ? history.FindSolution(result.Question) : result.Question,
+            LaterWording = drawsVariant ? FindLaterWording(history, saved.Question) : null,
+            History = history,
             Scoring = scoring,
             Asked = saved,
-            OriginalId = Texts[hash].Id,
-            LatestWording = latest,
+            OriginalId = history.Original.Id,
             Slot = slot,
             Uncounted = UncountedText.Of(answer.Draft, answer.DraftLateSeconds, saved.Response is not null),
             FailedCode = answer.FailedCode,

@@ -51,12 +51,13 @@ internal sealed class AnswerColumns
     ];
 
     /// <summary>Returns 1 for each answer that chose an option, and otherwise 0, in the given order.</summary>
-    public double[] ListPicks(RichText option, int[] order)
+    /// <param name="wordings">The option's texts.</param>
+    public double[] ListPicks(List<RichText> wordings, int[] order)
     {
         var picked = new double[Count];
         foreach (var pick in _picks)
         {
-            if (pick.Option == option)
+            if (wordings.Contains(pick.Option))
             {
                 picked[pick.Answer] = 1;
             }

@@ -17,7 +17,7 @@ internal sealed class AnswerFigures(GradedAttempt attempt, AttemptItem item)
 
     public TimeSpan Took { get; } = item.Took;
 
-    public bool IsMisscored { get; } = item.Scoring.IsMisscored;
+    public bool IsMisscored { get; } = item.Scoring.IsMisscored && !item.IsLeftOut;
 
     /// <summary>The fraction of points that the candidate earned on all other graded questions.</summary>
     public double RestScore { get; } =

@@ -1,22 +1,20 @@
 using System.Collections.Immutable;
 using Interview.Questions;
 using Interview.Questions.Kinds;
-using Interview.Questions.Kinds.SingleChoice;
 
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>A change to a question's scoring: corrected text, a different answer key, or exclusion.</summary>
 public sealed record Correction
 {
-    internal Correction(int number, Question text, CorrectionEntry entry)
+    internal Correction(Question text, CorrectionEntry entry)
     {
-        Number = number;
         Text = text;
         Entry = entry;
     }
 
-    /// <summary>The one-based number of this correction for its question.</summary>
-    public int Number { get; }
+    /// <summary>The one-based number of a stored correction among those of its question.</summary>
+    public int Number { get; internal init; }
 
     /// <summary>The corrected question.</summary>
     public Question Text { get; }
@@ -35,31 +33,28 @@ public sealed record Correction
 
     internal CorrectionEntry Entry { get; init; }
 
-    /// <summary>
-    /// Returns the indexes of the options that count as correct, or null if the answer key can't be changed.
-    /// </summary>
-    /// <param name="text">The version of the question used for grading.</param>
-    /// <param name="corrections">Its corrections, the oldest first.</param>
-    internal static IReadOnlyList<int>? FindAnswerKey(Question text, IEnumerable<Correction> corrections)
+    /// <summary>The text with the key that this correction scores by.</summary>
+    internal Question Key
     {
-        if (text is not SingleChoiceQuestion { Family: null } choice)
+        get
         {
-            return null;
-        }
+            if (Entry.Key is not { } key || Text is not ChoiceQuestion choice)
+            {
+                return Text;
+            }
 
-        return corrections.LastOrDefault(correction => !correction.IsLeftOut)?.Entry.Key
-            ?? [.. choice.Options.Index().Where(option => option.Item.IsRight).Select(option => option.Index)];
+            var options = choice.Options.Select((option, index) => option with { IsRight = key.Contains(index) });
+            return choice with { Options = [.. options] };
+        }
     }
 
-    /// <summary>Creates a correction that hasn't been applied yet.</summary>
-    internal static Correction CreatePending(int number, Question text, IReadOnlyDictionary<int, int> same) =>
-        new(number, text, new CorrectionEntry(text.ContentHash, same, Reason: "", Guid.Empty));
+    /// <summary>Creates a correction that reaches only the answers to this text's wording.</summary>
+    /// <param name="key">The indexes of the correct options, or null for the text's own key.</param>
+    internal static Correction Create(Question text, IEnumerable<int>? key) =>
+        new(text, CreateEmptyEntry(text) with { Key = key?.Order().ToList(), Confirmed = [] });
 
-    internal static Correction CreateExclusion(int number, Question text) =>
-        new(number, text, CreateEmptyEntry(text) with { IsLeftOut = true });
-
-    internal static Correction CreateKeyChange(int number, ChoiceQuestion text, IEnumerable<int> key) =>
-        new(number, text, CreateEmptyEntry(text) with { Key = [.. key.Order()] });
+    internal static Correction CreateExclusion(Question text) =>
+        new(text, CreateEmptyEntry(text) with { IsLeftOut = true });
 
     private static CorrectionEntry CreateEmptyEntry(Question text) =>
         new(text.ContentHash, ImmutableDictionary<int, int>.Empty, Reason: "", Guid.Empty);

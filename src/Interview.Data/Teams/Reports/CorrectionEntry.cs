@@ -8,8 +8,8 @@ namespace Interview.Data.Teams.Reports;
 /// <summary>A correction as it's stored.</summary>
 /// <param name="CorrectedHash">The hash of the question text used for grading.</param>
 /// <param name="Same">
-/// Maps equivalent parts from old to new position; see <see cref="PartMatch.Restore"/>. Null if an earlier release
-/// matched all parts by position.
+/// For <see cref="Format8Scoring"/>, maps the original's parts to this text's. Null if a release matched all parts by
+/// position.
 /// </param>
 /// <param name="DecisionId">
 /// The ID shared by the <see cref="DecisionRow"/> entries for the decisions that it reopened.
@@ -17,6 +17,17 @@ namespace Interview.Data.Teams.Reports;
 internal sealed record CorrectionEntry(
     string CorrectedHash, IReadOnlyDictionary<int, int>? Same, string Reason, Guid DecisionId)
 {
+    /// <summary>
+    /// The other wordings that a member confirmed for this key: by the hash of one of their texts, the new index of
+    /// each reworded part. Null up to format 8.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ImmutableDictionary<string, Dictionary<int, int>>? Confirmed { get; init; }
+
+    /// <summary>Whether the team reviewed the scores of format 8 or earlier, which ends them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsReview { get; init; }
+
     /// <summary>Whether the question is excluded from scoring.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsLeftOut { get; init; }

@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Lines;
 using Interview.Questions;
-using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Code;
 using Interview.Questions.Kinds.Open;
+using Interview.Questions.Kinds.SingleChoice;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -26,36 +25,48 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
     /// <summary>For an undo, the candidates whose decision is older than the correction.</summary>
     public HashSet<Guid> DecidedEarlier { get; init; } = [];
 
-    /// <summary>The IDs of the question's options.</summary>
-    public OptionIds Ids { get; init; } = OptionIds.Empty;
+    /// <summary>The number of attempts that are still running, by the hash of each text that they have.</summary>
+    public Dictionary<string, int> Running { get; init; } = [];
 
-    /// <summary>Returns the next correction, or null if the request doesn't amount to one.</summary>
-    public Correction? PlanNext(CorrectionRequest request, Question? today)
+    private KeyHistory History => Stored.GetHistory(Asked);
+
+    /// <summary>Returns the next correction with its effects, or null if the request doesn't amount to one.</summary>
+    public (Correction Next, CorrectionPreview Preview)? PlanNext(CorrectionRequest request, Question? today)
     {
-        if (Corrections is [.., { IsLeftOut: true }])
+        if (History.IsLeftOut)
         {
             return null;
         }
 
+        var before = Stored.Grade(drawsVariants: true);
         if (request.LeavesOut)
         {
-            return Stored.Slots.Length > 1 ? Correction.CreateExclusion(Corrections.Length + 1, GradingVersion) : null;
+            var exclusion = Correction.CreateExclusion(GradingVersion);
+            return Stored.Slots.Length > 1 ? (exclusion, BuildPreview(before, Corrections.Add(exclusion), null)) : null;
         }
 
-        return request.Key is null ? PlanTextChange(request, today) : PlanKeyChange(request.Key);
+        if (request.Key is null && request.CorrectedHash == GradingVersion.ContentHash)
+        {
+            return PlanReview(before, request);
+        }
+
+        var correction = request.Key is null ? CreateTextChange(request, today) : CreateKeyChange(request, request.Key);
+        return correction is null ? null : PlanRescoring(before, correction, request);
     }
 
-    public CorrectionPreview Preview(Correction correction) => BuildPreview(Corrections.Add(correction), correction);
-
-    public CorrectionPreview PreviewUndo() => BuildPreview(Corrections[..^1], added: null);
+    public CorrectionPreview PreviewUndo() =>
+        BuildPreview(Stored.Grade(drawsVariants: true), Corrections[..^1], added: null);
 
     /// <summary>Lists the candidates whose answer doesn't fit the corrected text, and so keeps its score.</summary>
-    private static ImmutableArray<ScoreChange> ListUnmapped(List<Comparison> comparisons, Correction textChange) =>
+    private static ImmutableArray<ScoreChange> ListUnmapped(
+        List<Comparison> comparisons, KeyHistory history, Correction added) =>
     [
-        .. comparisons
-            .Where(comparison => comparison.Old?.Saved.Response is not null && !comparison.Change.ChangesScore)
-            .Where(comparison => comparison.New!.Scoring.Result.Question.ContentHash != textChange.Text.ContentHash)
-            .Select(comparison => comparison.Change),
+        .. from comparison in comparisons
+           where comparison.New is { Asked.Response: not null } answer
+               && !comparison.Change.ChangesScore
+               && answer.Scoring.Correction != added
+               && history.FindKey(answer.Asked.Question).Correction == added
+           select comparison.Change,
     ];
 
     /// <summary>Returns the saved answer, or null if it's missing, written, or code.</summary>
@@ -76,66 +87,79 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         return saved.Question.Describe(reread).Plain;
     }
 
-    /// <summary>Lists the parts to ask about, in any of the variants that were asked.</summary>
-    private ImmutableArray<RewordedPart> ListReworded(List<Comparison> comparisons, Correction textChange) =>
-    [
-        .. (from asked in comparisons.Select(comparison => comparison.Old?.Saved.Question).OfType<Question>().Distinct()
-            let variant = textChange.Text.DrawLike(asked)
-            where variant is not null
-            from reworded in PartMatch.Find([(asked, variant)], Ids, ImmutableDictionary<int, int>.Empty).Reworded
-            orderby reworded.Part.Index
-            select reworded).DistinctBy(reworded => reworded.Part.Index),
-    ];
-
-    private Correction? PlanKeyChange(IReadOnlySet<int> key)
+    private Correction? CreateKeyChange(CorrectionRequest request, IReadOnlySet<int> key)
     {
-        var currentKey = Correction.FindAnswerKey(GradingVersion, Corrections);
-        if (currentKey is null)
+        var current = History.FindCurrent();
+        var isOutdated = request.CorrectedHash.Length > 0 && request.CorrectedHash != current.ContentHash;
+        if (isOutdated || current is not SingleChoiceQuestion { Family: null } choice)
         {
             return null;
         }
 
-        var isValid = key.Count > 0 && key.All(index => index >= 0 && index < GradingVersion.OptionCount);
-        if (!isValid || key.SetEquals(currentKey))
-        {
-            return null;
-        }
-
-        return Correction.CreateKeyChange(Corrections.Length + 1, (ChoiceQuestion)GradingVersion, key);
+        var isValid = key.Count > 0 && key.All(index => index >= 0 && index < choice.OptionCount);
+        return isValid && !key.SetEquals(History.ListCorrectOptions(choice)) ? Correction.Create(choice, key) : null;
     }
 
-    private Correction? PlanTextChange(CorrectionRequest request, Question? published)
+    private Correction? CreateTextChange(CorrectionRequest request, Question? published)
     {
-        var text = FindCorrectedText(request, published);
-        if (text is null or OpenQuestion or CodeQuestion || text.Kind != Asked.Kind)
+        if (published is null or OpenQuestion or CodeQuestion || published.Kind != Asked.Kind)
         {
             return null;
         }
 
-        // Which texts are equal can differ between variants, so those are paired for each answer.
-        var pairs = Asked.Family is null ? PartMatch.Find([(Asked, text)], Ids, request.Same).Indexes : request.Same;
-        return Correction.CreatePending(Corrections.Length + 1, text, pairs);
+        return request.CorrectedHash == published.ContentHash ? Correction.Create(published, key: null) : null;
     }
 
-    private Question? FindCorrectedText(CorrectionRequest request, Question? published)
+    /// <summary>Applies the latest key again, to more wordings, or to answers that may have a wrong score.</summary>
+    private (Correction Next, CorrectionPreview Preview)? PlanReview(
+        List<GradedAttempt> before, CorrectionRequest request)
     {
-        if (request.CorrectedHash != GradingVersion.ContentHash)
+        if (GradingVersion is OpenQuestion or CodeQuestion)
         {
-            return request.CorrectedHash == published?.ContentHash ? published : null;
+            return null;
         }
 
-        var hasMisscoredAnswer = Stored.Grade(drawsVariants: false)
-            .Exists(attempt => FindAnswer(attempt)?.Scoring.IsMisscored == true);
-        return hasMisscoredAnswer ? GradingVersion : null;
+        var hasMisscoredAnswer = before.Exists(attempt => FindAnswer(attempt)?.Scoring.IsMisscored == true);
+        var correction = Correction.Create(GradingVersion, History.LastRescoring?.Entry.Key);
+        correction = correction with { Entry = correction.Entry with { IsReview = hasMisscoredAnswer } };
+        var (next, preview) = PlanRescoring(before, correction, request);
+        if (!hasMisscoredAnswer && preview.EarlierTexts.IsEmpty)
+        {
+            return null;
+        }
+
+        var isConfirmed = preview.EarlierTexts.Any(text => text.IsConfirmed);
+        return (next, preview with { CanApply = hasMisscoredAnswer || isConfirmed });
+    }
+
+    private (Correction Next, CorrectionPreview Preview) PlanRescoring(
+        List<GradedAttempt> before, Correction correction, CorrectionRequest request)
+    {
+        var history = History;
+        var asked = new AskedTexts(Stored.Assessment.Id, before, Running);
+        var rescoring = new Rescoring(history, correction);
+
+        // Those who haven't started get the latest wording, so it counts even if no one has seen it yet.
+        var texts = rescoring.ListOtherWordings()
+            .Where(wording => TextComparison.IsSameWording(history.Latest, wording)
+                || asked.Includes(rescoring.ListHashes(wording)))
+            .Select(wording => rescoring.Compare(wording, asked, request.Choices))
+            .ToImmutableArray();
+        var next = rescoring.Confirm(texts);
+        return (next, BuildPreview(before, Corrections.Add(next), next) with
+        {
+            EarlierTexts = texts,
+            CanApply = texts.Any(text => text.IsConfirmed) || rescoring.ListHashes(correction.Text).Count > 0,
+        });
     }
 
     private AttemptItem? FindAnswer(GradedAttempt attempt) =>
         attempt.Items.FirstOrDefault(item => item.ContentHash == Asked.ContentHash);
 
-    private CorrectionPreview BuildPreview(ImmutableArray<Correction> corrections, Correction? added)
+    private CorrectionPreview BuildPreview(
+        List<GradedAttempt> before, ImmutableArray<Correction> corrections, Correction? added)
     {
         var changed = Stored with { Corrections = Stored.Corrections.SetItem(Asked.ContentHash, corrections) };
-        var before = Stored.Grade(drawsVariants: true);
         var after = changed.Grade(drawsVariants: true);
         var scoresBefore = new CohortScores(Stored, before, Estimates);
         var scoresAfter = new CohortScores(changed, after, Estimates);
@@ -147,17 +171,14 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
                 {
                     Groups = (scoresBefore.FindGroup(pair.First), scoresAfter.FindGroup(pair.Second)),
                 },
-                Old: FindAnswer(pair.First)?.Scoring,
                 New: FindAnswer(pair.Second)))
             .ToList();
-        var textChange = added is { ChangesText: true } ? added : null;
         var changes = comparisons.Select(comparison => comparison.Change)
             .Where(change => change.ChangesScore || change.ChangesGroup);
         return new CorrectionPreview(
             Asked.Title,
-            Reworded: textChange is null ? [] : ListReworded(comparisons, textChange),
             Changes: [.. changes],
-            Kept: textChange is null ? [] : ListUnmapped(comparisons, textChange))
+            Kept: added is null ? [] : ListUnmapped(comparisons, changed.GetHistory(Asked), added))
         {
             Scales = (
                 Before: ScoreScale.Of(Stored.Slots, scoresBefore, Estimates),
@@ -181,6 +202,6 @@ internal sealed record CorrectionPlanner(Question Asked, StoredAttempts Stored, 
         };
     }
 
-    /// <summary>A candidate's answer before and after a change to the corrections.</summary>
-    private sealed record Comparison(ScoreChange Change, AnswerScoring? Old, AttemptItem? New);
+    /// <summary>A candidate's answer after a change to the corrections.</summary>
+    private sealed record Comparison(ScoreChange Change, AttemptItem? New);
 }

@@ -6,15 +6,17 @@ namespace Interview.Data.Teams.Reports;
 
 /// <summary>A preview of the effects of applying or undoing a correction.</summary>
 /// <param name="Title">The question's title.</param>
-/// <param name="Reworded">The reworded parts whose equivalence the team must confirm.</param>
 /// <param name="Changes">The candidates whose score or group changes, by number.</param>
 /// <param name="Kept">The candidates whose answer doesn't fit the corrected text, and so keeps its score.</param>
 public sealed record CorrectionPreview(
-    string Title,
-    ImmutableArray<RewordedPart> Reworded,
-    ImmutableArray<ScoreChange> Changes,
-    ImmutableArray<ScoreChange> Kept)
+    string Title, ImmutableArray<ScoreChange> Changes, ImmutableArray<ScoreChange> Kept)
 {
+    /// <summary>The other wordings that candidates saw. The changes include only those that are confirmed.</summary>
+    public ImmutableArray<EarlierText> EarlierTexts { get; init; } = [];
+
+    /// <summary>False if the correction reaches no wording until one is confirmed.</summary>
+    public bool CanApply { get; init; } = true;
+
     /// <summary>The passing score and maximum score, before and after.</summary>
     public required (ScoreScale Before, ScoreScale After) Scales { get; init; }
 }

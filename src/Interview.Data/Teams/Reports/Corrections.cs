@@ -58,17 +58,17 @@ public sealed class Corrections
         CancellationToken cancel = default) =>
         _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
-            if (await Plan(work, assessment, correction, cancel) is not var (planner, next))
+            if (await Plan(work, assessment, correction, cancel) is not var (_, _, preview))
             {
                 return null;
             }
 
-            return await HideDecisions(work, planner.Preview(next), cancel);
+            return await HideDecisions(work, preview, cancel);
         }, cancel);
 
     /// <summary>
     /// Applies a correction, and reopens the decisions that it contradicts. A new text must be current, be of the same
-    /// kind, and have no rubric.
+    /// kind, and have no rubric. It's refused if a confirmation is outdated.
     /// </summary>
     public Task<TeamOutcome> Apply(
         Guid user,
@@ -84,13 +84,22 @@ public sealed class Corrections
                 return TeamOutcome.InvalidCorrectionReason;
             }
 
-            if (await Plan(reader, assessment, correction, cancel) is not var (planner, next))
+            if (await Plan(reader, assessment, correction, cancel) is not var (planner, next, preview))
             {
                 return await RefuseIfVisible(reader, assessment, TeamOutcome.InvalidCorrection, cancel);
             }
 
-            var changes = planner.Preview(next).Changes;
-            return new Commit(work => SaveCorrection(work, planner, next, changes, reason.Trim()));
+            if (correction.Choices.Any(choice => choice.IsOutdated(preview.EarlierTexts)))
+            {
+                return TeamOutcome.EditConflict;
+            }
+
+            if (!preview.CanApply)
+            {
+                return TeamOutcome.InvalidCorrection;
+            }
+
+            return new Commit(work => SaveCorrection(work, planner, next, preview.Changes, reason.Trim()));
         }, cancel);
 
     /// <summary>Previews undoing a correction, or returns null if it isn't the question's latest.</summary>
@@ -245,9 +254,10 @@ public sealed class Corrections
         return TeamOutcome.EditConflict;
     }
 
-    private async Task<(CorrectionPlanner Planner, Correction Next)?> Plan(
+    private async Task<(CorrectionPlanner Planner, Correction Next, CorrectionPreview Preview)?> Plan(
         TeamContext work, Guid assessment, CorrectionRequest request, CancellationToken cancel)
     {
+        var running = await GradedAttempts.CountRunning(work.Db, assessment, work.Now, cancel);
         var planner = await LoadPlanner(work, assessment, request.ContentHash, cancel);
         if (planner is null)
         {
@@ -258,8 +268,8 @@ public sealed class Corrections
         var published = _bank.FindPublic(id)
             ?? (await _reserved.ListAllowed(work, _bank, cancel)).FirstOrDefault(question => question.Id == id)
             ?? (await _items.ListPublished(work, cancel)).Find(question => question.Id == id);
-        planner = planner with { Ids = await OptionIds.Load(work, id, cancel) };
-        return planner.PlanNext(request, published) is { } next ? (planner, next) : null;
+        planner = planner with { Running = running };
+        return planner.PlanNext(request, published) is var (next, preview) ? (planner, next, preview) : null;
     }
 
     private async Task<CorrectionPlanner?> FindUndoable(

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Practice.Statistics;
 using Interview.Questions;
 using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.SingleChoice;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -43,43 +44,64 @@ public sealed record ItemReport(
     /// <summary>Whether the team can override which options count as correct.</summary>
     public bool HasKey { get; init; }
 
+    /// <summary>The hash of the text that <see cref="Options"/> come from.</summary>
+    public string CurrentHash { get; init; } = "";
+
+    /// <summary>Whether some answers keep another key than the latest correction's, because of their wording.</summary>
+    public bool HasOtherKey { get; init; }
+
     internal static ItemReport Compute(AnswerColumns answers)
     {
         var item = answers.Items[0];
-        var question = item.Scoring.Saved.Question;
-        if (item.Correction?.Text is { } corrected)
-        {
-            question = answers.Items.Select(answer => answer.Solution)
-                .FirstOrDefault(variant => variant.ContentHash == corrected.ContentHash, corrected);
-        }
-
+        var history = item.History;
+        var question = history.FindCurrent();
         var byStrength = answers.OrderByStrength();
-        var key = Correction.FindAnswerKey(question, item.Scoring.Corrections);
         ImmutableArray<OptionShare> options = [];
         if (question is ChoiceQuestion { Family: null } choice)
         {
-            options = Reword(ComputeOptionShares(choice, key, answers, byStrength), item.LatestWording);
+            options = ComputeOptionShares(choice, history, answers, byStrength);
         }
 
         var canDiscriminate = answers.Count >= ItemStatistics.LeastForDiscrimination && !item.IsLeftOut;
         return new ItemReport(
-            item.LatestWording ?? question,
+            question,
             item.ContentHash,
             ComputeStatistics(answers, byStrength),
             options,
             canDiscriminate ? FindCommonMistake(options) : null,
             MedianTime: answers.Times.Order().ElementAt((answers.Count - 1) / 2))
         {
-            Correction = item.Correction,
+            Correction = history.Corrections.LastOrDefault(),
             Misscored = answers.Misscored,
-            HasKey = key is not null,
+            HasKey = question is SingleChoiceQuestion { Family: null },
+            CurrentHash = question.ContentHash,
+            HasOtherKey = HasAnswersWithOtherKey(history, answers),
         };
     }
 
-    private static ImmutableArray<OptionShare> Reword(ImmutableArray<OptionShare> shares, Question? wording) =>
-        wording is ChoiceQuestion choice
-            ? [.. shares.Zip(choice.Options, (share, option) => share with { Option = option })]
-            : shares;
+    private static bool HasAnswersWithOtherKey(KeyHistory history, AnswerColumns answers) =>
+        history.LastRescoring is { } latest
+        && answers.Items.Select(item => item.Asked.Question)
+            .DistinctBy(text => text.ContentHash, StringComparer.Ordinal)
+            .Any(text => TextComparison.ChangesKey(history.FindKey(text).Key, latest.Key));
+
+    /// <summary>Lists each option's wordings in the texts that have the same key, such as one with a typo.</summary>
+    private static List<List<RichText>> ListWordings(ChoiceQuestion current, KeyHistory history)
+    {
+        var wordings = current.Options.Select(option => new List<RichText> { option.Text }).ToList();
+        var texts = history.Texts.Concat(history.Corrections.Select(correction => correction.Text))
+            .OfType<ChoiceQuestion>()
+            .Where(text => text.ContentHash != current.ContentHash && !TextComparison.ChangesKey(text, current));
+        foreach (var text in texts)
+        {
+            foreach (var (oldIndex, newIndex) in PartMatch.Suggest([(text, current)]).Indexes)
+            {
+                wordings[newIndex].Add(text.Options[oldIndex].Text);
+            }
+        }
+
+        return wordings;
+    }
 
     private static ChoiceOption? FindCommonMistake(ImmutableArray<OptionShare> options) =>
         options.FirstOrDefault(option => option is { IsRight: false, StrongShare: > 0.5 })?.Option;
@@ -98,11 +120,15 @@ public sealed record ItemReport(
 
     /// <summary>Computes who chose each option, overall and by strength.</summary>
     private static ImmutableArray<OptionShare> ComputeOptionShares(
-        ChoiceQuestion choice, IReadOnlyList<int>? key, AnswerColumns answers, int[] byStrength) =>
-    [
-        .. choice.Options.Select((option, index) =>
+        ChoiceQuestion choice, KeyHistory history, AnswerColumns answers, int[] byStrength)
+    {
+        var key = choice is SingleChoiceQuestion single ? history.ListCorrectOptions(single).ToList() : null;
+        var wordings = ListWordings(choice, history);
+        return [.. choice.Options.Select(ComputeShare)];
+
+        OptionShare ComputeShare(ChoiceOption option, int index)
         {
-            var picked = answers.ListPicks(option.Text, byStrength);
+            var picked = answers.ListPicks(wordings[index], byStrength);
             var topGroupSize = (int)Math.Ceiling(picked.Length * TopGroupFraction);
             var bandSize = (picked.Length + MaxBands - 1) / MaxBands;
             return new OptionShare(option, picked.Average())
@@ -111,8 +137,8 @@ public sealed record ItemReport(
                 StrongShare = picked[..topGroupSize].Average(),
                 ByStrength = [.. picked.Chunk(bandSize).Select(band => band.Average())],
             };
-        }),
-    ];
+        }
+    }
 }
 
 /// <summary>The fraction of candidates who chose an answer option.</summary>

@@ -1,16 +1,15 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Items;
 using Interview.Questions;
-using Interview.Questions.Kinds;
 
 namespace Interview.Data.Teams.Reports;
 
-/// <summary>
-/// Pairs the options or other parts of two texts of a question. Every re-scoring uses it. It goes by equal text, by an
-/// option's ID, or by what a member confirmed, and never by position or similarity.
-/// </summary>
+/// <summary>Pairs the options or other parts of two texts of a question.</summary>
+/// <remarks>A score depends only on equal texts, and on the pairs that a member confirmed.</remarks>
 internal sealed class PartMatch
 {
+    /// <summary>A part that's less similar than this to its counterpart is probably another one.</summary>
+    private const double MinRewordingSimilarity = 0.5;
+
     private readonly List<(ImmutableArray<QuestionPart> Before, ImmutableArray<QuestionPart> After)> _variants;
     private readonly ImmutableArray<QuestionPart> _before;
     private readonly ImmutableArray<QuestionPart> _after;
@@ -25,31 +24,22 @@ internal sealed class PartMatch
     /// <summary>Maps each paired part's old index to its new one.</summary>
     public IReadOnlyDictionary<int, int> Indexes => _indexes;
 
-    /// <summary>The parts that only a member can pair, whether or not they have.</summary>
+    /// <summary>The parts that the new text lacks in the same words. Only <see cref="Suggest"/> lists them.</summary>
     public ImmutableArray<RewordedPart> Reworded { get; private set; } = [];
 
     public int NewPartCount => _after.Length;
 
-    /// <summary>Whether every old part is still there.</summary>
-    public bool IsComplete => _indexes.Count == _before.Length;
+    /// <summary>Whether a suggested pair has so little in common that the part was probably replaced.</summary>
+    public bool HasReplacement { get; private set; }
 
-    /// <summary>Pairs the parts for a new re-scoring.</summary>
+    /// <summary>Pairs the parts with equal texts, and then those that look most alike.</summary>
     /// <param name="variants">The two texts, once for each variant in which their parts have to be equal.</param>
-    /// <param name="confirmed">The reworded parts that a member confirmed, from old to new index.</param>
-    public static PartMatch Find(
-        IReadOnlyList<(Question Before, Question After)> variants,
-        OptionIds ids,
-        IReadOnlyDictionary<int, int> confirmed)
+    public static PartMatch Suggest(IReadOnlyList<(Question Before, Question After)> variants)
     {
         var match = new PartMatch(variants);
         match.PairEqualTexts();
-        if (variants is [(ChoiceQuestion { Family: null } oldChoice, ChoiceQuestion newChoice)])
-        {
-            match.PairIds(oldChoice, newChoice, ids);
-        }
-
         match.Reworded = match.ListUnpaired();
-        match.PairIndexes(confirmed);
+        match.PairSimilarTexts();
         return match;
     }
 
@@ -67,6 +57,20 @@ internal sealed class PartMatch
         return match;
     }
 
+    /// <summary>Returns those of the pairs that lead from a reworded part to one of its choices.</summary>
+    public Dictionary<int, int> KeepReworded(IReadOnlyDictionary<int, int> pairs) => Reworded
+        .Where(reworded => pairs.TryGetValue(reworded.Part.Index, out var index)
+            && reworded.Choices.Any(choice => choice.Index == index))
+        .ToDictionary(reworded => reworded.Part.Index, reworded => pairs[reworded.Part.Index]);
+
+    /// <summary>Computes the Dice coefficient of two texts' pairs of adjacent letters, from 0 to 1.</summary>
+    private static double ComputeSimilarity(string first, string second)
+    {
+        var firstPairs = first.Zip(first.Skip(1)).ToHashSet();
+        var secondPairs = second.Zip(second.Skip(1)).ToHashSet();
+        return 2.0 * firstPairs.Count(secondPairs.Contains) / Math.Max(1, firstPairs.Count + secondPairs.Count);
+    }
+
     private void PairEqualTexts()
     {
         // Options can differ only in their markup, such as two listings with different indentation.
@@ -80,13 +84,21 @@ internal sealed class PartMatch
     private bool AreEqual(QuestionPart oldPart, QuestionPart newPart, Func<QuestionPart, string> getText) =>
         _variants.TrueForAll(parts => getText(parts.Before[oldPart.Index]) == getText(parts.After[newPart.Index]));
 
-    /// <summary>An option that also became correct or wrong may have been typed over, so its ID isn't enough.</summary>
-    private void PairIds(ChoiceQuestion before, ChoiceQuestion after, OptionIds ids)
+    private void PairSimilarTexts()
     {
-        var oldIds = ids.ListForQuestion(before);
-        var newIds = ids.ListForQuestion(after);
-        Pair((oldPart, newPart) => oldIds[oldPart.Index] == newIds[newPart.Index]
-            && before.Options[oldPart.Index].IsRight == after.Options[newPart.Index].IsRight);
+        var pairs =
+            from reworded in Reworded
+            from choice in reworded.Choices
+            let similarity = ComputeSimilarity(reworded.Part.Text, choice.Text)
+            orderby similarity descending, Math.Abs(reworded.Part.Index - choice.Index)
+            select (Old: reworded.Part.Index, New: choice.Index, similarity);
+        foreach (var (oldIndex, newIndex, similarity) in pairs)
+        {
+            if (!_indexes.ContainsValue(newIndex) && _indexes.TryAdd(oldIndex, newIndex))
+            {
+                HasReplacement |= similarity < MinRewordingSimilarity;
+            }
+        }
     }
 
     private void PairIndexes(IReadOnlyDictionary<int, int> pairs) =>

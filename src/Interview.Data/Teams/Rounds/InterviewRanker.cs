@@ -1,12 +1,12 @@
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Interviews;
-using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Updates;
 
 namespace Interview.Data.Teams.Rounds;
 
 /// <summary>Ranks a set's interviews. An edit that would give a test a separate ranking gives them one, too.</summary>
-/// <remarks>No one re-scores interviews or confirms that a meaning is the same, so other edits get a note.</remarks>
+/// <remarks>No one re-scores interviews or confirms a new key for them, so other edits get a note.</remarks>
 internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapshots, CancellationToken cancel)
 {
     /// <summary>Lists the newest ranking first, and each with its best recommendation first.</summary>
@@ -81,13 +81,12 @@ internal sealed class InterviewRanker(TeamContext work, QuestionSnapshots snapsh
             return EditEffect.None;
         }
 
-        var edit = new QuestionEdit(
-            await snapshots.Load(work.Db, before.Id, before.ContentHash, cancel),
-            await snapshots.Load(work.Db, after.Id, after.ContentHash, cancel),
-            part: null,
-            await OptionIds.Load(work, after.Id, cancel),
-            confirmed: new Dictionary<int, int>()).Summary;
-        return edit.MayChangeMeaning ? EditEffect.Separate : edit.Effect;
+        var oldText = await snapshots.Load(work.Db, before.Id, before.ContentHash, cancel);
+        var newText = await snapshots.Load(work.Db, after.Id, after.ContentHash, cancel);
+        var effect = new QuestionEdit(oldText, newText, part: null).Summary.Effect;
+        var hasOtherWordingAndKey = effect == EditEffect.Rescored && !TextComparison.IsSameWording(oldText, newText);
+        var hasOtherOption = PartMatch.Suggest(TextComparison.PairVariants(oldText, newText)).HasReplacement;
+        return hasOtherWordingAndKey || hasOtherOption ? EditEffect.Separate : effect;
     }
 
     private sealed record Ranking(LiveInterview Newest, DateTimeOffset? ChangedAt);

@@ -3,21 +3,36 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
+using Interview.Questions.Kinds.Code;
+using Interview.Questions.Kinds.Open;
 
 namespace Interview.Data.Teams.Updates;
 
 /// <summary>Derives a test's scoring after a comparable update: its map, points, and corrections.</summary>
 internal static class ComparableUpdate
 {
+    /// <summary>Compares the key of each edited question with those that the test has had for it.</summary>
+    public static List<UpdatedKey> ListKeys(StoredAttempts stored, PendingEdits pending, Guid decisionId)
+    {
+        var updated = pending.Questions.Aggregate(stored, AddText);
+        return
+        [
+            .. from edit in pending.Questions
+               where edit.Summary.Effect != EditEffect.None && edit.After is not (OpenQuestion or CodeQuestion)
+               let original = updated.Texts[stored.Map.GetOriginalHash(edit.Before.ContentHash)]
+               select new UpdatedKey(updated.GetHistory(original), decisionId),
+        ];
+    }
+
     /// <summary>Returns the attempts as they're scored after the update.</summary>
     /// <param name="removed">The original texts of the questions that the update removes.</param>
     public static StoredAttempts Apply(
-        StoredAttempts stored, PendingEdits pending, List<Question> removed, Guid decisionId)
+        StoredAttempts stored, PendingEdits pending, List<KeyReach> keys, List<Question> removed, Guid decisionId)
     {
-        var updated = UpdateRows(stored, pending.Rows);
-        foreach (var edit in pending.Questions)
+        var updated = pending.Questions.Aggregate(UpdateRows(stored, pending.Rows), AddText);
+        foreach (var key in keys.Where(key => key.AddsCorrection))
         {
-            updated = UpdateText(updated, edit, decisionId);
+            updated = updated with { Corrections = updated.Corrections.SetItem(key.OriginalHash, key.Corrections) };
         }
 
         foreach (var question in removed)
@@ -51,7 +66,7 @@ internal static class ComparableUpdate
                 Groups = (oldScores.FindGroup(pair.First), newScores.FindGroup(pair.Second)),
             })
             .Where(change => change.ChangesScore || change.ChangesGroup);
-        return new CorrectionPreview(before.Assessment.Terms.Title, Reworded: [], [.. changes], Kept: [])
+        return new CorrectionPreview(before.Assessment.Terms.Title, [.. changes], Kept: [])
         {
             Scales = (
                 ScoreScale.Of(before.Slots, oldScores, estimates), ScoreScale.Of(after.Slots, newScores, estimates)),
@@ -73,50 +88,23 @@ internal static class ComparableUpdate
         return stored with { Map = map, Set = set, Assessment = test };
     }
 
-    private static StoredAttempts UpdateText(StoredAttempts stored, QuestionEdit edit, Guid decisionId)
+    private static StoredAttempts AddText(StoredAttempts stored, QuestionEdit edit)
     {
-        var previous = stored.Map.Find(edit.Before.ContentHash);
-        var original = previous?.OriginalHash ?? edit.Before.ContentHash;
-        var moves = edit.ListNewIndexes();
-        var indexes = previous is null ? moves : [.. previous.Places.Select(position => moves[position])];
-        var hash = edit.After.ContentHash;
-        var text = new UpdatedText(edit.After.Id, hash, original, previous?.GradingHash ?? original, indexes)
+        var original = stored.Map.GetOriginalHash(edit.Before.ContentHash);
+        var text = new UpdatedText(edit.After.Id, edit.After.ContentHash, original) { IsVerified = true };
+        var texts = new Dictionary<string, Question>(stored.Texts, StringComparer.Ordinal)
         {
-            IsVerified = true,
+            [edit.Before.ContentHash] = edit.Before,
+            [edit.After.ContentHash] = edit.After,
         };
-        var all = stored.Corrections;
-        if (edit.Summary.Effect == EditEffect.Rescored)
-        {
-            var same = indexes.Index().ToDictionary(pair => pair.Index, pair => pair.Item);
-            var entry = new CorrectionEntry(hash, same, "The question was edited.", decisionId);
-
-            // An exclusion has to stay last to stay in effect.
-            var corrections = stored.GetCorrections(original);
-            var index = corrections.Count(correction => !correction.IsLeftOut);
-            List<Correction> added = [new(index + 1, edit.After, entry)];
-
-            // Reordering the options doesn't take back a key that the team changed for this test.
-            if (corrections.ElementAtOrDefault(index - 1) is { Entry.Key: { } key } changed
-                && changed.Text.ContentHash == text.GradingHash
-                && edit.KeepsKey)
-            {
-                var newKey = key.Select(option => moves[option]).Order();
-                var moved = changed.Entry with { CorrectedHash = hash, Key = [.. newKey] };
-                added.Add(new Correction(index + 2, edit.After, moved));
-            }
-
-            all = all.SetItem(original, corrections.InsertRange(index, added));
-            text = text with { GradingHash = hash };
-        }
-
-        return stored with { Map = stored.Map with { Texts = stored.Map.Texts.Add(text) }, Corrections = all };
+        return stored with { Map = stored.Map with { Texts = stored.Map.Texts.Add(text) }, Texts = texts };
     }
 
     private static StoredAttempts Exclude(StoredAttempts stored, Question original, Guid decisionId)
     {
         var corrections = stored.GetCorrections(original.ContentHash);
         var kept = corrections.RemoveAll(correction => correction.IsLeftOut);
-        var exclusion = Correction.CreateExclusion(kept.Length + 1, kept.LastOrDefault()?.Text ?? original);
+        var exclusion = Correction.CreateExclusion(kept.LastOrDefault()?.Text ?? original);
         var entry = corrections.FirstOrDefault(correction => correction.IsLeftOut)?.Entry
             ?? exclusion.Entry with { Reason = "It was removed from the set.", DecisionId = decisionId };
         var updated = kept.Add(exclusion with { Entry = entry with { IsRemoved = true } });

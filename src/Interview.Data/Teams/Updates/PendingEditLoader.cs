@@ -12,9 +12,7 @@ namespace Interview.Data.Teams.Updates;
 internal sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots snapshots, QuestionRevisions revisions)
 {
     /// <summary>Returns null if the set has no open test.</summary>
-    /// <param name="confirmed">The reworded parts that the member has confirmed.</param>
-    public async Task<PendingEdits?> Load(
-        TeamContext work, Guid set, IReadOnlyList<ConfirmedPart> confirmed, CancellationToken cancel)
+    public async Task<PendingEdits?> Load(TeamContext work, Guid set, CancellationToken cancel)
     {
         var open = await work.QueryOpenTests(set).ToListAsync(cancel);
         var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
@@ -25,7 +23,7 @@ internal sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots sna
 
         var tests = open.Where(test => test.GetCurrentVersion() == open[0].GetCurrentVersion()).Reverse().ToList();
         var rows = new RowComparison(await TeamQueries.LoadSet(work.Db, open[0], cancel), draft.Set);
-        var questions = await CompareQuestions(work, rows, draft, confirmed, cancel);
+        var questions = await CompareQuestions(work, rows, draft, cancel);
         await RemoveCorrected(work, tests, questions, cancel);
         List<SetEdit> edits =
         [
@@ -68,11 +66,7 @@ internal sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots sna
     }
 
     private async Task<List<QuestionEdit>> CompareQuestions(
-        TeamContext work,
-        RowComparison rows,
-        SnapshotBuilder draft,
-        IReadOnlyList<ConfirmedPart> confirmed,
-        CancellationToken cancel)
+        TeamContext work, RowComparison rows, SnapshotBuilder draft, CancellationToken cancel)
     {
         var current = draft.Questions.ToDictionary(question => question.Id, StringComparer.Ordinal);
         var edits = new List<QuestionEdit>();
@@ -88,10 +82,7 @@ internal sealed class PendingEditLoader(QuestionSets sets, QuestionSnapshots sna
             if (FindPart(rows, item) is { } part)
             {
                 var before = await snapshots.Load(work.Db, item.Question, item.ContentHash, cancel);
-                var pairs = confirmed.Where(pair => pair.QuestionId == item.Question)
-                    .DistinctBy(pair => pair.OldIndex)
-                    .ToDictionary(pair => pair.OldIndex, pair => pair.NewIndex);
-                edits.Add(new QuestionEdit(before, after, part, await OptionIds.Load(work, id, cancel), pairs));
+                edits.Add(new QuestionEdit(before, after, part));
             }
         }
 

@@ -21,15 +21,11 @@ internal sealed record PendingEdits(
         $"{Tests[0].GetCurrentVersion()} {Edits.Length} {Set.Draft} "
         + string.Concat(Questions.Select(question => question.After.ContentHash)));
 
-    public EditEffect GetEffect(bool changesMeaning)
-    {
-        if (changesMeaning && Edits.Any(edit => edit.IsReworded))
-        {
-            return EditEffect.Separate;
-        }
+    /// <summary>Whether an edit gives later candidates their own ranking, whatever earlier ones were asked.</summary>
+    public bool IsSeparate => Edits.Any(edit => edit.Effect == EditEffect.Separate);
 
-        return Edits.Select(edit => edit.Effect).Append(EditEffect.Comparable).Max();
-    }
+    /// <summary>Whether everyone's total changes, because of new points or a removed question.</summary>
+    public bool RescoresRows => Edits.Any(edit => edit is { Effect: EditEffect.Rescored, QuestionId: null });
 
     /// <summary>Returns a test's terms after the update. It keeps its time limit unless the set's was edited.</summary>
     public AssessmentTerms GetTerms(AssessmentRow test)

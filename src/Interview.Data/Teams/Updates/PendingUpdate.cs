@@ -13,6 +13,6 @@ public sealed record PendingUpdate(string Basis, ImmutableArray<SetEdit> Edits, 
     /// <summary>The update that's waiting for approval, if it has exactly these edits.</summary>
     public SetUpdateRequest? Requested { get; init; }
 
-    /// <summary>Whether a question was edited after approval was requested, which needs a new request.</summary>
+    /// <summary>Whether a question, or a confirmed score, changed after approval was requested.</summary>
     public bool IsRequestOutdated { get; init; }
 }

@@ -47,7 +47,7 @@ public sealed class SetDiscards
     {
         // Parsing the copies is too slow for the transaction.
         var seen = await _authorizer.Read(
-            user, teamId, TeamRight.Curate, work => _loader.Load(work, set, confirmed: [], cancel), cancel);
+            user, teamId, TeamRight.Curate, work => _loader.Load(work, set, cancel), cancel);
         if (seen is null || seen.Basis != basis)
         {
             return seen is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
@@ -160,7 +160,7 @@ public sealed class SetDiscards
     private async Task<TeamResult<PendingEdits>> LockAndLoad(TeamContext work, Guid set, string basis)
     {
         await work.Lock();
-        if (await _loader.Load(work, set, confirmed: [], CancellationToken.None) is not { } pending)
+        if (await _loader.Load(work, set, CancellationToken.None) is not { } pending)
         {
             return TeamOutcome.NotFound;
         }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 
 namespace Interview.Data.Teams.Updates;
@@ -17,19 +16,10 @@ public sealed record SetEdit(EditEffect Effect, string? Title, string Note)
 
     public bool IsNew { get; init; }
 
-    /// <summary>Whether the wording changed, so that the curator has to say whether the meaning did.</summary>
+    /// <summary>Whether the wording or the order of the options changed.</summary>
     public bool IsReworded { get; init; }
 
-    /// <summary>Whether the new wording has other numbers or a new key, so it likely changes the meaning.</summary>
-    public bool MayChangeMeaning { get; init; }
-
-    /// <summary>The parts to ask the curator about. Unless they confirm all, the ranking is separate.</summary>
-    public ImmutableArray<RewordedPart> Reworded { get; init; } = [];
-
     public ImmutableArray<TextChange> Texts { get; init; } = [];
-
-    /// <summary>Whether the test can keep one ranking, at least once the reworded parts are confirmed.</summary>
-    public bool CanShareRanking => Effect != EditEffect.Separate || !Reworded.IsEmpty;
 }
 
 /// <summary>A text before and after an edit, with single spaces between its words.</summary>
@@ -45,7 +35,7 @@ public enum EditEffect
     /// <summary>Scores stay as they are, in one ranking.</summary>
     Comparable,
 
-    /// <summary>Everyone is re-scored, and stays in one ranking.</summary>
+    /// <summary>Answers are re-scored, and everyone stays in one ranking.</summary>
     Rescored,
 
     /// <summary>Later candidates get their own ranking and passing score.</summary>

@@ -8,7 +8,13 @@ namespace Interview.Data.Teams.Updates;
 /// <summary>An update that was computed outside a transaction.</summary>
 /// <param name="DecisionId">The ID shared by the decisions that it reopens.</param>
 internal sealed record SetUpdatePlan(
-    PendingEdits Pending, SetUpdateRequest Request, List<TestUpdatePlan> Tests, Guid DecisionId);
+    PendingEdits Pending, SetUpdateRequest Request, List<TestUpdatePlan> Tests, Guid DecisionId)
+{
+    public IEnumerable<EarlierText> EarlierTexts => Tests.SelectMany(test => test.EarlierTexts);
+
+    /// <summary>Whether the member confirmed other changes than those that the update would make.</summary>
+    public bool HasOutdatedChoice => Request.Choices.Any(choice => choice.IsOutdated(EarlierTexts));
+}
 
 /// <summary>What an update does to one test.</summary>
 internal sealed record TestUpdatePlan(StoredAttempts Before, TestActivity Activity, EditEffect Effect)
@@ -18,9 +24,11 @@ internal sealed record TestUpdatePlan(StoredAttempts Before, TestActivity Activi
     /// <summary>The scoring afterward, if earlier attempts stay in one ranking with later ones.</summary>
     public StoredAttempts? After { get; init; }
 
+    public List<EarlierText> EarlierTexts { get; init; } = [];
+
     public CorrectionPreview? Scores { get; init; }
 
-    /// <summary>The state that <see cref="Scores"/> was computed from.</summary>
+    /// <summary>The state that <see cref="Scores"/> and <see cref="EarlierTexts"/> were computed from.</summary>
     public ScoreVersion? ScoreVersion { get; init; }
 }
 

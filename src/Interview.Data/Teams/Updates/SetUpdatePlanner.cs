@@ -16,7 +16,7 @@ internal sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts 
     public async Task<SetUpdatePlan?> Plan(
         TeamContext work, Guid set, SetUpdateRequest request, CancellationToken cancel)
     {
-        if (await loader.Load(work, set, request.Confirmed, cancel) is not { } pending)
+        if (await loader.Load(work, set, cancel) is not { } pending)
         {
             return null;
         }
@@ -42,6 +42,11 @@ internal sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts 
     /// <summary>Applies a plan in a transaction that has locked the team. A refusal changes nothing.</summary>
     public async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)
     {
+        if (plan.HasOutdatedChoice)
+        {
+            return TeamOutcome.EditConflict;
+        }
+
         foreach (var test in plan.Tests)
         {
             if (!await LockAndVerify(work, test))
@@ -50,7 +55,7 @@ internal sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts 
             }
         }
 
-        var pending = await loader.Load(work, plan.Pending.Set.Id, plan.Request.Confirmed, CancellationToken.None);
+        var pending = await loader.Load(work, plan.Pending.Set.Id, CancellationToken.None);
         if (pending?.Basis != plan.Request.Basis || !pending.Tests.SequenceEqual(plan.Pending.Tests))
         {
             return TeamOutcome.EditConflict;
@@ -86,34 +91,66 @@ internal sealed class SetUpdatePlanner(PendingEditLoader loader, GradedAttempts 
         TeamContext work, SetUpdatePlan update, AssessmentRow test, CancellationToken cancel)
     {
         var activity = await TestActivity.Load(work.Db, test.Id, cancel);
-        var effect = update.Pending.GetEffect(update.Request.ChangesMeaning);
-        var rescores = effect == EditEffect.Rescored;
-        var version = rescores ? await ScoreVersion.Load(work, test.Id, cancel) : null;
-        var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Id, work.Now);
-        var before = await attempts.LoadStored(work.Db, test, finished, only: _ => rescores, cancel);
+        var stored = await LoadAttempts(work, test, only: _ => false, cancel);
         if (activity.Attempts == 0)
         {
-            return new TestUpdatePlan(before, activity, EditEffect.Comparable);
+            return new TestUpdatePlan(stored, activity, EditEffect.Comparable);
         }
 
-        var plan = new TestUpdatePlan(before, activity, effect);
-        if (effect == EditEffect.Separate)
+        if (update.Pending.IsSeparate)
         {
-            return plan;
+            return new TestUpdatePlan(stored, activity, EditEffect.Separate);
         }
 
-        var removed = await LoadRemoved(work, before, update.Pending.Rows, cancel);
-        var after = ComparableUpdate.Apply(before, update.Pending, removed, update.DecisionId);
-        if (after.Slots.IsEmpty)
+        var plan = new TestUpdatePlan(stored, activity, EditEffect.Comparable);
+        var keys = ComparableUpdate.ListKeys(stored, update.Pending, update.DecisionId).FindAll(key => key.MayRescore);
+        if (keys.Count == 0 && !update.Pending.RescoresRows)
         {
-            // Only excluded questions are left, so there's nothing to compare by.
+            return plan with { After = ComparableUpdate.Apply(stored, update.Pending, [], [], update.DecisionId) };
+        }
+
+        // An attempt that finishes between these reads is in both, so none is missed.
+        var version = await ScoreVersion.Load(work, test.Id, cancel);
+        var running = await GradedAttempts.CountRunning(work.Db, test.Id, work.Now, cancel);
+        var before = await LoadAttempts(work, test, only: null, cancel);
+        var asked = new AskedTexts(test.Id, keys.Count == 0 ? [] : before.Grade(drawsVariants: true), running);
+        var reaches = keys.ConvertAll(key => key.Decide(asked, update.Request.Choices));
+        plan = plan with
+        {
+            Before = before,
+            ScoreVersion = version,
+            EarlierTexts = [.. reaches.SelectMany(reach => reach.EarlierTexts)],
+        };
+        return await PlanRescoring(work, update, plan, reaches, cancel);
+    }
+
+    private async Task<TestUpdatePlan> PlanRescoring(
+        TeamContext work, SetUpdatePlan update, TestUpdatePlan plan, List<KeyReach> keys, CancellationToken cancel)
+    {
+        var removed = await LoadRemoved(work, plan.Before, update.Pending.Rows, cancel);
+        var after = ComparableUpdate.Apply(plan.Before, update.Pending, keys, removed, update.DecisionId);
+
+        // With both another wording and another key, it's another question. But a re-scoring needs one ranking.
+        var asksAnotherQuestion = keys.Exists(key => key.LeavesAllAnswers) && !keys.Exists(key => key.RescoresAnswers);
+        var hasOnlyExcludedQuestions = after.Slots.IsEmpty;
+        if (asksAnotherQuestion || hasOnlyExcludedQuestions)
+        {
             return plan with { Effect = EditEffect.Separate };
         }
 
-        var estimates = await StoredEstimates.Load(work.Db, test.Id, cancel);
-        var scores = rescores ? ComparableUpdate.Compare(before, after, estimates) : null;
-        return plan with { After = after, Scores = scores, ScoreVersion = version };
+        if (!update.Pending.RescoresRows && !keys.Exists(key => key.AddsCorrection))
+        {
+            return plan with { After = after };
+        }
+
+        var estimates = await StoredEstimates.Load(work.Db, plan.Test.Id, cancel);
+        var scores = ComparableUpdate.Compare(plan.Before, after, estimates);
+        return plan with { Effect = EditEffect.Rescored, After = after, Scores = scores };
     }
+
+    private Task<StoredAttempts> LoadAttempts(
+        TeamContext work, AssessmentRow test, Func<SnapshotItem, bool>? only, CancellationToken cancel) =>
+        attempts.LoadStored(work.Db, test, GradedAttempts.QueryFinishedIds(work.Db, test.Id, work.Now), only, cancel);
 
     private async Task<List<Question>> LoadRemoved(
         TeamContext work, StoredAttempts stored, RowComparison rows, CancellationToken cancel)

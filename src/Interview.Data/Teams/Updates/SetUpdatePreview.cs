@@ -15,8 +15,8 @@ public sealed record SetUpdatePreview(
     ImmutableArray<(Guid Test, CorrectionPreview Changes)> Scores,
     int SkippedTests)
 {
-    /// <summary>Whether anyone has started, including colleagues and candidates who were deleted.</summary>
-    public bool HasAttempts { get; init; }
+    /// <summary>The wordings whose answers keep another key, unless confirmed. Only curators get the names.</summary>
+    public ImmutableArray<EarlierText> EarlierTexts { get; init; } = [];
 
     /// <summary>The number of people who started one of the set's other tests. Their scores stay.</summary>
     public int EarlierCandidates { get; init; }

@@ -122,6 +122,6 @@ internal sealed class SetUpdateWriter(TeamContext work, SetUpdatePlan update, Se
         return estimates;
     }
 
-    private bool ChangesDifficulty(SetEdit edit) =>
-        edit.Effect == EditEffect.Separate || (edit.IsReworded && update.Request.ChangesMeaning);
+    private static bool ChangesDifficulty(SetEdit edit) =>
+        edit is { Effect: EditEffect.Separate } or { Effect: EditEffect.Rescored, IsReworded: true };
 }

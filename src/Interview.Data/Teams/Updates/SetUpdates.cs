@@ -27,7 +27,7 @@ public sealed class SetUpdates
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
         _authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
-            var pending = await _loader.Load(work, set, confirmed: [], cancel);
+            var pending = await _loader.Load(work, set, cancel);
             return pending is null ? null : await Summarize(work, pending, cancel);
         }, cancel);
 
@@ -42,21 +42,22 @@ public sealed class SetUpdates
                 return null;
             }
 
+            var canCurate = work.Role.Allows(TeamRight.Curate);
             var statuses = QueryStatuses(work, plan.Pending);
             return new SetUpdatePreview(
                 await Summarize(work, plan.Pending, cancel),
                 plan.Tests.Max(test => test.Effect),
                 await statuses.CountAsync(status => status == InvitationStatus.Started, cancel),
                 await statuses.CountAsync(status => status == InvitationStatus.Finished, cancel),
-                work.Role.Allows(TeamRight.Curate) ? await ListScores(work, plan, cancel) : [],
+                canCurate ? await ListScores(work, plan, cancel) : [],
                 await work.QueryOpenTests(set).CountAsync(cancel) - plan.Tests.Count)
             {
-                HasAttempts = plan.Tests.Exists(test => test.Activity.Attempts > 0),
+                EarlierTexts = [.. canCurate ? plan.EarlierTexts : plan.EarlierTexts.Select(HideNames)],
                 EarlierCandidates = await CountEarlierCandidates(work, plan.Pending, cancel),
             };
         }, cancel);
 
-    /// <summary>Updates the set's open tests, unless it was edited again or the team requires approval.</summary>
+    /// <summary>Updates the set's open tests, unless the preview is outdated or the team requires approval.</summary>
     public async Task<TeamResult<AppliedUpdate>> Apply(
         Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default)
     {
@@ -64,7 +65,7 @@ public sealed class SetUpdates
         for (var attempt = 0; attempt < MaxAttempts && result.Outcome == TeamOutcome.EditConflict; attempt++)
         {
             var plan = await _authorizer.Read(user, teamId, TeamRight.Curate, Plan, cancel);
-            if (plan is null || plan.Request != update)
+            if (plan is null || plan.Request != update || plan.HasOutdatedChoice)
             {
                 return plan is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
             }
@@ -83,7 +84,7 @@ public sealed class SetUpdates
         _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
-            var pending = await _loader.Load(work, set, update.Confirmed, CancellationToken.None);
+            var pending = await _loader.Load(work, set, CancellationToken.None);
             if (pending is null || pending.Basis != update.Basis)
             {
                 return pending is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
@@ -110,6 +111,9 @@ public sealed class SetUpdates
         Guid user, Guid teamId, AppliedUpdate applied, CancellationToken cancel = default) =>
         _authorizer.Write(user, teamId, TeamRight.Curate, applied.Undo, cancel);
 
+    private static EarlierText HideNames(EarlierText text) =>
+        text with { Changes = [.. text.Changes.Select(change => change with { Name = "A candidate" })] };
+
     private static Task<int> CountEarlierCandidates(TeamContext work, PendingEdits pending, CancellationToken cancel)
     {
         var updated = pending.Tests.ConvertAll(test => test.Id);
@@ -125,19 +129,6 @@ public sealed class SetUpdates
         return InvitationRecord.Query(work.Db, invited, work.Now).Select(invitation => invitation.Status);
     }
 
-    private static async Task<PendingUpdate> Summarize(TeamContext work, PendingEdits pending, CancellationToken cancel)
-    {
-        var notStarted = await QueryStatuses(work, pending)
-            .CountAsync(status => status == InvitationStatus.Invited || status == InvitationStatus.Undelivered, cancel);
-        var requested = SetUpdateRequest.Find(pending.Set);
-        return new PendingUpdate(pending.Basis, pending.Edits, notStarted)
-        {
-            Tests = [.. pending.Tests.Select(test => test.Id)],
-            Requested = requested?.Basis == pending.Basis ? requested : null,
-            IsRequestOutdated = requested is not null && requested.Basis != pending.Basis,
-        };
-    }
-
     private static async Task<ImmutableArray<(Guid, CorrectionPreview)>> ListScores(
         TeamContext work, SetUpdatePlan plan, CancellationToken cancel)
     {
@@ -148,6 +139,32 @@ public sealed class SetUpdates
         }
 
         return [.. scores];
+    }
+
+    private async Task<PendingUpdate> Summarize(TeamContext work, PendingEdits pending, CancellationToken cancel)
+    {
+        var notStarted = await QueryStatuses(work, pending)
+            .CountAsync(status => status == InvitationStatus.Invited || status == InvitationStatus.Undelivered, cancel);
+        var requested = SetUpdateRequest.Find(pending.Set);
+        var isOutdated = requested is not null && await IsOutdated(work, pending, requested, cancel);
+        return new PendingUpdate(pending.Basis, pending.Edits, notStarted)
+        {
+            Tests = [.. pending.Tests.Select(test => test.Id)],
+            Requested = isOutdated ? null : requested,
+            IsRequestOutdated = isOutdated,
+        };
+    }
+
+    private async Task<bool> IsOutdated(
+        TeamContext work, PendingEdits pending, SetUpdateRequest requested, CancellationToken cancel)
+    {
+        if (requested.Basis != pending.Basis)
+        {
+            return true;
+        }
+
+        return requested.Choices.Any(choice => choice.ConfirmedBasis is not null)
+            && await _planner.Plan(work, pending.Set.Id, requested, cancel) is { HasOutdatedChoice: true };
     }
 
     private async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)

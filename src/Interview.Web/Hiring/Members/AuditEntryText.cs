@@ -190,7 +190,7 @@ internal static class AuditEntryText
         (TeamAction.ChangedAssessment, not "") => "Changed the settings of a test, and its contact or texts",
         (TeamAction.PublishedItem, not "") => $"Published the question “{entry.Detail}”",
         (TeamAction.UpdatedTest, nameof(EditEffect.Separate)) => "Updated a test, and started a separate ranking",
-        (TeamAction.UpdatedTest, nameof(EditEffect.Rescored)) => "Updated a test, and re-scored everyone",
+        (TeamAction.UpdatedTest, nameof(EditEffect.Rescored)) => "Updated a test, and re-scored its candidates",
         (TeamAction.UpdatedTest, _) => "Updated a test for those who hadn't started",
         (TeamAction.UndidTestUpdate, _) => "Undid the update of a test",
         (TeamAction.RetiredItem, not "") => $"Retired the question “{entry.Detail}”",

@@ -17,9 +17,6 @@ internal sealed class CorrectionInput
     public string? By { get; init; }
 
     [FromForm]
-    public required FormValue[] Same { get; init; }
-
-    [FromForm]
     public required FormValue[] Key { get; init; }
 
     [FromForm]
@@ -29,17 +26,11 @@ internal sealed class CorrectionInput
     public string? Reason { get; init; }
 
     public CorrectionRequest ToRequest() =>
-        ToRequest(
-            Text,
-            By,
-            [.. Same.Select(formValue => formValue.Text)],
-            [.. Key.Select(formValue => formValue.Text)],
-            Leave);
+        ToRequest(Text, By, [.. Key.Select(formValue => formValue.Text)], Leave);
 
-    public static CorrectionRequest ToRequest(string? text, string? by, string[] same, string[] key, string? leave) =>
+    public static CorrectionRequest ToRequest(string? text, string? by, string[] key, string? leave) =>
         new(text ?? "", by ?? "")
         {
-            Same = PartMapping.Parse(same),
             Key = key.Length == 0 ? null : key.Select(index => FormText.ParseInt(index) ?? InvalidIndex).ToHashSet(),
             LeavesOut = leave == "out",
         };

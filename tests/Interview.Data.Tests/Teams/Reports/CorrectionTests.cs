@@ -73,7 +73,8 @@ public abstract class CorrectionTests(Database database)
     {
         var round = await Round.Create(database, kind, asked, answer);
 
-        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(await round.Corrects(kind, corrected)));
+        var request = await round.Confirms(await round.Corrects(kind, corrected));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
 
         var item = await round.Item(0);
         Assert.Equal((answer, carried, 1), (item.Response, item.Scoring.Result.Response, item.Score));
@@ -84,9 +85,8 @@ public abstract class CorrectionTests(Database database)
     {
         var round = await Round.Create(database, $"{Fixes}{Renew}{Fence}".TrimEnd(), "Fix it.", "1");
 
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await round.Applies(await round.Corrects($"{Fixes}{Fence}{Renew}".TrimEnd(), "Fix it.")));
+        var request = await round.Confirms(await round.Corrects($"{Fixes}{Fence}{Renew}".TrimEnd(), "Fix it."));
+        Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));
 
         var item = await round.Item(0);
         Assert.Equal(("1", "0", 1), (item.Response, item.Scoring.Result.Response, item.Score));
@@ -149,11 +149,14 @@ public abstract class CorrectionTests(Database database)
         var round = await Round.Create(database, Choice, Asked, "0", "1");
         var request = await round.Corrects(Choice, "Which one?\n\n- [x] FTP\n- [ ] DNS\n- [ ] The Raft protocol");
 
-        var other = await round.Previews(request);
-        var same = await round.Previews(request with { Same = new Dictionary<int, int> { [0] = 2 } });
-        await round.Applies(request);
+        var suggested = Assert.Single((await round.Previews(request)).EarlierTexts);
+        var removed = suggested.Choice with { Pairs = new Dictionary<int, int>() };
+        var confirmed = await round.Confirms(request with { Choices = [removed] });
+        var other = await round.Previews(confirmed);
+        var same = await round.Previews(await round.Confirms(request));
+        await round.Applies(confirmed);
 
-        var reworded = Assert.Single(other.Reworded);
+        var reworded = Assert.Single(suggested.Reworded);
         Assert.Equal(("Raft", "The Raft protocol"), (reworded.Part.Text, reworded.Choices.Single().Text));
         Assert.Equal(("Raft", "FTP"), (other.Kept.Single().Answer, other.Changes.Single().Answer));
         Assert.Equal(["Raft", "FTP"], same.Changes.Select(change => change.Answer));
@@ -179,7 +182,7 @@ public abstract class CorrectionTests(Database database)
     {
         var round = await Round.Create(database, Choice, Asked, "0");
         var request = await round.Corrects(Choice, Swapped);
-        await round.Applies(request);
+        await round.Applies(await round.Confirms(request));
         await using var db = database.Context();
         await db.Corrections.Where(row => row.AssessmentId == round.Assessment)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Entries, (string?)null), Learner.Cancel);
@@ -249,6 +252,8 @@ public abstract class CorrectionTests(Database database)
 
         public async Task<CorrectionRequest> Corrects(string keys, string body) =>
             new(Question.ContentHash, (await Team.Writes(keys, body, Question.Id)).ContentHash);
+
+        public Task<CorrectionRequest> Confirms(CorrectionRequest request) => Team.Confirms(Assessment, request);
 
         public async Task<CorrectionPreview> Previews(CorrectionRequest request) =>
             (await Database.Corrections.Preview(Team.Curator, Team.Id, Assessment, request, Learner.Cancel))!;

@@ -36,20 +36,24 @@ public abstract class ComparableUpdateTests(Database database)
     }
 
     [Fact]
-    public async Task A_corrected_key_applies_to_both_wordings()
+    public async Task A_corrected_key_applies_to_the_other_wording_once_that_is_confirmed()
     {
         var test = await OpenTest.Create(database);
         await test.Take("1", "0");
-        var hash = (await FindReport(test, test.First.Question)).ContentHash;
-        var request = new CorrectionRequest(hash, hash) { Key = new HashSet<int> { 1 } };
-        await database.Corrections.Apply(test.Team.Curator, test.Team.Id, test.Id, request, "Why", Cancel);
-        await test.Edit("Which one copies?\n\n- [x] Raft\n- [ ] SFTP");
-
+        await test.Edit(OpenTest.Fixed);
         await test.Update();
         await test.Take("1", "0");
-        await test.Take("0", "0");
+        var report = await FindReport(test, test.First.Question);
+        var request = new CorrectionRequest(report.ContentHash, report.CurrentHash) { Key = new HashSet<int> { 1 } };
 
-        Assert.Equal("2/2, 2/2, 1/2", await test.GetScores());
+        await database.Corrections.Apply(test.Team.Curator, test.Team.Id, test.Id, request, "Why", Cancel);
+        Assert.Equal("1/2, 2/2", await test.GetScores());
+        Assert.True((await FindReport(test, test.First.Question)).HasOtherKey);
+
+        var review = await test.Team.Confirms(test.Id, request with { Key = null });
+        await database.Corrections.Apply(test.Team.Curator, test.Team.Id, test.Id, review, "Why", Cancel);
+        Assert.Equal("2/2, 2/2", await test.GetScores());
+        Assert.False((await FindReport(test, test.First.Question)).HasOtherKey);
     }
 
     [Fact]
@@ -57,17 +61,17 @@ public abstract class ComparableUpdateTests(Database database)
     {
         var test = await OpenTest.Create(database);
         await test.Take("1", "0");
-        await test.Edit("Which one copies?\n\n- [x] FTP\n- [ ] Raft");
-        await test.Update(changesMeaning: false, new ConfirmedPart(test.First.Question, 0, 1));
-        await test.Take("0", "0");
-        await test.Edit("Which one copies?\n\n- [x] SFTP\n- [ ] Raft");
+        await test.Edit("Which one elcts?\n\n- [x] FTP\n- [ ] Rafft");
         await test.Update();
         await test.Take("0", "0");
+        await test.Edit("Which one elcts?\n\n- [ ] Rafft\n- [x] FTP");
+        await test.Update();
         await test.Take("1", "0");
+        await test.Take("0", "0");
 
         var report = await FindReport(test, test.First.Question);
         Assert.Equal("2/2, 2/2, 2/2, 1/2", await test.GetScores());
-        Assert.Equal(("SFTP", 0.75), (report.Options[0].Option.Text.Plain, report.Options[0].Share));
+        Assert.Equal(("FTP", 0.75), (report.Options[1].Option.Text.Plain, report.Options[1].Share));
 
         await database.Corrections.Undo(test.Team.Curator, test.Team.Id, test.Id, report.ContentHash, 1, Cancel);
         Assert.Equal("1/2, 1/2, 1/2, 2/2", await test.GetScores());
@@ -131,7 +135,7 @@ public abstract class ComparableUpdateTests(Database database)
         var copy = await test.Team.Writes(OpenTest.Choice, OpenTest.Fixed);
         await test.SetRows(new FixedPart(copy.Id) { CopyOf = test.First.Question }, test.Second);
 
-        await test.Update(changesMeaning: false, new ConfirmedPart(test.First.Question, 0, 0));
+        await test.Update();
         await test.Get<CandidateData>().Delete(test.Team.Curator, test.Team.Id, await test.Take("0", "0"), Cancel);
 
         var report = await FindReport(test, copy.Id);
@@ -192,7 +196,7 @@ public abstract class ComparableUpdateTests(Database database)
         var added = await test.Team.Writes(OpenTest.Choice, OpenTest.Fixed);
         await test.SetRows(new FixedPart(added.Id), test.First);
 
-        await test.Update(changesMeaning: true);
+        await test.Update();
 
         var sheet = await test.Get<Estimates>().GetSheet(test.Team.Curator, test.Team.Id, test.Id, Cancel);
         Assert.Equal([null, 7], sheet!.Slots.Select(slot => slot.Own));

@@ -1,11 +1,10 @@
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 
 namespace Interview.Data.Tests.Teams.Updates;
 
-/// <summary>Options are matched by ID or by equal text. Otherwise, the curator is asked.</summary>
+/// <summary>Options are matched by equal text. Any other pair counts only if the curator confirms it.</summary>
 public abstract class OptionMatchingTests(Database database)
 {
     private const string Payment = "Safe?\n\n- [x] Send a key\n- [ ] Raise the timeuot\n- [ ] Add a replica";
@@ -14,24 +13,12 @@ public abstract class OptionMatchingTests(Database database)
     private static CancellationToken Cancel => Learner.Cancel;
 
     [Fact]
-    public async Task An_option_that_was_added_again_in_other_words_starts_a_separate_ranking()
+    public async Task Options_that_are_reworded_and_moved_keep_one_ranking_and_every_score()
     {
         var test = await RetypeAfterTwoAnswers();
-        var edit = Assert.Single((await test.FindPending()).Edits);
+        Assert.Empty((await test.Preview())!.EarlierTexts);
 
         var update = await test.Update();
-
-        Assert.Equal("Send a key", Assert.Single(edit.Reworded).Part.Text);
-        Assert.True(update.IsSeparate);
-        Assert.Equal("2/2, 1/2", await test.GetScores());
-    }
-
-    [Fact]
-    public async Task A_confirmed_option_keeps_one_ranking_and_every_score()
-    {
-        var test = await RetypeAfterTwoAnswers();
-
-        var update = await test.Update(changesMeaning: false, new ConfirmedPart(test.First.Question, 0, 2));
         await test.Take("2", "0");
         await test.Take("0", "0");
 
@@ -43,30 +30,16 @@ public abstract class OptionMatchingTests(Database database)
     public async Task A_confirmation_cannot_take_an_option_that_is_already_matched()
     {
         var test = await RetypeAfterTwoAnswers();
-
-        var preview = await test.Preview(new ConfirmedPart(test.First.Question, 0, 0));
-
-        Assert.Equal(EditEffect.Separate, preview!.Effect);
-    }
-
-    [Fact]
-    public async Task An_approval_applies_what_the_curator_confirmed()
-    {
-        var test = await RetypeAfterTwoAnswers();
-        var (team, reviewer) = (test.Team.Id, test.Team.Reviewer);
-        await database.TeamStore.RequireApproval(test.Team.Owner, team, isWanted: true, Cancel);
-        var request = new SetUpdateRequest((await test.FindPending()).Basis, ChangesMeaning: false)
+        await test.Edit("Safe?\n\n- [x] Raise the timeout\n- [ ] Add a replica\n- [ ] Send the same key");
+        var choice = Assert.Single(await test.ConfirmAll()) with
         {
-            Confirmed = [new(test.First.Question, 0, 2)],
+            Pairs = new Dictionary<int, int> { [0] = 1, [1] = 0, [2] = 2 },
         };
-        await test.Get<SetUpdates>().RequestApproval(test.Team.Curator, team, test.Set, request, Cancel);
 
-        var review = await database.SetReviews.Find(reviewer, team, test.Set, Cancel);
-        await database.SetReviews.ApplyStep(
-            reviewer, team, test.Set, review!.ContentHash, ItemStep.Published, "", Cancel);
+        var text = Assert.Single((await test.Preview(choice))!.EarlierTexts);
 
-        Assert.Empty((await test.FindPending()).Edits);
-        Assert.Equal(test.Id, (await test.FindCurrent()).Id);
+        Assert.Equal([new(1, 0)], text.Choice.Pairs);
+        Assert.False(text.IsConfirmed);
     }
 
     [Fact]
@@ -77,22 +50,11 @@ public abstract class OptionMatchingTests(Database database)
         await test.Edit("Which one elcts?\n\n- [ ] Rafft\n- [x] Paxos");
         Assert.Equal(EditEffect.Separate, (await test.Preview())!.Effect);
 
-        await test.Update(changesMeaning: false, new ConfirmedPart(test.First.Question, 1, 1));
+        await test.Update(await test.ConfirmAll());
 
         var item = (await test.GetItems(candidate))[0];
         Assert.Equal(("FTP", 1), (item.Question.Describe(item.Response!).Plain, item.Score));
         Assert.Equal("Paxos", item.Solution.RightAnswer.Plain);
-    }
-
-    [Fact]
-    public async Task A_rewording_in_Markdown_needs_a_confirmation()
-    {
-        var test = await OpenTest.Create(database);
-        await test.Edit(OpenTest.Fixed, OpenTest.Choice, optionIds: []);
-
-        var reworded = Assert.Single(Assert.Single((await test.FindPending()).Edits).Reworded);
-
-        Assert.Equal(("Rafft", "Raft"), (reworded.Part.Text, Assert.Single(reworded.Choices).Text));
     }
 
     [Fact]
@@ -102,7 +64,7 @@ public abstract class OptionMatchingTests(Database database)
         const string Inside = "\n  ```python\n  if a:\n      b()\n      c()\n  ```";
         var test = await OpenTest.Create(database, body: $"Which?\n\n- [x]{Outside}\n- [ ]{Inside}");
         await test.Take("0", "0");
-        await test.Edit($"Which?\n\n- [ ]{Inside}\n- [x]{Outside}", OpenTest.Choice, optionIds: []);
+        await test.Edit($"Which?\n\n- [ ]{Inside}\n- [x]{Outside}");
 
         await test.Update();
         await test.Take("1", "0");
@@ -145,7 +107,7 @@ public abstract class OptionMatchingTests(Database database)
 
         var preview = await database.Corrections.Preview(test.Team.Curator, test.Team.Id, test.Id, request, Cancel);
 
-        Assert.Equal("Send a key", Assert.Single(preview!.Reworded).Part.Text);
+        Assert.Equal([new(0, 2), new(1, 0)], Assert.Single(preview!.EarlierTexts).Choice.Pairs);
         Assert.Empty(preview.Changes);
     }
 
@@ -169,10 +131,13 @@ public abstract class OptionMatchingTests(Database database)
     {
         const string Keys = "kind: single-choice\nvary:\n  n: [2, 5]";
         var test = await OpenTest.Create(database, Keys, "Links of {n}?\n\n- [x] {= n + 1}\n- [ ] {= n * 2}");
+        var asked = (await test.FindItem()).Question.ContentHash;
+        var corrected = await test.Edit("Links of {n}?\n\n- [ ] {= n + 1}\n- [x] {= n * n}", Keys);
 
-        await test.Edit("Links of {n}?\n\n- [ ] {= n + 1}\n- [x] {= n * n}", Keys);
+        var preview = await database.Corrections
+            .Preview(test.Team.Curator, test.Team.Id, test.Id, new(asked, corrected.ContentHash), Cancel);
 
-        Assert.Equal(1, Assert.Single(Assert.Single((await test.FindPending()).Edits).Reworded).Part.Index);
+        Assert.Equal(1, Assert.Single(Assert.Single(preview!.EarlierTexts).Reworded).Part.Index);
     }
 
     [Fact]
@@ -213,9 +178,7 @@ public abstract class OptionMatchingTests(Database database)
         var test = await OpenTest.Create(database, body: Payment);
         await test.Take("0", "0");
         await test.Take("1", "0");
-        var item = await test.FindItem();
-        var typo = item.GetOptionId("Raise the timeuot");
-        await test.Edit(Retyped, OpenTest.Choice, [typo, item.GetOptionId("Add a replica"), "new"]);
+        await test.Edit(Retyped);
         return test;
     }
 }

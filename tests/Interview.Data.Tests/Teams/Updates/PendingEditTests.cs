@@ -15,16 +15,16 @@ public abstract class PendingEditTests(Database database)
     private static CancellationToken Cancel => Learner.Cancel;
 
     [Theory]
-    [InlineData("Which  one\nelcts?\n\n- [x] Rafft\n- [ ] FTP", EditEffect.None, false)]
-    [InlineData(OpenTest.Typo + "\n\n## Why\n\nIt votes.", EditEffect.None, false)]
-    [InlineData(OpenTest.Fixed, EditEffect.Comparable, false)]
-    [InlineData("Which one elects 2?\n\n- [x] Rafft\n- [ ] FTP", EditEffect.Comparable, true)]
-    [InlineData("Which two elcts?\n\n- [x] Rafft\n- [ ] FTP", EditEffect.Comparable, true)]
-    [InlineData("Which one elcts?\n\n- [ ] Rafft\n- [x] FTP", EditEffect.Rescored, false)]
-    [InlineData("Which one elects?\n\n- [ ] Rafft\n- [x] FTP", EditEffect.Rescored, true)]
-    [InlineData("Which one elcts?\n\n- [ ] FTP\n- [x] Rafft", EditEffect.Rescored, false)]
-    [InlineData(OpenTest.Typo + "\n- [ ] DNS", EditEffect.Separate, false)]
-    public async Task An_edit_of_a_question_is_classified(string body, EditEffect effect, bool mayChangeMeaning)
+    [InlineData("Which  one\nelcts?\n\n- [x] Rafft\n- [ ] FTP", EditEffect.None)]
+    [InlineData(OpenTest.Typo + "\n\n## Why\n\nIt votes.", EditEffect.None)]
+    [InlineData(OpenTest.Fixed, EditEffect.Comparable)]
+    [InlineData("Which one elects 2?\n\n- [x] Rafft\n- [ ] FTP", EditEffect.Separate)]
+    [InlineData("Which two elcts?\n\n- [x] Rafft\n- [ ] FTP", EditEffect.Separate)]
+    [InlineData("Which one elcts?\n\n- [ ] Rafft\n- [x] FTP", EditEffect.Rescored)]
+    [InlineData("Which one elects?\n\n- [ ] Rafft\n- [x] FTP", EditEffect.Rescored)]
+    [InlineData("Which one elcts?\n\n- [ ] FTP\n- [x] Rafft", EditEffect.Comparable)]
+    [InlineData(OpenTest.Typo + "\n- [ ] DNS", EditEffect.Separate)]
+    public async Task An_edit_of_a_question_is_classified(string body, EditEffect effect)
     {
         var test = await OpenTest.Create(database);
         await test.Edit(body);
@@ -32,7 +32,6 @@ public abstract class PendingEditTests(Database database)
         var edit = (await test.FindPending()).Edits.SingleOrDefault();
 
         Assert.Equal(effect, edit?.Effect ?? EditEffect.None);
-        Assert.Equal(mayChangeMeaning, edit?.MayChangeMeaning ?? false);
     }
 
     [Theory]
@@ -55,9 +54,9 @@ public abstract class PendingEditTests(Database database)
     {
         var test = await OpenTest.Create(database);
         await test.Take("0", "0");
-        await test.Edit(OpenTest.Fixed);
-        await test.Update(changesMeaning: true);
-        await test.Edit("Which one elects?\n\n- [ ] Raft\n- [x] FTP");
+        await test.Edit(OpenTest.Another);
+        await test.Update();
+        await test.Edit("Which one elects 2?\n\n- [ ] Raft\n- [x] FTP");
 
         var preview = await test.Preview();
 
@@ -81,7 +80,7 @@ public abstract class PendingEditTests(Database database)
         var seen = await test.FindPending();
         await test.Edit(OpenTest.Fixed);
 
-        Assert.Equal(TeamOutcome.EditConflict, (await test.Apply(new(seen.Basis, ChangesMeaning: false))).Outcome);
+        Assert.Equal(TeamOutcome.EditConflict, (await test.Apply(new(seen.Basis))).Outcome);
     }
 
     [Fact]
@@ -125,7 +124,20 @@ public abstract class PendingEditTests(Database database)
         Assert.Equal(TeamOutcome.ApprovalRequired, (await test.Apply(request)).Outcome);
         Assert.Equal(TeamOutcome.SelfApproval, await Approve(test, test.Team.Curator));
         Assert.Equal(TeamOutcome.Succeeded, await Approve(test, test.Team.Reviewer));
-        Assert.NotEqual(test.Id, (await test.FindCurrent()).Id);
+        Assert.Equal("1/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_request_needs_a_new_confirmation_once_it_would_change_another_score()
+    {
+        var test = await OpenTest.Create(database);
+        await test.Take("0", "0");
+        await RequestApproval(test);
+        await test.Take("0", "0");
+
+        Assert.Equal(TeamOutcome.EditConflict, await Approve(test, test.Team.Reviewer));
+        Assert.True((await test.FindPending()).IsRequestOutdated);
+        Assert.Equal("2/2, 2/2", await test.GetScores());
     }
 
     [Fact]
@@ -165,8 +177,8 @@ public abstract class PendingEditTests(Database database)
     private async Task<SetUpdateRequest> RequestApproval(OpenTest test)
     {
         await database.TeamStore.RequireApproval(test.Team.Owner, test.Team.Id, isWanted: true, Cancel);
-        await test.Edit(OpenTest.Fixed);
-        var request = new SetUpdateRequest((await test.FindPending()).Basis, ChangesMeaning: true);
+        await test.Edit("Which one copies?\n\n- [ ] Rafft\n- [x] FTP");
+        var request = new SetUpdateRequest((await test.FindPending()).Basis) { Choices = [.. await test.ConfirmAll()] };
         await test.Get<SetUpdates>().RequestApproval(test.Team.Curator, test.Team.Id, test.Set, request, Cancel);
         return request;
     }

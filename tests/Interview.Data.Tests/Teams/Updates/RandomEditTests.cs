@@ -1,152 +1,159 @@
-using Interview.Data.Teams.Updates;
+using System.Collections.Immutable;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds;
 
 namespace Interview.Data.Tests.Teams.Updates;
 
 /// <summary>
-/// A curator edits a question at random, and updates its test between candidates. The test knows which option is which,
-/// because each has a number that no edit changes. The app is never told that number.
+/// A curator's random edits are split across several updates, and candidates answer between them. The expected scores
+/// come from a ledger of what each candidate saw, which knows nothing of the app's versions or corrections.
 /// </summary>
 [Trait("Category", "Sampled")]
 public sealed class RandomEditTests(SqliteWithoutBank fixture) : IClassFixture<SqliteWithoutBank>
 {
-    private const int Updates = 5;
+    private const int Updates = 8;
 
     public static TheoryData<int> Seeds => [.. Sweep.Sample(Enumerable.Range(1, 40))];
 
     [Theory, MemberData(nameof(Seeds))]
-    public async Task Every_record_shows_what_the_candidate_saw_and_chose_with_the_score_of_that_option(int seed)
+    public async Task A_key_scores_only_answers_to_its_own_wording_and_to_those_confirmed_for_it(int seed)
     {
         var random = new Random(seed);
         var editor = new Editor(random);
-        var test = await OpenTest.Create(fixture.Database, body: editor.Body);
+        var test = await OpenTest.Create(fixture.Database, body: editor.Text.Body);
         await fixture.Database.TeamStore.RequireApproval(
             test.Team.Owner, test.Team.Id, isWanted: false, Learner.Cancel);
-        var records = new List<Record>();
-        var keys = new Dictionary<Guid, int>();
-        for (var update = 0; update <= Updates; update++)
+        var ledger = new List<Entry>();
+        for (var update = 0; update < Updates; update++)
         {
             var current = (await test.FindCurrent()).Id;
-            var asked = editor.Options.ToList();
-            keys[current] = editor.Correct;
-            foreach (var _ in Enumerable.Range(0, 2))
+            var started = new List<Entry>();
+            for (var count = random.Next(3); count > 0; count--)
             {
-                var choice = random.Next(asked.Count);
-                var candidate = await test.Take(await test.Team.Invites(current), $"{choice}", "0");
-                records.Add(new Record(candidate, current, editor.Prompt, asked, asked[choice]));
+                var attempt = await Attempt.Start(fixture.Database, (await test.Team.Invites(current)).Key);
+                started.Add(new Entry(attempt, current, editor.Text, random.Next(editor.Text.Options.Length)));
             }
 
-            foreach (var record in records)
-            {
-                await Check(test, record, keys[record.Test]);
-            }
+            // Some are still taking the test during the update.
+            ledger.AddRange(started);
+            var early = random.Next(started.Count + 1);
+            await Finish(started.Take(early));
+            await test.Draft(editor.Edit().Body, OpenTest.Choice);
+            await Update(test, editor.Text, ledger.FindAll(entry => entry.Test == current), random);
+            await Finish(started.Skip(early));
 
-            await editor.MakeEdits(test);
-            await Update(test, asked, editor.Options, confirms: random.Next(3) > 0);
+            foreach (var entry in ledger)
+            {
+                await Check(test, entry);
+            }
         }
     }
 
-    /// <summary>The curator either answers every question truthfully, or answers none.</summary>
-    private static async Task Update(OpenTest test, List<Option> before, List<Option> after, bool confirms)
+    private static async Task Finish(IEnumerable<Entry> entries)
     {
-        var confirmed =
-            from edit in (await test.FindPending()).Edits
-            from reworded in edit.Reworded
-            let index = after.FindIndex(option => option.Number == before[reworded.Part.Index].Number)
-            where confirms && index >= 0
-            select new ConfirmedPart(edit.QuestionId!, reworded.Part.Index, index);
-        var update = await test.Update(changesMeaning: false, [.. confirmed]);
-
-        var hasSameOptions = before.Select(option => option.Number).ToHashSet()
-            .SetEquals(after.Select(option => option.Number));
-        if (confirms || !hasSameOptions)
+        foreach (var entry in entries)
         {
-            Assert.Equal(hasSameOptions, !update.IsSeparate);
+            await entry.Attempt.Answers(0, $"{entry.Choice}");
+            await entry.Attempt.Submits();
         }
     }
 
-    private static async Task Check(OpenTest test, Record record, int correct)
+    /// <summary>Confirms some of the wordings that the app asks about, and enters the new key in the ledger.</summary>
+    private static async Task Update(OpenTest test, Text text, List<Entry> entries, Random random)
     {
-        var item = (await test.GetItems(record.Candidate))[0];
-        var shown = Assert.IsAssignableFrom<ChoiceQuestion>(item.Question);
-        Assert.Equal(record.Prompt, shown.Prompt.Plain);
-        Assert.Equal(record.Options.Select(option => option.Text), shown.Options.Select(option => option.Text.Plain));
-        Assert.Equal(record.Chosen.Text, shown.Describe(item.Response!).Plain);
-        Assert.Equal(record.Chosen.Number == correct ? 1 : 0, item.Score);
+        var confirmed = (await test.Preview())!.EarlierTexts.Where(_ => random.Next(3) == 0).ToList();
+
+        var update = await test.Update([.. confirmed.Select(OpenTest.Confirm)]);
+
+        foreach (var entry in entries)
+        {
+            var shown = confirmed.Find(
+                earlier => entry.Saw.HasWording(earlier.Asked.Prompt.Plain, earlier.Asked.Options));
+            if (entry.Saw.HasWording(text.Prompt, text.Options))
+            {
+                Assert.False(update.IsSeparate);
+                (entry.IsCorrect, entry.Key) = (entry.Chosen == text.Correct, text.Correct);
+            }
+            else if (shown is not null)
+            {
+                (entry.IsCorrect, entry.Key) = (FindCounterpart(shown, entry.Chosen) == text.Correct, text.Correct);
+            }
+        }
     }
 
-    private sealed record Record(Guid Candidate, Guid Test, string Prompt, List<Option> Options, Option Chosen);
+    /// <summary>Reads what an option counts as from what the curator was shown.</summary>
+    private static string FindCounterpart(EarlierText shown, string option) =>
+        shown.Choice.Pairs.TryGetValue(shown.Asked.Options.IndexOf(option), out var index)
+            ? shown.Corrected.Options[index]
+            : option;
 
-    /// <summary>An option, with the ID that the question's form keeps. That's null until it has been loaded.</summary>
-    private sealed record Option(int Number, string Text, string? Id);
+    private static async Task Check(OpenTest test, Entry entry)
+    {
+        var item = (await test.GetItems(entry.Attempt.Candidate))[0];
+        var shown = Assert.IsAssignableFrom<ChoiceQuestion>(item.Question);
+        Assert.Equal(entry.Saw.Prompt, shown.Prompt.Plain);
+        Assert.Equal(entry.Saw.Options, shown.Options.Select(option => option.Text.Plain));
+        Assert.Equal(entry.Chosen, shown.Describe(item.Response!).Plain);
+        Assert.Equal((entry.Key, entry.IsCorrect ? 1 : 0), (item.CorrectAnswer.Plain, item.Score));
+    }
 
+    private sealed record Text(string Prompt, ImmutableArray<string> Options, string Correct)
+    {
+        public string Body => $"{Prompt}\n\n"
+            + string.Concat(Options.Select(option => $"- [{(option == Correct ? 'x' : ' ')}] {option}\n"));
+
+        public bool HasWording(string prompt, IEnumerable<string> options) =>
+            Prompt == prompt && Options.ToHashSet(StringComparer.Ordinal).SetEquals(options);
+    }
+
+    private sealed record Entry(Attempt Attempt, Guid Test, Text Saw, int Choice)
+    {
+        public string Chosen => Saw.Options[Choice];
+
+        public string Key { get; set; } = Saw.Correct;
+
+        public bool IsCorrect { get; set; } = Saw.Options[Choice] == Saw.Correct;
+    }
+
+    /// <summary>It draws from only a few words, so wordings often go away and come back.</summary>
     private sealed class Editor(Random random)
     {
-        private int _texts = 3;
+        private static readonly string[] Prompts = ["Which survives?", "Which survivs?", "Which is lost?"];
+        private static readonly string[] Words = ["A cache", "A log", "A register", "A disk", "A lgo"];
 
-        public string Prompt { get; private set; } = "Which?";
+        private readonly List<Text> _texts = [new(Prompts[0], [.. Words[..3]], Words[1])];
 
-        public List<Option> Options { get; } = [new(0, "Text 0", null), new(1, "Text 1", null), new(2, "Text 2", null)];
+        public Text Text => _texts[^1];
 
-        /// <summary>The number of the correct option.</summary>
-        public int Correct { get; private set; }
-
-        public string Body => $"{Prompt}\n\n" + string.Concat(
-            Options.Select(option => $"- [{(option.Number == Correct ? 'x' : ' ')}] {option.Text}\n"));
-
-        /// <summary>Makes a few edits, each of which is saved by the form or as Markdown.</summary>
-        public async Task MakeEdits(OpenTest test)
+        public Text Edit()
         {
-            for (var count = random.Next(1, 4); count > 0; count--)
+            for (var count = random.Next(1, 3); count > 0; count--)
             {
-                var stored = await test.FindItem();
-                foreach (var (index, option) in Options.Index().ToList())
-                {
-                    Options[index] = option with { Id = stored.GetOptionId(option.Text) };
-                }
-
-                MakeEdit();
-                var ids = Options.Select(option => option.Id ?? $"{Guid.NewGuid()}");
-                var isMarkdown = random.Next(4) == 0;
-                await test.Draft(Body, OpenTest.Choice, isMarkdown ? [] : [.. ids]);
+                _texts.Add(MakeEdit(Text.Options[random.Next(Text.Options.Length)]));
             }
+
+            return Text;
         }
 
-        private void MakeEdit()
+        private Text MakeEdit(string option)
         {
-            var index = random.Next(Options.Count);
-            var option = Options[index];
-            var text = $"Text {_texts}";
-            _texts++;
-            switch (random.Next(8))
+            switch (random.Next(7))
             {
-                case 0 or 1:
-                    Options[index] = option with { Text = text };
-                    break;
-                case 2 or 3:
-                    Correct = option.Number;
-                    break;
-                case 4:
-                    // The same option is removed, and typed again at the end, in the same or in other words.
-                    Options.RemoveAt(index);
-                    Options.Add(new Option(option.Number, random.Next(2) == 0 ? option.Text : text, Id: null));
-                    break;
-                case 5:
-                    // Another option takes its place.
-                    Options.RemoveAt(index);
-                    Options.Insert(random.Next(Options.Count + 1), new Option(_texts, text, Id: null));
-                    Correct = Correct == option.Number ? _texts : Correct;
-                    break;
-                case 6:
-                    // Two fields get each other's text.
-                    var other = Options[0];
-                    Options[0] = option with { Id = other.Id };
-                    Options[index] = other with { Id = option.Id };
-                    break;
+                case 0:
+                    return Text with { Prompt = Prompts[random.Next(Prompts.Length)] };
+                case 1:
+                    var unused = Words.Except(Text.Options, StringComparer.Ordinal).ToList();
+                    var word = unused[random.Next(unused.Count)];
+                    var correct = Text.Correct == option ? word : Text.Correct;
+                    return Text with { Options = Text.Options.Replace(option, word), Correct = correct };
+                case 2:
+                    return Text with { Options = Text.Options.Remove(option).Add(option) };
+                case 3:
+                    return _texts[random.Next(_texts.Count)];
                 default:
-                    Prompt = $"{text}?";
-                    break;
+                    return Text with { Correct = option };
             }
         }
     }

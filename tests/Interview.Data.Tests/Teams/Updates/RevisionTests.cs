@@ -26,7 +26,7 @@ public abstract class RevisionTests(Database database)
     {
         var test = await CreateWithAnswer();
 
-        var draft = await test.Draft(Written("New."), Open, optionIds: []);
+        var draft = await test.Draft(Written("New."), Open);
         Assert.Equal("Old.", await GetModelAnswer(test));
         await test.Team.Approves(draft);
 
@@ -42,7 +42,7 @@ public abstract class RevisionTests(Database database)
 
         foreach (var answer in new[] { "Ne", "New.", "Old." })
         {
-            await test.Draft(Written(answer), Open, optionIds: []);
+            await test.Draft(Written(answer), Open);
             Assert.Equal(answer, await GetModelAnswer(test));
         }
     }
@@ -70,7 +70,7 @@ public abstract class RevisionTests(Database database)
         await test.Edit(Written("By leases.", "Who?"), Open);
         Assert.Equal("New.", await GetModelAnswer(test));
 
-        await test.Update(changesMeaning: true);
+        await test.Update();
 
         Assert.Equal("New.", await GetModelAnswer(test));
     }
@@ -80,11 +80,11 @@ public abstract class RevisionTests(Database database)
     {
         var test = await CreateWithAnswer();
         await database.TeamStore.RequireApproval(test.Team.Owner, test.Team.Id, isWanted: false, Cancel);
-        await test.Draft(Written("New."), Open, optionIds: []);
+        await test.Draft(Written("New."), Open);
         database.Clock.Advance(TimeSpan.FromHours(1));
 
-        await test.Draft(Written("By snapshots."), Open, optionIds: []);
-        await test.Draft(Written("By snapshots.", "How is a log compacted?"), Open, optionIds: []);
+        await test.Draft(Written("By snapshots."), Open);
+        await test.Draft(Written("By snapshots.", "How is a log compacted?"), Open);
 
         Assert.Equal("New.", await GetModelAnswer(test));
     }
@@ -136,7 +136,7 @@ public abstract class RevisionTests(Database database)
     }
 
     [Fact]
-    public async Task An_answer_to_an_earlier_wording_gets_the_latest_model_answer()
+    public async Task Graders_get_the_model_answer_of_a_later_wording_beside_that_of_the_one_that_was_asked()
     {
         var test = await CreateWithAnswer();
         await test.Edit(Written("Old.", "How, then?"), Open);
@@ -144,7 +144,10 @@ public abstract class RevisionTests(Database database)
 
         await test.Edit(Written("New.", "How, then?"), Open);
 
-        Assert.Equal("New.", await GetModelAnswer(test));
+        var batches = await test.Get<BlindGrading>().ListByQuestion(test.Team.Reviewer, test.Team.Id, test.Id, Cancel);
+        var later = batches![0].Answers[0].Item.LaterWording!;
+        Assert.Equal(("How, then?", "New."), (later.Prompt.Plain, later.RightAnswer.Plain));
+        Assert.Equal("Old.", await GetModelAnswer(test));
     }
 
     [Fact]

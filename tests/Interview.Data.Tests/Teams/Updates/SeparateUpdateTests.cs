@@ -22,9 +22,9 @@ public abstract class SeparateUpdateTests(Database database)
         await test.Take("0", "0");
         await test.Get<ViewerAccess>().SetAssessments(user, team, test.Team.Viewer, [test.Id], Cancel);
         await test.Get<TypedPassingScores>().Save(user, team, test.Id, 1, Cancel);
-        await test.Edit(OpenTest.Fixed);
+        await test.Edit(OpenTest.Another);
 
-        await test.Update(changesMeaning: true);
+        await test.Update();
         await test.Take(waiting, "0", "1");
         await test.Take("1", "1");
 
@@ -43,8 +43,8 @@ public abstract class SeparateUpdateTests(Database database)
         var test = await OpenTest.Create(database);
         var link = await database.Assessments.CreatePublicLink(test.Team.Curator, test.Team.Id, test.Id, 2, Cancel);
         await Attempt.Start(database, (await Enroll()).Value!);
-        await test.Edit(OpenTest.Fixed);
-        var update = await test.Update(changesMeaning: true);
+        await test.Edit(OpenTest.Another);
+        var update = await test.Update();
         var second = await Enroll();
         Assert.Equal(TeamOutcome.Full, (await Enroll()).Outcome);
 
@@ -82,9 +82,9 @@ public abstract class SeparateUpdateTests(Database database)
         NewCandidate[] people = [.. Enumerable.Repeat(new NewCandidate("Ann", ""), 12)];
         var links =
             (await database.Repeatable.InviteAll(test.Team.Curator, test.Team.Id, test.Id, people, Cancel)).Value!;
-        await test.Edit(OpenTest.Fixed);
+        await test.Edit(OpenTest.Another);
 
-        var updating = Task.Run(() => test.Update(changesMeaning: true), Cancel);
+        var updating = Task.Run(() => test.Update(), Cancel);
         await Parallel.ForEachAsync(links, Cancel, async (link, _) => await test.Take(link));
         await updating;
 
@@ -92,7 +92,7 @@ public abstract class SeparateUpdateTests(Database database)
         foreach (var link in links)
         {
             var isLater = later.Any(candidate => candidate.Id == link.Candidate);
-            Assert.Equal(isLater ? "Which one elects?" : "Which one elcts?", await test.GetPrompt(link.Candidate));
+            Assert.Equal(isLater ? "Which one elects 2?" : "Which one elcts?", await test.GetPrompt(link.Candidate));
         }
     }
 }

@@ -30,8 +30,9 @@ public sealed class RescoreTests(TeamApp app)
         await using var page = await SetPageContext.Open(app, team.Owner, url);
         await page.Press("Details");
         await page.Press("Re-score with the new text");
-        await page.AssertTexts("select[name=same] option", "Choose…", "Yes: The Raft protocol", "No");
-        await page.Change("select[name=same]", "1-0");
+        await page.AssertTexts("select[name=same] option", "The Raft protocol", "Nothing: it was removed");
+        await page.AssertTexts(".changes tbody tr > *");
+        await page.Change("[name=rescore]", true);
         await page.AssertTexts(".changes tbody tr > *", "Knows Raft", "Raft", "0 → 1");
         Assert.Equal(["0"], Texts(await team.Browser.Page(assessment), ".points strong"));
 

@@ -36,12 +36,12 @@ public sealed class RewordedOptionTests(TeamApp app)
         await page.Type("option-1", "Raise the timeout");
         await page.Press("Update…");
 
-        await page.AssertTexts(Verdict, "Scores stay comparable.");
+        await page.AssertTexts(Verdict, "This test keeps one ranking.");
         await page.AssertTexts(Asked);
     }
 
-    [Theory, InlineData(null, "Scores won't be comparable."), InlineData("0-2", "Scores stay comparable.")]
-    public async Task Adding_the_correct_option_again_swaps_no_score(string? answer, string verdict)
+    [Fact]
+    public async Task Adding_the_correct_option_again_swaps_no_score()
     {
         var (team, url, ann, bob) = await Invite();
         await using var page = await SetPageContext.Open(app, team.Owner, url);
@@ -52,14 +52,7 @@ public sealed class RewordedOptionTests(TeamApp app)
         await page.Click(".option-line:nth-of-type(3) input[type=radio]");
 
         await page.Press("Update…");
-        await page.AssertTexts(Asked, "Did you reword “Send an idempotency key”?");
-        if (answer is not null)
-        {
-            await page.Change("select[name=same]", answer);
-        }
-
-        await page.AssertTexts(Verdict, verdict);
-        await page.Press(answer is null ? "Update" : "Update and re-score");
+        await page.Press("Update");
         await page.AssertTexts(".set-pending p");
 
         Assert.Equal(("Correct", "Send an idempotency key"), await ReadAnswer(team, ann));
@@ -89,8 +82,54 @@ public sealed class RewordedOptionTests(TeamApp app)
         await page.Click(".option-line:nth-of-type(2) input[type=radio]");
         await page.Press("Update…");
 
-        await page.AssertTexts(Asked, "Did you reword “Raise the timeuot”?");
+        await page.AssertTexts(Asked, "Count “Raise the timeuot” as");
         await page.AssertTexts(".set-edits p:last-of-type del", "Send an idempotency key");
+    }
+
+    [Theory, InlineData(false, "Correct", "Missed"), InlineData(true, "Missed", "Correct")]
+    public async Task A_key_for_a_prompt_that_an_earlier_update_changed_counts_only_if_confirmed(
+        bool confirms, string annsResult, string bobsResult)
+    {
+        var (team, url, ann, bob) = await Invite();
+        await using var page = await SetPageContext.Open(app, team.Owner, url);
+        await page.Type("prompt", "Which change makes a slow payment finish?");
+        await page.Press("Update…");
+        await page.Press("Update");
+        await page.AssertTexts(".set-pending p");
+        await page.Click(".option-line:nth-of-type(2) input[type=radio]");
+
+        await page.Press("Update…");
+        await page.AssertTexts(
+            ".earlier-text .prose",
+            "Which change makes a retried payment safe?",
+            "Which change makes a slow payment finish?");
+        await page.AssertTexts(
+            ".earlier-text-changes li",
+            "Ann answered “Send an idempotency key”: 1 → 0",
+            "Bob answered “Raise the timeuot”: 0 → 1");
+        await page.Change("[name=rescore]", confirms);
+        await page.Press(confirms ? "Update and re-score" : "Update");
+        await page.AssertTexts(".set-pending p");
+
+        Assert.Equal((annsResult, "Send an idempotency key"), await ReadAnswer(team, ann));
+        Assert.Equal((bobsResult, "Raise the timeuot"), await ReadAnswer(team, bob));
+    }
+
+    [Fact]
+    public async Task Choosing_another_pair_takes_the_confirmation_back()
+    {
+        var (team, url, _, _) = await Invite();
+        await using var page = await SetPageContext.Open(app, team.Owner, url);
+        await page.Type("option-1", "Raise the timeout");
+        await page.Click(".option-line:nth-of-type(2) input[type=radio]");
+        await page.Press("Update…");
+        await page.Change("[name=rescore]", true);
+        await page.AssertTexts(Verdict, "This test keeps one ranking.");
+
+        await page.Change("select[name=same]", "none");
+
+        await page.AssertTexts(".earlier-text-effect", "No one who has finished would gain or lose by the new key.");
+        await page.AssertTexts(Verdict, "Scores won't be comparable.");
     }
 
     [Fact]

@@ -13,7 +13,6 @@ namespace Interview.Web.Hiring.Sets.Statistics;
 /// <summary>A question's full statistics, and its corrections with a preview of who is affected.</summary>
 public sealed partial class QuestionDetailsDialog
 {
-    private PartMapping _mapping = new([]);
     private CorrectionPreview? _preview;
 
     /// <summary>The previewed correction, or null for an undo.</summary>
@@ -39,8 +38,6 @@ public sealed partial class QuestionDetailsDialog
     private Guid TeamId => Context.Team.Id;
 
     private Guid TestId => Results.Test!.Id;
-
-    private bool IsMapped => _preview!.Reworded.All(reworded => _mapping.GetAnswer(reworded.Part).Length > 0);
 
     private string ActionLabel => _request switch
     {
@@ -75,16 +72,7 @@ public sealed partial class QuestionDetailsDialog
     }
 
     /// <inheritdoc/>
-    protected override async Task OnInitializedAsync()
-    {
-        if (Linked is null)
-        {
-            return;
-        }
-
-        _mapping = new(Linked.Same);
-        await Preview(Linked);
-    }
+    protected override Task OnInitializedAsync() => Linked is null ? Task.CompletedTask : Preview(Linked);
 
     private static string DescribeRefusal(CorrectionRequest request) => request switch
     {
@@ -95,7 +83,8 @@ public sealed partial class QuestionDetailsDialog
 
     private async Task Start(CorrectionRequest request)
     {
-        if (request is { LeavesOut: false, Key: null } && await IsRescoredByUpdate())
+        var isReview = request.CorrectedHash == (Report.Correction?.Text.ContentHash ?? Report.ContentHash);
+        if (request is { LeavesOut: false, Key: null } && !isReview && await IsRescoredByUpdate())
         {
             Dialog.Close();
             await UpdateDialog.Show(Dialogs, Context);
@@ -112,13 +101,20 @@ public sealed partial class QuestionDetailsDialog
         return pending is not null
             && pending.Tests.Contains(TestId)
             && pending.Edits.Any(edit => edit.QuestionId == Report.Question.Id)
-            && pending.Edits.All(edit => edit.CanShareRanking);
+            && pending.Edits.All(edit => edit.Effect != EditEffect.Separate);
     }
 
     private async Task Preview(CorrectionRequest request)
     {
-        _preview = await Corrections.Preview(Context.User, TeamId, TestId, request);
         _request = request;
+        var preview = await Corrections.Preview(Context.User, TeamId, TestId, request);
+        if (!ReferenceEquals(request, _request))
+        {
+            return;
+        }
+
+        _preview = preview;
+        _request = request with { Choices = [.. preview?.EarlierTexts.Select(text => text.Choice) ?? []] };
         _error = _preview is null ? DescribeRefusal(request) : null;
     }
 
@@ -130,13 +126,14 @@ public sealed partial class QuestionDetailsDialog
         _error = _preview is null ? TeamRefusals.DescribeForTeam(TeamOutcome.NotLatestCorrection) : null;
     }
 
-    private Task PreviewMapping() => Preview(_request! with { Same = _mapping.ListPairs() });
+    private Task Choose(EarlierTextChoice choice) =>
+        Preview(_request! with { Choices = EarlierTextForm.Replace(_request.Choices, choice) });
 
     private void GoBack()
     {
         _preview = null;
         _error = null;
-        _mapping = new([]);
+        _request = null;
     }
 
     private async Task Confirm()
@@ -145,7 +142,16 @@ public sealed partial class QuestionDetailsDialog
         var outcome = _request is null
             ? await Corrections.Undo(Context.User, TeamId, TestId, Report.ContentHash, Report.Correction!.Number)
             : await Corrections.Apply(Context.User, TeamId, TestId, _request, _reason);
-        await Finish(outcome);
+        if (outcome == TeamOutcome.EditConflict && _request is not null)
+        {
+            await Preview(_request);
+            _error ??= "The test has just changed, so nothing was re-scored. Check this again.";
+        }
+        else
+        {
+            await Finish(outcome);
+        }
+
         _isSaving = false;
     }
 

@@ -14,7 +14,7 @@ internal sealed record QuestionSignal(string Label, string Reason)
     public static QuestionSignal? Find(ItemReport report, Exposure? exposure) => (report, exposure) switch
     {
         ({ Correction.IsLeftOut: true }, _) => new("Excluded", "doesn't count toward scores"),
-        ({ Misscored: > 0 }, _) => new("Check the scores", "some answers may have been misread"),
+        ({ Misscored: > 0 }, _) => new("Check the scores", "some answers may have the wrong score"),
         ({ CommonMistake: not null }, _) => new("Check the key", "strong candidates agree on another answer"),
         (_, { Leak: not null }) => new("May have leaked", "answers got better and faster"),
         (_, { NeedsSuccessor: true }) => new("Widely seen", $"{exposure.Seen} candidates have seen it"),

@@ -31,7 +31,7 @@ public sealed class SetResults
     /// <summary>Returns the answer by which a test was scored, if the question now has another.</summary>
     internal static string? FindEarlierKey(ItemReport report, SetPartLabels labels)
     {
-        var graded = report.Correction?.Text ?? report.Question;
+        var graded = report.Question;
         if (graded is OpenQuestion or CodeQuestion || report.Correction is { ChangesText: false })
         {
             return null;

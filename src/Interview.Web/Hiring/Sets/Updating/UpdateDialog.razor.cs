@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Updates;
 using Interview.Web.Hiring.Reports;
@@ -11,12 +13,10 @@ namespace Interview.Web.Hiring.Sets.Updating;
 /// <summary>Shows a set's pending edits and whom they affect, and applies, submits, or approves them.</summary>
 public sealed partial class UpdateDialog
 {
-    /// <summary>For each edited question, the member's answers about its reworded parts.</summary>
-    private readonly Dictionary<string, PartMapping> _mappings = new(StringComparer.Ordinal);
+    private ImmutableArray<EarlierTextChoice> _choices = [];
     private SetUpdatePreview? _preview;
     private string _basis = "";
     private SetReview? _review;
-    private bool _changesMeaning;
     private bool _isSaving;
     private string? _error;
 
@@ -39,23 +39,9 @@ public sealed partial class UpdateDialog
 
     private PendingUpdate Pending => _preview!.Pending;
 
-    private SetUpdateRequest Request => new(_basis, _changesMeaning)
-    {
-        Confirmed =
-        [
-            .. from mapping in _mappings
-               from pair in mapping.Value.ListPairs()
-               select new ConfirmedPart(mapping.Key, pair.Key, pair.Value),
-        ],
-    };
+    private SetUpdateRequest Request => new(_basis) { Choices = _choices };
 
     private bool IsApproving => _review is { CanApprove: true } && Pending.Requested is not null;
-
-    private bool AsksAboutMeaning =>
-        Pending.Edits.Any(edit => edit.IsReworded) && Pending.Edits.All(edit => edit.Effect != EditEffect.Separate);
-
-    /// <summary>No answer matters if no one has started, or if another edit needs a separate ranking anyway.</summary>
-    private bool AsksAboutParts => _preview!.HasAttempts && Pending.Edits.All(edit => edit.CanShareRanking);
 
     /// <summary>Sets share the pools of their draws, so an edit to a drawn question can't move to another.</summary>
     private bool CanSaveAsNewSet => _preview!.Effect == EditEffect.Separate
@@ -88,21 +74,10 @@ public sealed partial class UpdateDialog
     {
         _review = Context.Team.ReviewsSets ? await Reviews.Find(Context.User, TeamId, SetId) : null;
         var pending = await Updates.FindPending(Context.User, TeamId, SetId);
-        var edits = pending?.Edits ?? [];
-        _changesMeaning = pending?.Requested?.ChangesMeaning
-            ?? (_changesMeaning || edits.Any(edit => edit.MayChangeMeaning));
 
-        // Answers about other texts don't carry over.
+        // Choices about other texts don't carry over.
+        _choices = pending?.Requested?.Choices ?? (pending?.Basis == _basis ? _choices : []);
         _basis = pending?.Basis ?? "";
-        _mappings.Clear();
-        foreach (var edit in edits.Where(edit => !edit.Reworded.IsEmpty))
-        {
-            _mappings[edit.QuestionId!] = new PartMapping(
-                from part in pending!.Requested?.Confirmed ?? []
-                where part.QuestionId == edit.QuestionId
-                select KeyValuePair.Create(part.OldIndex, part.NewIndex));
-        }
-
         await LoadPreview();
     }
 
@@ -122,17 +97,13 @@ public sealed partial class UpdateDialog
         }
 
         _preview = preview;
+        _choices = [.. preview?.EarlierTexts.Select(text => text.Choice) ?? []];
     }
 
-    /// <summary>Only now can it be known whether the key changed along with other wording.</summary>
-    private async Task PreviewMapping()
+    private Task Choose(EarlierTextChoice choice)
     {
-        await LoadPreview();
-        if (!_changesMeaning && _preview is { } preview && preview.Pending.Edits.Any(edit => edit.MayChangeMeaning))
-        {
-            _changesMeaning = true;
-            await LoadPreview();
-        }
+        _choices = EarlierTextForm.Replace(_choices, choice);
+        return LoadPreview();
     }
 
     private async Task Run(Func<Task<TeamOutcome>> command)

@@ -26,7 +26,8 @@ internal static class UpdateText
             : (Numbers.Pluralize(waiting, "hasn't started", "haven't started"), "Will get the update (same link)");
         if (preview.Taking > 0)
         {
-            var effect = rescores ? "Will be scored the new way" : "Won't be interrupted";
+            var rescoresAll = rescores && preview.EarlierTexts.All(text => text.IsConfirmed || text.Taking == 0);
+            var effect = rescoresAll ? "Will be scored the new way" : "Won't be interrupted";
             yield return (Numbers.Pluralize(preview.Taking, "is taking it", "are taking it"), effect);
         }
 

@@ -1,0 +1,179 @@
+using System.Collections.Immutable;
+using Interview.Data.Teams.Updates;
+using Interview.Questions;
+using Interview.Questions.Kinds;
+
+namespace Interview.Data.Teams.Reports;
+
+/// <summary>
+/// Keeps the scores that updates and corrections gave up to format 8. They reached every wording of a question, through
+/// its original text, so any that changed the score of another wording is flagged for the team to review.
+/// </summary>
+/// <param name="Saved">The variant that was asked, the response, and the score that it got then.</param>
+/// <param name="Reread">The corrected parse of a response that an earlier release misread; otherwise, null.</param>
+/// <param name="Corrections">Those corrections, oldest first, without exclusions.</param>
+internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, ImmutableArray<Correction> Corrections)
+{
+    /// <summary>
+    /// If the candidate saw an updated text, their answer to it, and each original part's index in that text.
+    /// <see cref="Saved"/> is then that answer in the original's terms, where it has any.
+    /// </summary>
+    private (ScoredAnswer Answer, ImmutableArray<int> Places)? Updated { get; init; }
+
+    /// <summary>The answer after all corrections.</summary>
+    private ScoredAnswer Result => Corrections is [.., { Entry.Key: { } key, Text: ChoiceQuestion choice }]
+        ? ScoreByKey(AfterTextCorrections, [.. key.Select(index => choice.Options[index].Text.Plain)])
+        : AfterTextCorrections;
+
+    /// <summary>Whether the score is still affected by a release misreading the answer or its options.</summary>
+    private bool IsMisread
+    {
+        get
+        {
+            if (TextCorrections is not [.., var latest])
+            {
+                return Reread is not null;
+            }
+
+            var wasScoredByPosition = latest.Entry.Same is null;
+            if (!wasScoredByPosition)
+            {
+                return false;
+            }
+
+            // Apply the same text again, but match its options by their wording.
+            var rescored = this with { Corrections = Corrections.Add(Correction.Create(latest.Text, key: null)) };
+            return !rescored.AfterTextCorrections.Score.Equals(AfterTextCorrections.Score);
+        }
+    }
+
+    private ImmutableArray<Correction> TextCorrections => Corrections.RemoveAll(correction => !correction.ChangesText);
+
+    private ScoredAnswer AfterTextCorrections
+    {
+        get
+        {
+            var textCorrections = TextCorrections;
+            if (textCorrections.IsEmpty)
+            {
+                return Saved;
+            }
+
+            var latest = textCorrections[^1];
+            var wasScoredByPosition = latest.Entry.Same is null;
+            return wasScoredByPosition
+                ? ScoreByPosition(latest.Text.Draw(Saved.Question.Seed))
+                : ApplyCorrections(textCorrections);
+        }
+    }
+
+    private ScoredAnswer AfterRereading =>
+        Reread is null ? Saved : Saved with { Response = Reread, Score = Saved.Question.Mark(Reread).Score };
+
+    /// <summary>Determines whether a text is from format 8 or earlier, and its scores aren't reviewed.</summary>
+    public static bool Covers(KeyHistory history, Question text) =>
+        (text.ContentHash == history.Original.ContentHash || FindUpdate(history, text) is not null)
+        && !history.Corrections.Any(correction => correction.Entry.IsReview);
+
+    /// <summary>Scores an answer to a text that this class covers.</summary>
+    public static AnswerScoring Score(KeyHistory history, ScoredAnswer asked, string? reread)
+    {
+        var corrections = history.Corrections.RemoveAll(other => other.IsLeftOut || other.Entry.Confirmed is not null);
+        var scoring = new Format8Scoring(asked, reread, corrections);
+        if (FindUpdate(history, asked.Question) is { } text)
+        {
+            var saved = MapToOriginal(asked, text, history.Original);
+            scoring = scoring with { Saved = saved, Updated = (asked, text.Places) };
+        }
+
+        var result = new AnswerScoring(scoring.Result, corrections.LastOrDefault());
+
+        // Without an update, a member saw both texts and the changes before they applied a correction.
+        var hasOtherWordingsScore = !result.Result.Score.Equals(asked.Score)
+            && history.Updates.Any(update => update.Entry.GradingHash is not null)
+            && !TextComparison.HasVariant(result.Text, asked.Question);
+        return result with
+        {
+            Reread = reread,
+            AcceptsReread = scoring.TextCorrections is [.., { Entry.Same: not null }],
+            IsMisscored = hasOtherWordingsScore || scoring.IsMisread,
+        };
+    }
+
+    private static UpdatedText? FindUpdate(KeyHistory history, Question text) => history.Updates
+        .Select(update => update.Entry)
+        .LastOrDefault(entry =>
+            entry.GradingHash is not null && entry.Hash == text.ContentHash && entry.Hash != entry.OriginalHash);
+
+    /// <summary>Maps an answer to the original text, so that the same corrections score it.</summary>
+    private static ScoredAnswer MapToOriginal(ScoredAnswer answer, UpdatedText text, Question original)
+    {
+        var originalIndexes = text.Places.Index().ToDictionary(pair => pair.Item, pair => pair.Index);
+        if (answer.Rescore(original, originalIndexes) is not { } mapped)
+        {
+            return answer;
+        }
+
+        var hasOriginalKey = text.GradingHash == text.OriginalHash;
+        return hasOriginalKey ? mapped with { Score = answer.Score } : mapped;
+    }
+
+    /// <summary>Gives full credit if the chosen option's text is among the correct ones, and none otherwise.</summary>
+    private static ScoredAnswer ScoreByKey(ScoredAnswer answer, HashSet<string> correct)
+    {
+        if (answer.Response is null)
+        {
+            return answer;
+        }
+
+        var chosen = answer.Question.Describe(answer.Response).Plain;
+        return answer with { Score = correct.Contains(chosen) ? 1 : 0 };
+    }
+
+    private ScoredAnswer ApplyCorrections(ImmutableArray<Correction> corrections)
+    {
+        var answer = AfterRereading;
+        foreach (var correction in corrections.Where(correction => correction.Entry.Same is not null))
+        {
+            answer = ApplyCorrection(answer, correction);
+        }
+
+        return answer;
+    }
+
+    /// <summary>Rescores an answer against corrected text. An answer that can't be mapped is left unchanged.</summary>
+    private ScoredAnswer ApplyCorrection(ScoredAnswer before, Correction correction)
+    {
+        var asked = Updated?.Answer ?? Saved;
+        if (correction.Text.DrawLike(asked.Question) is not { } variant)
+        {
+            return before;
+        }
+
+        var response = Reread ?? asked.Response;
+        if (response is null)
+        {
+            return before with { Question = variant };
+        }
+
+        var pairs = correction.Entry.Same!;
+        if (Updated is { Places: var places })
+        {
+            pairs = pairs.Where(pair => pair.Key < places.Length)
+                .ToDictionary(pair => places[pair.Key], pair => pair.Value);
+        }
+
+        var mapped = ResponseMapper.Map(response, asked.Question, variant, pairs);
+        return mapped is null ? before : new ScoredAnswer(variant, mapped, variant.Mark(mapped).Score);
+    }
+
+    private ScoredAnswer ScoreByPosition(Question variant)
+    {
+        if (Saved.Response is null || variant.Read(Saved.Response).Response is not { } readable)
+        {
+            return Saved with { Question = variant };
+        }
+
+        return new ScoredAnswer(variant, Saved.Response, variant.Mark(readable).Score);
+    }
+}

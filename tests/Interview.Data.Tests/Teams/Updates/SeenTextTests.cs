@@ -1,0 +1,303 @@
+using Interview.Data.Teams;
+using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Updates;
+using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Shortcuts;
+
+namespace Interview.Data.Tests.Teams.Updates;
+
+/// <summary>Unless a curator confirms otherwise, a new key reaches only the answers to the very same text.</summary>
+public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<SqliteWithoutBank>
+{
+    private const string Survives = "Which one survives a reboot?\n\n";
+    private const string IsLost = "Which one is lost in a reboot?\n\n";
+    private const string LogIsCorrect = "- [ ] A page cache\n- [x] A synced log\n- [ ] A CPU register";
+    private const string CacheIsCorrect = "- [x] A page cache\n- [ ] A synced log\n- [ ] A CPU register";
+    private const string Steps = "\n\n1. Vote\n2. Append\n3. Commit";
+    private const string Table = "\n\n| Service | Port |\n|---|---|\n";
+    private const string Varies = "\nvary:\n  n: [3]";
+
+    private static CancellationToken Cancel => Learner.Cancel;
+
+    [Fact]
+    public async Task An_option_that_is_typed_over_and_later_made_correct_changes_no_earlier_score()
+    {
+        var test = await Create();
+        await test.Take("0", "0");
+        await test.Take("1", "0");
+        await test.Edit(Survives + "- [ ] A replicated disk\n- [x] A synced log\n- [ ] A CPU register");
+        await test.Update();
+        await test.Edit(Survives + "- [x] A replicated disk\n- [ ] A synced log\n- [ ] A CPU register");
+
+        await test.Update();
+
+        Assert.Equal("1/2, 2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_new_key_reaches_only_those_who_saw_its_prompt()
+    {
+        var test = await Create();
+        var earlier = await test.Take("1", "0");
+        await test.Edit(IsLost + LogIsCorrect);
+        await test.Update();
+        await test.Take("0", "0");
+        await test.Edit(IsLost + CacheIsCorrect);
+
+        await test.Update();
+        await test.Take("0", "0");
+
+        var item = (await test.GetItems(earlier))[0];
+        Assert.Equal("2/2, 2/2, 2/2", await test.GetScores());
+        Assert.Equal("Which one survives a reboot?", item.Solution.Prompt.Plain);
+        Assert.Equal("A synced log", item.CorrectAnswer.Plain);
+        Assert.Null(item.Correction);
+    }
+
+    [Theory]
+    [InlineData("true-false\nanswer: true", "Raft elects.", "true-false\nanswer: false", "FTP elects.", "true")]
+    [InlineData("numeric\nanswer: 3", "A majority of five?", "numeric\nanswer: 2", "A minority of five?", "3")]
+    [InlineData(
+        "numeric\nanswer: \"{n}\"" + Varies,
+        "What is {n}?",
+        "numeric\nanswer: \"{= n * 2}\"" + Varies,
+        "Double {n}?",
+        "3")]
+    [InlineData(
+        "order\nbefore: [1 < 2, 2 < 3]", "In order." + Steps, "order\nbefore: [1 < 2]", "Vote first." + Steps, "1,3,2")]
+    public async Task A_prompt_and_then_a_key_of_any_kind_change_no_earlier_score(
+        string kind, string body, string newKind, string newBody, string answer)
+    {
+        var test = await OpenTest.Create(fixture.Database, $"kind: {kind}", body);
+        await test.Take(answer, "0");
+        var before = await test.GetScores();
+        await test.Edit(newBody, $"kind: {kind}");
+        await test.Update();
+        await test.Edit(newBody, $"kind: {newKind}");
+
+        await test.Update();
+
+        Assert.Equal(before, await test.GetScores());
+    }
+
+    [Theory]
+    [InlineData(
+        "multiple-choice",
+        "Which elect?\n\n- [x] Raft\n- [x] Paxos\n- [ ] FTP",
+        "Which copy?\n\n- [x] Raft\n- [x] Paxos\n- [ ] FTP",
+        "Which copy?\n\n- [ ] Raft\n- [ ] Paxos\n- [x] FTP",
+        "0,1")]
+    [InlineData(
+        "match",
+        "Which port?" + Table + "| DNS | 53 |\n| SSH | 22 |\n| HTTP | 80 |",
+        "Which port is next?" + Table + "| DNS | 53 |\n| SSH | 22 |\n| HTTP | 80 |",
+        "Which port is next?" + Table + "| DNS | 22 |\n| SSH | 80 |\n| HTTP | 53 |",
+        "0,1,2")]
+    [InlineData(
+        "cloze",
+        "In Raft, the server that everyone else knows as the {{leader}} sends.",
+        "In FTP, the server that everyone else knows as the {{leader}} sends.",
+        "In FTP, the server that everyone else knows as the {{host}} sends.",
+        "leader")]
+    public async Task A_prompt_and_then_a_key_among_its_parts_change_no_earlier_score(
+        string kind, string body, string reworded, string rekeyed, string answer)
+    {
+        var test = await OpenTest.Create(fixture.Database, $"kind: {kind}", body);
+        await test.Take(answer, "0");
+        await test.Edit(reworded, $"kind: {kind}");
+        await test.Update();
+        await test.Edit(rekeyed, $"kind: {kind}");
+
+        await test.Update();
+
+        Assert.Equal("2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task An_attempt_that_is_running_during_the_updates_is_scored_by_its_own_text()
+    {
+        var test = await Create();
+        var running = await Attempt.Start(fixture.Database, (await test.Team.Invites(test.Id)).Key);
+        await test.Edit(IsLost + LogIsCorrect);
+        await test.Update();
+        await test.Edit(IsLost + CacheIsCorrect);
+        await test.Update();
+
+        await running.Answers(0, "1");
+        await running.Submits();
+
+        Assert.Equal("1/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_key_that_the_team_changed_for_one_prompt_does_not_score_another()
+    {
+        var test = await Create();
+        var hash = (await test.GetItems(await test.Take("0", "0")))[0].ContentHash;
+        var request = new CorrectionRequest(hash, hash) { Key = new HashSet<int> { 0 } };
+        await Apply(test, request);
+        await test.Edit("Which one is durable?\n\n" + LogIsCorrect);
+
+        await test.Update();
+        var current = (await test.FindCurrent()).Id;
+        await test.Take(await test.Team.Invites(current), "1", "0");
+
+        Assert.Equal(("2/2", "2/2"), (await test.GetScores(), await test.GetScores(current)));
+    }
+
+    [Fact]
+    public async Task A_correction_with_another_prompt_changes_no_score_unconfirmed()
+    {
+        var test = await Create();
+        var hash = (await test.GetItems(await test.Take("1", "0")))[0].ContentHash;
+        var request = new CorrectionRequest(hash, (await test.Edit(IsLost + CacheIsCorrect)).ContentHash);
+
+        var outcome = await Apply(test, request);
+
+        Assert.Equal((TeamOutcome.InvalidCorrection, "2/2"), (outcome, await test.GetScores()));
+    }
+
+    [Fact]
+    public async Task A_preview_shows_both_texts_and_who_would_gain_or_lose()
+    {
+        var test = await Create();
+        await test.Take("0", "0");
+        await test.Take("1", "0");
+        await test.Take("2", "0");
+        await Attempt.Start(fixture.Database, (await test.Team.Invites(test.Id)).Key);
+        await test.Edit(IsLost + LogIsCorrect);
+        await test.Update();
+        await test.Edit(IsLost + CacheIsCorrect);
+
+        var text = Assert.Single((await test.Preview())!.EarlierTexts);
+
+        Assert.Equal(("Which one survives a reboot?", "A synced log"), (text.Asked.Prompt.Plain, text.Asked.Key));
+        Assert.Equal((IsLost.Trim(), "A page cache"), (text.Corrected.Prompt.Plain, text.Corrected.Key));
+        Assert.Equal(
+            [("A page cache", 0, 1), ("A synced log", 1, 0)],
+            text.Changes.Select(change => (change.Answer, (int)change.Before, (int)change.After)));
+        Assert.Equal((1, false), (text.Taking, text.IsConfirmed));
+    }
+
+    [Fact]
+    public async Task A_reviewer_sees_the_changes_without_names()
+    {
+        var test = await Create();
+        await test.Take("0", "0");
+        await test.Edit(IsLost + CacheIsCorrect);
+
+        var preview = await test.Get<SetUpdates>().Preview(test.Team.Reviewer, test.Team.Id, test.Set, new(""), Cancel);
+
+        Assert.Equal("A candidate", Assert.Single(Assert.Single(preview!.EarlierTexts).Changes).Name);
+    }
+
+    [Fact]
+    public async Task A_confirmation_holds_for_one_key_only()
+    {
+        var test = await Create();
+        await test.Take("0", "0");
+        await test.Edit(IsLost + CacheIsCorrect);
+        await test.Update(await test.ConfirmAll());
+        await test.Take("0", "0");
+        Assert.Equal("2/2, 2/2", await test.GetScores());
+        await test.Edit(IsLost + LogIsCorrect);
+
+        await test.Update();
+
+        Assert.Equal("2/2, 1/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_wording_that_comes_back_with_a_new_key_rescores_only_its_own_answers()
+    {
+        var test = await Create();
+        await test.Take("1", "0");
+        await test.Edit(IsLost + LogIsCorrect);
+        await test.Update();
+        await test.Take("1", "0");
+        await test.Edit(Survives + CacheIsCorrect);
+
+        await test.Update();
+
+        Assert.Equal("1/2, 2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task Options_that_refer_to_their_places_are_another_wording_in_another_order()
+    {
+        const string Keys = $"{OpenTest.Choice}\nkeep-order: true";
+        var test = await OpenTest.Create(
+            fixture.Database, Keys, "Which?\n\n- [ ] Raft\n- [x] The one above\n- [ ] FTP");
+        await test.Take("1", "0");
+        await test.Edit("Which?\n\n- [ ] FTP\n- [ ] The one above\n- [x] Raft", Keys);
+
+        await test.Update();
+
+        Assert.Equal("2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_confirmation_is_refused_if_someone_has_finished_whose_score_it_would_change()
+    {
+        var test = await Create();
+        await test.Take("1", "0");
+        var hash = (await test.FindItem()).Question.ContentHash;
+        var edited = await test.Edit(IsLost + CacheIsCorrect);
+        var update = new SetUpdateRequest((await test.FindPending()).Basis) { Choices = [.. await test.ConfirmAll()] };
+        var correction = await test.Team.Confirms(test.Id, new(hash, edited.ContentHash));
+
+        await test.Take("1", "0");
+
+        Assert.Equal(TeamOutcome.EditConflict, (await test.Apply(update)).Outcome);
+        Assert.Equal(TeamOutcome.EditConflict, await Apply(test, correction));
+        Assert.Equal("2/2, 2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_confirmation_is_refused_if_the_question_was_edited_again()
+    {
+        var test = await Create();
+        await test.Take("1", "0");
+        await test.Edit(IsLost + CacheIsCorrect);
+        var choices = await test.ConfirmAll();
+        await test.Edit("Which one is fastest?\n\n" + CacheIsCorrect);
+
+        var result = await test.Apply(new((await test.FindPending()).Basis) { Choices = [.. choices] });
+
+        Assert.Equal((TeamOutcome.EditConflict, "2/2"), (result.Outcome, await test.GetScores()));
+    }
+
+    [Fact]
+    public async Task A_discarded_key_changes_no_score()
+    {
+        var test = await Create();
+        await test.Take("1", "0");
+        await test.Edit(IsLost + LogIsCorrect);
+        await test.Update();
+        await test.Take("1", "0");
+        await test.Edit(IsLost + CacheIsCorrect);
+
+        await test.Get<SetDiscards>()
+            .Discard(test.Team.Curator, test.Team.Id, test.Set, (await test.FindPending()).Basis, Cancel);
+        await test.Update();
+
+        Assert.Equal("2/2, 2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_first_model_answer_reaches_graders_without_an_update()
+    {
+        var test = await OpenTest.Create(fixture.Database, "kind: open", "How?");
+        var candidate = await test.Take("\nBy votes");
+
+        await test.Edit("How?\n\n## Model answer\n\nVotes.", "kind: open");
+
+        Assert.Equal("Votes.", (await test.GetItems(candidate))[0].Solution.RightAnswer.Plain);
+        Assert.Empty((await test.FindPending()).Edits);
+    }
+
+    private Task<TeamOutcome> Apply(OpenTest test, CorrectionRequest request) =>
+        fixture.Database.Corrections.Apply(test.Team.Curator, test.Team.Id, test.Id, request, "Why", Cancel);
+
+    private Task<OpenTest> Create() => OpenTest.Create(fixture.Database, body: Survives + LogIsCorrect);
+}
