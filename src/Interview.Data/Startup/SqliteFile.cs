@@ -1,3 +1,4 @@
+using Interview.Data.Backups;
 using Microsoft.Data.Sqlite;
 
 namespace Interview.Data.Startup;
@@ -12,6 +13,39 @@ internal sealed record SqliteFile(string Path, string ConnectionString)
     public string UnpooledConnectionString =>
         new SqliteConnectionStringBuilder(ConnectionString) { Mode = SqliteOpenMode.ReadWrite, Pooling = false }
             .ConnectionString;
+
+    /// <summary>Creates a missing file and its folder, so that other users can never open them.</summary>
+    /// <remarks>SQLite gives its -wal and -shm files the mode of the database.</remarks>
+    public void CreatePrivately()
+    {
+        if (System.IO.Path.GetDirectoryName(Path) is not { Length: > 0 } folder)
+        {
+            return;
+        }
+
+        PrivateFile.CreateFolder(folder);
+        var mayCreate = new SqliteConnectionStringBuilder(ConnectionString).Mode == SqliteOpenMode.ReadWriteCreate;
+        try
+        {
+            if (mayCreate && !File.Exists(Path))
+            {
+                PrivateFile.CreateNew(Path).Dispose();
+            }
+        }
+        catch (Exception reason) when (reason is IOException or UnauthorizedAccessException)
+        {
+            // Either another process has just created it, or opening it fails next, with a better explanation.
+        }
+    }
+
+    /// <summary>Takes away other users' access to the database and its log.</summary>
+    /// <exception cref="UnauthorizedAccessException">A file belongs to another user.</exception>
+    public void RestrictAccess()
+    {
+        PrivateFile.Restrict(Path);
+        PrivateFile.Restrict($"{Path}-wal");
+        PrivateFile.Restrict($"{Path}-shm");
+    }
 
     /// <summary>Parses the connection string, resolving a relative path against the configured folder.</summary>
     /// <exception cref="DatabaseUnavailableException">The connection string is invalid or has no file.</exception>

@@ -31,11 +31,8 @@ internal sealed partial class SqliteInitializer(
     protected override async Task Open(InterviewDb db, CancellationToken cancel)
     {
         SqliteSwap.UndoUnfinished(file.Path);
-        if (Path.GetDirectoryName(file.Path) is { Length: > 0 } folder)
-        {
-            Directory.CreateDirectory(folder);
-        }
-
+        file.CreatePrivately();
+        RestrictAccess();
         await db.Database.OpenConnectionAsync(cancel);
         await db.Database.ExecuteSqlRawAsync("PRAGMA journal_mode = WAL", cancel);
 
@@ -86,6 +83,22 @@ internal sealed partial class SqliteInitializer(
         null => $"The folder of the database file {this} cannot be used: {reason.Message}",
         _ => $"The database file {this} cannot be used: {reason.Message}",
     };
+
+    private void RestrictAccess()
+    {
+        try
+        {
+            file.RestrictAccess();
+        }
+        catch (Exception reason) when (reason is IOException or UnauthorizedAccessException)
+        {
+            // Only a file's owner can change its mode, and some volumes have none.
+            LogNotRestricted(reason.Message);
+        }
+    }
+
+    [LoggerMessage(LogLevel.Warning, "Other users can read the database file. Change its mode to 600. {Reason}")]
+    private partial void LogNotRestricted(string reason);
 
     [LoggerMessage(LogLevel.Warning, "The database file wasn't rewritten, so it may hold deleted text. {Reason}")]
     private partial void LogNotErased(string reason);
