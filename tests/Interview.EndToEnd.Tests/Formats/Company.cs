@@ -67,6 +67,7 @@ internal sealed class Company(IServiceProvider services)
     {
         var (owner, colleague) = (await Register(), await Register());
         await Rehearse(owner);
+        await GetService<UserActs>().Perform(UserAct.ConfirmEmail, owner, by: null, Cancel);
         Assert.Equal(
             AccountOutcome.Succeeded,
             await GetService<UserActs>().Perform(UserAct.MakeOperator, owner, by: null, Cancel));
