@@ -1,6 +1,6 @@
 namespace Interview.Practice.Hiring;
 
-/// <summary>Evens out the difficulty of random draws by balancing them and adjusting total scores.</summary>
+/// <summary>Evens out the difficulty of random draws before a candidate gets one.</summary>
 internal static class DrawBalancing
 {
     /// <summary>How many random draws are made for one candidate.</summary>
@@ -21,24 +21,5 @@ internal static class DrawBalancing
     {
         var priorShare = 0.9 - (0.1 * level);
         return ((answers * share) + (PriorAnswers * priorShare)) / (answers + PriorAnswers);
-    }
-
-    /// <summary>How much easier each drawn question is than the others, as a share of its points.</summary>
-    /// <param name="answers">
-    /// Each answer's score fraction, minus that candidate's fraction on the common questions.
-    /// </param>
-    public static Dictionary<string, double> ComputeEase(IReadOnlyCollection<(string Question, double Lead)> answers)
-    {
-        var averageLead = answers.Select(answer => answer.Lead).DefaultIfEmpty().Average();
-        var ease = new Dictionary<string, double>(StringComparer.Ordinal);
-        foreach (var leads in answers.GroupBy(answer => answer.Question, answer => answer.Lead, StringComparer.Ordinal))
-        {
-            // With few answers, the ease stays close to zero.
-            var count = leads.Count();
-            var weight = count / (count + PriorAnswers);
-            ease[leads.Key] = weight * (leads.Average() - averageLead);
-        }
-
-        return ease;
     }
 }

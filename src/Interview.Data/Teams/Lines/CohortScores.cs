@@ -9,7 +9,7 @@ namespace Interview.Data.Teams.Lines;
 /// <summary>Compares attempts with the passing score, allowing for error. Colleagues' trials are excluded.</summary>
 internal sealed class CohortScores
 {
-    private readonly Dictionary<string, double> _ease;
+    private readonly DrawLuck _luck;
 
     /// <summary>Computes the scores from the fully scored attempts.</summary>
     public CohortScores(StoredAttempts stored, List<GradedAttempt> attempts, StoredEstimates estimates)
@@ -24,8 +24,7 @@ internal sealed class CohortScores
         MaxPoints = slots.Sum(slot => slot.Points);
         Test = ComputeReliability(slots, scored);
         Precision = Precision.Compute(slots.Select(slot => slot.Points), Test, passingScore);
-        _ease = DrawBalancing.ComputeEase(
-            [.. scored.SelectMany(scores => scores.Drawn, (_, drawn) => (drawn.ContentHash, drawn.Lead))]);
+        _luck = new DrawLuck(scored.ConvertAll(scores => scores.Drawn));
     }
 
     /// <summary>The maximum possible points.</summary>
@@ -40,8 +39,7 @@ internal sealed class CohortScores
     /// <summary>
     /// Returns the points added for drawing harder questions than other candidates, or subtracted for easier ones.
     /// </summary>
-    public double ComputeAdjustment(GradedAttempt attempt) =>
-        -attempt.SlotScores.Drawn.Sum(drawn => drawn.Points * _ease.GetValueOrDefault(drawn.ContentHash));
+    public double ComputeAdjustment(GradedAttempt attempt) => _luck.ComputeAdjustment(attempt.SlotScores.Drawn);
 
     /// <summary>Returns the score group, or null if there is no passing score or an answer is still unscored.</summary>
     public ScoreGroup? FindGroup(GradedAttempt attempt)

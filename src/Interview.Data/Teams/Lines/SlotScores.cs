@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
+using Interview.Practice.Hiring;
 
 namespace Interview.Data.Teams.Lines;
 
@@ -23,18 +23,14 @@ internal sealed class SlotScores
             _shares[item.Slot!.Number] = item.Score ?? 0;
         }
 
-        var commonMaxPoints = attempt.Items.Sum(item => item.IsDrawn ? 0 : item.Points);
-        var commonPoints = attempt.Items.Sum(item => item.IsDrawn ? 0 : (item.Score ?? 0) * item.Points);
-        var commonShare = commonMaxPoints > 0 ? commonPoints / commonMaxPoints : 0;
         Drawn =
         [
             .. counted.Where(item => item.IsDrawn)
-                .Select(item => (item.ContentHash, item.Points, (item.Score ?? 0) - commonShare)),
+                .Select(item => new DrawnAnswer(item.Slot!.Row, item.ContentHash, item.Points, item.Score ?? 0)),
         ];
     }
 
-    /// <summary>The drawn questions, with how much higher each scored than the questions that everyone got.</summary>
-    public ImmutableArray<(string ContentHash, double Points, double Lead)> Drawn { get; }
+    public IReadOnlyList<DrawnAnswer> Drawn { get; }
 
     /// <summary>Returns the points earned in a slot, regardless of which question filled it.</summary>
     public double GetPoints(SetSlot slot) =>

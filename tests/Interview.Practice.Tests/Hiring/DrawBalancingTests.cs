@@ -2,18 +2,8 @@ using Interview.Practice.Hiring;
 
 namespace Interview.Practice.Tests.Hiring;
 
-public sealed class DrawLuckTests
+public sealed class DrawBalancingTests
 {
-    [Fact]
-    public void Six_answers_that_are_behind_the_others_make_2_points_count_as_2_06()
-    {
-        var ease = DrawBalancing.ComputeEase(
-            [.. Enumerable.Repeat(("hard", -.082), 6), .. Enumerable.Repeat(("easy", .041), 12)]);
-
-        Assert.Equal(-.031, ease["hard"], .0005);
-        Assert.Equal(2.06, 2 - (2 * ease["hard"]), .005);
-    }
-
     [Fact]
     public void The_draw_that_is_closest_to_the_average_is_kept() =>
         Assert.Equal(1.9, DrawBalancing.Balanced([2.6, 1.2, 1.9, 2.2, 1.5], points => points, average: 2));
