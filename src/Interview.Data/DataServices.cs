@@ -225,6 +225,7 @@ public static class DataServices
         .AddService<WebhookEndpoints>()
         .AddService<DeliveryQueue>()
         .AddService<FinalResultPublisher>()
+        .AddService<TrackedGroups>()
         .AddService<InvitationStatusPublisher>()
         .AddService<CandidateApplications>()
         .AddService<TrackerConnections>()

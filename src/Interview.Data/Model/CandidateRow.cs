@@ -1,5 +1,6 @@
 using Interview.Data.Emails;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Trackers;
 
@@ -74,6 +75,9 @@ internal sealed record CandidateRow
 
     /// <summary>The final score last published to external systems, if any.</summary>
     public string? ToldResult { get; init; }
+
+    /// <summary>The group that the applicant tracking system was last told, if any.</summary>
+    public ScoreGroup? ToldGroup { get; init; }
 
     /// <summary>Whether the candidate answered the demographic questions. Only aggregate counts are stored.</summary>
     public bool HasAnsweredGroups { get; init; }

@@ -48,8 +48,7 @@ internal static class MissedTrackerDecisions
             if (isRecent && !toldAt[record].Any(time => time >= at)
                 && await tracked.SingleOrDefaultAsync(row => row.Id == record, cancel) is { } candidate)
             {
-                await WebhookEvents.NotifyTracker(
-                    work, candidate.Tracker!.Value, WebhookEvents.CandidateDecided, candidate);
+                await WebhookEvents.NotifyTracker(work.Db, WebhookEvents.CandidateDecided, candidate, work.Now);
             }
         }
     }

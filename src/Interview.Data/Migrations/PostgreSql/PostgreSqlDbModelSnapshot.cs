@@ -695,6 +695,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("uuid")
                         .HasColumnName("session_id");
 
+                    b.Property<string>("ToldGroup")
+                        .HasColumnType("text")
+                        .HasColumnName("told_group");
+
                     b.Property<string>("ToldResult")
                         .HasColumnType("text")
                         .HasColumnName("told_result");

@@ -690,6 +690,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("TEXT")
                         .HasColumnName("session_id");
 
+                    b.Property<string>("ToldGroup")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("told_group");
+
                     b.Property<string>("ToldResult")
                         .HasColumnType("TEXT")
                         .HasColumnName("told_result");

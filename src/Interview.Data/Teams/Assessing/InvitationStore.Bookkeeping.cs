@@ -2,6 +2,7 @@ using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Trackers;
+using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Microsoft.EntityFrameworkCore;
 
@@ -43,6 +44,9 @@ internal static partial class InvitationStore
 
     public static Task<int> SetPublishedResult(IQueryable<CandidateRow> rows, string result) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldResult, result));
+
+    public static Task<int> SetPublishedGroup(IQueryable<CandidateRow> rows, ScoreGroup? group) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldGroup, group));
 
     public static Task<int> SetDecisionEmailState(IQueryable<CandidateRow> rows, EmailState state) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.DecisionEmailState, state));

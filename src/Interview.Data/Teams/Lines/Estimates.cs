@@ -5,6 +5,7 @@ using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.Webhooks;
 using Interview.Practice.Hiring;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
@@ -138,6 +139,7 @@ public sealed class Estimates
         var after = await StoredEstimates.Load(work.Db, assessment, CancellationToken.None);
         if (after.ListComplete(slots).Find(judge => judge.Member == work.User) is { } completed)
         {
+            await FinalResultPublisher.FlagGroups(work, assessment);
             await work.WriteAuditEntry(TeamAction.Estimated, assessment, new AuditDetails
             {
                 Detail = DescribeTiming(completed.FollowsScores),

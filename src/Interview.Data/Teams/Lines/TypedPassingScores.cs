@@ -1,6 +1,7 @@
 using System.Globalization;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Sets;
+using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Lines;
@@ -50,6 +51,7 @@ public sealed class TypedPassingScores
 
             var unscaled = rounded / GetCountedShare(stored);
             await query.ExecuteUpdateAsync(rows => rows.SetProperty(item => item.PassingScore, unscaled));
+            await FinalResultPublisher.FlagGroups(work, assessment);
             await work.WriteAuditEntry(TeamAction.SetPassingScore, assessment, new AuditDetails
             {
                 Detail = Estimates.DescribeTiming(await Estimates.HasScores(work, assessment)),

@@ -86,7 +86,7 @@ public sealed class TrackedCandidates
             if (hasProgressToReport)
             {
                 var type = linked.ToldResult is null ? WebhookEvents.InvitationUpdated : WebhookEvents.ResultFinal;
-                await WebhookEvents.NotifyTracker(work, application.Tracker, type, linked);
+                await WebhookEvents.NotifyTracker(work.Db, type, linked, work.Now);
             }
         }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Lines;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
@@ -11,12 +12,14 @@ namespace Interview.Data.Teams.Webhooks;
 /// <summary>Publishes an event when a result becomes final or a final result changes.</summary>
 /// <remarks>
 /// An action only flags the results that it may have changed. They're compared shortly afterward, so that a grader
-/// never waits for a thousand attempts to load.
+/// never waits for a thousand attempts to load. Any flag has all of its assessment's <see cref="TrackedGroups"/>
+/// compared, too.
 /// </remarks>
 internal sealed class FinalResultPublisher(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     GradedAttempts attempts,
+    TrackedGroups groups,
     TimeProvider time,
     ILogger<FinalResultPublisher> log)
 {
@@ -28,6 +31,10 @@ internal sealed class FinalResultPublisher(
     /// <summary>Records that any of an assessment's results may have changed.</summary>
     public static Task FlagAssessment(TeamContext work, Guid assessment) =>
         Flag(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment));
+
+    /// <summary>Records that an assessment's groups may have changed, although no score has.</summary>
+    public static Task FlagGroups(TeamContext work, Guid assessment) =>
+        Flag(work, work.Db.Candidates.Where(row => row.AssessmentId == assessment && row.Tracker != null));
 
     /// <summary>Records that a candidate's result may have changed.</summary>
     public static Task FlagCandidate(TeamContext work, Guid candidate) => Flag(work, work.QueryCandidate(candidate));
@@ -44,54 +51,91 @@ internal sealed class FinalResultPublisher(
             .Where(row => db.Sessions.Any(
                 sessionRow => sessionRow.Id == row.SessionId
                     && (sessionRow.FinishedAt < sessionRow.Deadline || sessionRow.Deadline <= graceCutoff)))
-            .Select(row => row.Id)
+            .Select(row => new { row.AssessmentId, row.Id, row.ResultDueAt })
             .ToListAsync(cancel);
-        foreach (var candidate in due)
+        foreach (var flagged in due.GroupBy(row => row.AssessmentId))
         {
-            await WorkItem.Run(
-                log, candidate, () => transactions.Run(work => TryPublishChange(work, candidate), cancel), cancel);
+            var flags = flagged.ToDictionary(row => row.Id, row => row.ResultDueAt);
+            await WorkItem.Run(log, flagged.Key, () => PublishChanges(flagged.Key, flags, cancel), cancel);
         }
     }
 
     private static Task<int> Flag(TeamContext work, IQueryable<CandidateRow> candidates) =>
         InvitationStore.SetResultDue(candidates.Where(row => row.IsFinished), work.Now);
 
-    private async Task<bool> TryPublishChange(InterviewDb db, Guid candidateId)
+    private async Task PublishChanges(
+        Guid assessment, Dictionary<Guid, DateTimeOffset?> flags, CancellationToken cancel)
     {
-        var query = db.Candidates.Where(row => row.Id == candidateId);
-        var isPossiblyPublished = await query.AnyAsync(row => row.ResultDueAt == PossiblyPublished);
+        var changedGroups = await groups.ListChanged(assessment, cancel);
 
-        // Clear the flag first: any change that commits after this sets it again.
-        var cleared = await InvitationStore.SetResultDue(query.Where(row => row.ResultDueAt != null), dueAt: null);
-        if (cleared == 0)
+        // The flags are cleared last, so that a crash before then leaves no group behind.
+        foreach (var (candidate, group) in changedGroups.Where(change => !flags.ContainsKey(change.Key)))
         {
-            return false;
+            await transactions.Run(db => groups.Publish(db, candidate, group), cancel);
+        }
+
+        foreach (var (candidate, flaggedAt) in flags)
+        {
+            await WorkItem.Run(
+                log,
+                candidate,
+                () => transactions.Run(db => PublishChange(db, candidate, flaggedAt, changedGroups), cancel),
+                cancel);
+        }
+    }
+
+    private async Task PublishChange(
+        InterviewDb db, Guid candidateId, DateTimeOffset? flaggedAt, Dictionary<Guid, ScoreGroup?> changedGroups)
+    {
+        // Clear the flag first: any change that commits after this sets it again. A later flag stays, because the
+        // groups were read before it.
+        var query = db.Candidates.Where(row => row.Id == candidateId);
+        if (await InvitationStore.SetResultDue(query.Where(row => row.ResultDueAt == flaggedAt), dueAt: null) == 0)
+        {
+            return;
         }
 
         var candidate = await query.SingleAsync();
+        if (await FindFinalResult(db, candidate) is not { } result)
+        {
+            return;
+        }
+
+        var hasNewGroup = changedGroups.TryGetValue(candidateId, out var group);
+        if (result == candidate.ToldResult)
+        {
+            if (hasNewGroup)
+            {
+                await groups.Publish(db, candidateId, group);
+            }
+
+            return;
+        }
+
+        // A tracking system gets the group together with the result.
+        await InvitationStore.SetPublishedResult(query, result);
+        if (hasNewGroup)
+        {
+            await InvitationStore.SetPublishedGroup(query, group);
+        }
+
+        if (flaggedAt != PossiblyPublished)
+        {
+            var type = candidate.ToldResult is null ? WebhookEvents.ResultFinal : WebhookEvents.ResultCorrected;
+            await WebhookEvents.Publish(db, type, await query.SingleAsync(), time.GetNow());
+        }
+    }
+
+    private async Task<string?> FindFinalResult(InterviewDb db, CandidateRow candidate)
+    {
         var assessment = await db.Assessments.SingleAsync(row => row.Id == candidate.AssessmentId);
-        var session = query.Select(row => row.SessionId!.Value);
+        var session = db.Candidates.Where(row => row.Id == candidate.Id).Select(row => row.SessionId!.Value);
         var stored = await attempts.LoadStored(db, assessment, session, only: null, CancellationToken.None);
         if (stored.Grade(drawsVariants: false) is not [{ IsFinal: true } attempt])
         {
-            return false;
+            return null;
         }
 
-        var result =
-            string.Create(CultureInfo.InvariantCulture, $"{attempt.Points:0.####} of {attempt.MaxPoints:0.####}");
-        if (result == candidate.ToldResult)
-        {
-            return false;
-        }
-
-        await InvitationStore.SetPublishedResult(query, result);
-        if (isPossiblyPublished)
-        {
-            return false;
-        }
-
-        var type = candidate.ToldResult is null ? WebhookEvents.ResultFinal : WebhookEvents.ResultCorrected;
-        await WebhookEvents.Publish(db, type, await query.SingleAsync(), time.GetNow());
-        return true;
+        return string.Create(CultureInfo.InvariantCulture, $"{attempt.Points:0.####} of {attempt.MaxPoints:0.####}");
     }
 }

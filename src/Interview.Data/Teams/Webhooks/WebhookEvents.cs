@@ -84,13 +84,13 @@ internal static class WebhookEvents
         await Enqueue(db, deliveries, now);
     }
 
-    /// <summary>Sends a tracking system an event that webhooks don't receive.</summary>
-    public static Task NotifyTracker(TeamContext work, Tracker tracker, string type, CandidateRow candidate) => Publish(
-        work.Db,
-        QueryReceivers(work.Db, candidate.AssessmentId).Where(row => row.Tracker == tracker),
-        type,
-        ToEventData(candidate),
-        work.Now);
+    /// <summary>Sends a candidate's tracking system an event that webhooks don't receive.</summary>
+    public static Task NotifyTracker(InterviewDb db, string type, CandidateRow candidate, DateTimeOffset now)
+    {
+        var tracker = QueryReceivers(db, candidate.AssessmentId)
+            .Where(row => row.Tracker != null && row.Tracker == candidate.Tracker);
+        return Publish(db, tracker, type, ToEventData(candidate), now);
+    }
 
     /// <summary>
     /// Deletes the events that contain a candidate's external ID, which would otherwise outlive their data.

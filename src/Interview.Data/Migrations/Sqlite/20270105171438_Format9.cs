@@ -16,6 +16,12 @@ namespace Interview.Data.Migrations.Sqlite
                 type: "INTEGER",
                 nullable: false,
                 defaultValue: false);
+
+            migrationBuilder.AddColumn<string>(
+                name: "told_group",
+                table: "candidates",
+                type: "TEXT",
+                nullable: true);
         }
 
         /// <inheritdoc />
@@ -23,6 +29,10 @@ namespace Interview.Data.Migrations.Sqlite
         {
             migrationBuilder.DropColumn(
                 name: "is_email_proven",
+                table: "candidates");
+
+            migrationBuilder.DropColumn(
+                name: "told_group",
                 table: "candidates");
         }
     }

@@ -16,6 +16,12 @@ namespace Interview.Data.Migrations.PostgreSql
                 type: "boolean",
                 nullable: false,
                 defaultValue: false);
+
+            migrationBuilder.AddColumn<string>(
+                name: "told_group",
+                table: "candidates",
+                type: "text",
+                nullable: true);
         }
 
         /// <inheritdoc />
@@ -23,6 +29,10 @@ namespace Interview.Data.Migrations.PostgreSql
         {
             migrationBuilder.DropColumn(
                 name: "is_email_proven",
+                table: "candidates");
+
+            migrationBuilder.DropColumn(
+                name: "told_group",
                 table: "candidates");
         }
     }
