@@ -65,6 +65,10 @@ internal static class Graders
         && await QueryIds(work.Db, assessment).ContainsAsync(work.User, cancel)
         && !await HasSingleGrader(work);
 
+    /// <summary>Determines whether <see cref="IsBlindGrader"/> holds for any member.</summary>
+    public static async Task<bool> HasBlindGrader(TeamContext work, Guid assessment, CancellationToken cancel) =>
+        await QueryIds(work.Db, assessment).AnyAsync(cancel) && !await HasSingleGrader(work);
+
     /// <summary>Sets whether a member grades. Returns false if nothing changed.</summary>
     public static async Task<bool> TrySetGrader(InterviewDb db, Guid assessment, Guid member, bool marks)
     {

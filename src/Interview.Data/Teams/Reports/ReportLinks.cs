@@ -14,20 +14,20 @@ public sealed class ReportLinks
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly TimeProvider _time;
     private readonly TeamAuthorizer _authorizer;
-    private readonly AssessmentReports _reports;
+    private readonly CohortCache _cohorts;
     private readonly CandidateMocks _interviews;
 
     internal ReportLinks(
         IDbContextFactory<InterviewDb> contexts,
         TimeProvider time,
         TeamAuthorizer authorizer,
-        AssessmentReports reports,
+        CohortCache cohorts,
         CandidateMocks interviews)
     {
         _contexts = contexts;
         _time = time;
         _authorizer = authorizer;
-        _reports = reports;
+        _cohorts = cohorts;
         _interviews = interviews;
     }
 
@@ -114,14 +114,20 @@ public sealed class ReportLinks
             .SingleOrDefaultAsync(cancel);
         var work = new TeamContext(db, reader ?? Guid.Empty, team.Id, role ?? TeamRole.Viewer, now);
         var candidates = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
-        var board = await _reports.LoadScoreboard(work, assessment, cancel);
+        var board = role is null
+            ? await Scoreboard.LoadForNonMember(_cohorts, work with { User = Guid.Empty }, assessment, cancel)
+            : await Scoreboard.Load(_cohorts, work, assessment, cancel);
+        var unnamed = board.Ranking.Where(result => result is { IsForReader: true, Name: null })
+            .Select(result => result.Id)
+            .ToList();
+        var named = candidates.Where(row => !unnamed.Contains(row.Id));
         var ranking = await LatestDecisions.Apply(work, board.Ranking, candidates, cancel);
         return new SharedReport(
             team.Name,
             assessment.Terms.Title,
             link.ExpiresAt,
             [.. ranking.Select(candidate => candidate with { Email = null })],
-            [.. await _interviews.LoadInterviews(work, candidates, cancel)])
+            [.. await _interviews.LoadInterviews(work, named, cancel)])
         {
             Scale = board.Scale,
         };
