@@ -93,7 +93,7 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
     }
 
     [Fact]
-    public async Task Without_the_database_guides_stay_open_to_accounts_and_closed_to_others()
+    public async Task Without_the_database_guides_open_for_no_one_because_an_account_may_be_blocked()
     {
         var (member, candidate) = (app.CreateClient(), app.CreateClient());
         await member.Register();
@@ -102,10 +102,11 @@ public sealed class RequiredSignInTests(RequiredSignInTests.PrivateApp app)
         await app.Query("ALTER TABLE accounts RENAME TO away");
         try
         {
+            using var account = await Get(member, Guide);
             using var visitor = await Get(candidate, Guide);
             using var stranger = await Get(app.CreateClient(), Guide);
 
-            Assert.NotNull((await member.Page(Guide)).QuerySelector("article"));
+            Assert.Equal(HttpStatusCode.InternalServerError, account.StatusCode);
             Assert.StartsWith("/account/sign-in", visitor.Target(), StringComparison.Ordinal);
             Assert.StartsWith("/account/sign-in", stranger.Target(), StringComparison.Ordinal);
         }

@@ -44,6 +44,12 @@ internal sealed class RequireSignInMiddleware(RequestDelegate next, SignInRule r
         return Task.CompletedTask;
     }
 
+    /// <summary>Determines whether a request gets through only because it has an account's cookie.</summary>
+    public static bool IsAdmittedByCookie(HttpContext context) =>
+        context.Features.Get<AccountCookieFeature>() is not null
+        && context.GetEndpoint() is RouteEndpoint endpoint
+        && !AllowsAnonymous(endpoint, context);
+
     private static bool AllowsAnonymous(RouteEndpoint endpoint, HttpContext context)
     {
         var route = new PathString($"/{endpoint.RoutePattern.RawText?.TrimStart('/')}");

@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using Interview.Data;
 using Interview.Data.Outages;
+using Interview.Web.Accounts.Access;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Errors;
 using Interview.Web.Site.Operating;
@@ -15,6 +16,7 @@ internal sealed partial class OutageMiddleware(
     RequestDelegate next,
     DatabaseStatus database,
     OperatingFallback operating,
+    SignInRule signIn,
     IServiceScopeFactory scopes,
     RecentErrors errors,
     TimeProvider time,
@@ -56,7 +58,10 @@ internal sealed partial class OutageMiddleware(
         }
         catch (Exception error) when (CanReExecute(context) && DatabaseUnavailableException.IsCauseOf(error))
         {
-            var isPublic = context.GetEndpoint()?.Metadata.GetMetadata<AvailableInOutageAttribute>() is not null;
+            // On a private site, only the database can say that an account hasn't been blocked or signed out.
+            var needsAccount = signIn.IsOn && RequireSignInMiddleware.IsAdmittedByCookie(context);
+            var isPublic = !needsAccount
+                && context.GetEndpoint()?.Metadata.GetMetadata<AvailableInOutageAttribute>() is not null;
             if (!isPublic && !await operating.AppliesTo(context))
             {
                 throw;
