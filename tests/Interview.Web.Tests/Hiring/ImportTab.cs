@@ -30,6 +30,7 @@ internal sealed class ImportTab : IAsyncDisposable
         script.Mode = JSRuntimeMode.Loose;
         script.Setup<IJSStreamReference?>("read", _ => true).SetResult(_typed);
         _context.SetRendererInfo(new RendererInfo("Server", isInteractive: true));
+        Dialogs = _context.Render<MudDialogProvider>();
         Panel = _context.Render<ImportPanel>(parameters => parameters
             .Add(panel => panel.Draft, _draft)
             .Add(panel => panel.User, user)
@@ -37,6 +38,8 @@ internal sealed class ImportTab : IAsyncDisposable
     }
 
     public IRenderedComponent<ImportPanel> Panel { get; }
+
+    public IRenderedComponent<MudDialogProvider> Dialogs { get; }
 
     public string? Text => _draft.Session.Text;
 
@@ -66,6 +69,9 @@ internal sealed class ImportTab : IAsyncDisposable
 
     public Task Click(string text) =>
         Panel.FindAll("button").First(button => button.TextContent.Trim() == text).ClickAsync(new());
+
+    public Task ClickInDialog(string text) =>
+        Dialogs.FindAll("button").First(button => button.TextContent.Trim() == text).ClickAsync(new());
 
     public Task<AddedImport?> Save() => Panel.InvokeAsync(Panel.Instance.Save);
 

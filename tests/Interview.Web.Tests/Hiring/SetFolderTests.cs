@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Bunit;
 using Interview.Data.Questions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
@@ -16,7 +17,7 @@ namespace Interview.Web.Tests.Hiring;
 [Collection(nameof(SharedSmallApps))]
 public sealed class SetFolderTests(SmallApp app)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     private SetFolders Folders => app.Services.GetRequiredService<SetFolders>();
 
@@ -32,7 +33,7 @@ public sealed class SetFolderTests(SmallApp app)
         var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
         await Sets.Save(member.Id, team, set, "Something else", SetDefinition.Empty, Cancel);
 
-        var read = await Folders.Import(member.Id, team, zip, openSet: null, Cancel);
+        var read = await Import(member, team, zip);
 
         Assert.Empty(read.Problems);
         Assert.Equal(set, read.Set);
@@ -50,11 +51,11 @@ public sealed class SetFolderTests(SmallApp app)
         await Sets.Save(member.Id, team, set, "Edited", (await Sets.Find(member.Id, team, set, Cancel))!.Draft, Cancel);
         var open = (await Sets.Create(member.Id, team, "Open", Cancel)).Value;
 
-        var refused = await Folders.Import(member.Id, team, zip, open, Cancel);
+        var refused = await Import(member, team, zip, open);
 
         Assert.StartsWith("This file is for “Edited”.", Assert.Single(refused.Problems), StringComparison.Ordinal);
         Assert.Equal("Edited", (await Sets.Find(member.Id, team, set, Cancel))!.Title);
-        Assert.Equal(set, (await Folders.Import(member.Id, team, zip, set, Cancel)).Set);
+        Assert.Equal(set, (await Import(member, team, zip, set)).Set);
     }
 
     [Fact]
@@ -68,8 +69,8 @@ public sealed class SetFolderTests(SmallApp app)
         var zip = Zip(files.SetItem(SetMarkdown.GetPath(own), changed));
         var other = Guid.Parse((await member.CreatesTeam()).Split('/')[^1]);
 
-        Assert.Empty((await Folders.Import(member.Id, team, zip, openSet: null, Cancel)).Problems);
-        var copy = await Folders.Import(member.Id, other, zip, openSet: null, Cancel);
+        Assert.Empty((await Import(member, team, zip)).Problems);
+        var copy = await Import(member, other, zip);
 
         var here = Assert.Single((await Items.ListForTeam(member.Id, team, Cancel))!);
         Assert.Equal((own, "A refund arrives late"), (here.Question.Id, here.Question.Title));
@@ -89,7 +90,7 @@ public sealed class SetFolderTests(SmallApp app)
             new MemoryStream((await Folders.Export(member.Id, team, set, Cancel))!), SetMarkdown.FileName).Files;
         var copy = files[SetMarkdown.GetPath(own)].Replace("arrives twice", "is lost", StringComparison.Ordinal);
 
-        await Folders.Import(member.Id, team, Zip(files.Add("questions/copy.md", copy)), openSet: null, Cancel);
+        await Import(member, team, Zip(files.Add("questions/copy.md", copy)));
 
         var questions = (await Items.ListForTeam(member.Id, team, Cancel))!.Select(item => item.Question).ToList();
         Assert.Equal(2, questions.Count);
@@ -126,7 +127,7 @@ public sealed class SetFolderTests(SmallApp app)
         var (member, team, _, _) = await Team();
         var zip = Zip([new("set.md", $"# Senior\n\n## Core\n\n- [New]({path})\n"), new(path, ItemText.Example)]);
 
-        var read = await Folders.Import(member.Id, team, zip, openSet: null, Cancel);
+        var read = await Import(member, team, zip);
 
         Assert.StartsWith(
             "set.md, line 5: Put your own question in the folder questions/own,",
@@ -147,11 +148,65 @@ public sealed class SetFolderTests(SmallApp app)
         Assert.Equal($"/teams/{team}/sets/{set}", tab.Path);
     }
 
+    [Theory]
+    [InlineData("Cancel", "Newer")]
+    [InlineData("Replace", "Senior *backend* engineer")]
+    public async Task An_older_file_names_what_would_go_and_waits_for_a_choice(string choice, string title)
+    {
+        var (member, team, own, set) = await Team();
+        var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
+        await AddRowAndEdit(member, team, own, set);
+        await using var tab = new ImportTab(app.Services, member.Id, team);
+
+        var upload = tab.Upload(zip, "set.zip");
+        var preview = tab.Dialogs.WaitForElement(".mud-dialog").TextContent;
+        Assert.Equal("Newer", (await Sets.Find(member.Id, team, set, Cancel))!.Title);
+        await tab.ClickInDialog(choice);
+        await upload;
+
+        Assert.Contains("Removed from Extra: ", preview, StringComparison.Ordinal);
+        Assert.Contains("Removed: Written later.", preview, StringComparison.Ordinal);
+        Assert.Equal(title, (await Sets.Find(member.Id, team, set, Cancel))!.Title);
+        var source = (await Items.Find(member.Id, team, own, Cancel))!.LatestSource;
+        Assert.Equal(choice == "Cancel", source.Contains("Written later.", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_file_does_not_replace_an_edit_that_was_made_after_its_preview()
+    {
+        var (member, team, own, set) = await Team();
+        var zip = (await Folders.Export(member.Id, team, set, Cancel))!;
+        await Sets.Save(member.Id, team, set, "Renamed", SetDefinition.Empty, Cancel);
+        await using var tab = new ImportTab(app.Services, member.Id, team);
+        var upload = tab.Upload(zip, "set.zip");
+        tab.Dialogs.WaitForElement(".mud-dialog");
+
+        await AddRowAndEdit(member, team, own, set);
+        await tab.ClickInDialog("Replace");
+        await upload;
+
+        Assert.Contains("changed since", tab.Problems[1], StringComparison.Ordinal);
+        Assert.Equal("Newer", (await Sets.Find(member.Id, team, set, Cancel))!.Title);
+    }
+
     private static byte[] Zip(IEnumerable<KeyValuePair<string, string>> files)
     {
         using var zip = new MemoryStream();
         MarkdownFolder.Write(files, zip);
         return zip.ToArray();
+    }
+
+    private Task<FolderImportResult> Import(Member member, Guid team, byte[] zip, Guid? openSet = null) =>
+        Folders.Import(member.Id, team, zip, openSet, confirm: _ => Task.FromResult(true), Cancel);
+
+    private async Task AddRowAndEdit(Member member, Guid team, string own, Guid set)
+    {
+        var draft = (await Sets.Find(member.Id, team, set, Cancel))!.Draft;
+        var extra = new SetSection("Extra", 1, 5, IsShuffled: false, [new FixedPart("replication/claim")]);
+        await Sets.Save(member.Id, team, set, "Newer", draft with { Sections = draft.Sections.Add(extra) }, Cancel);
+        var text = ItemText.WithId(own, $"{ItemText.Example}\n\nWritten later.\n");
+        var edited = app.Services.GetRequiredService<OwnQuestions>().Parse(own, text).Question!;
+        Assert.Equal(TeamOutcome.Succeeded, await Items.Save(member.Id, team, edited, Cancel));
     }
 
     /// <summary>A team with a question of its own, and a set that has one of everything.</summary>

@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using Interview.Data.Code;
+using Interview.Data.Questions;
 using Interview.Data.Teams.Items;
 using Interview.Questions;
+using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Sets;
 
@@ -11,12 +13,14 @@ public sealed class SetImports
     private readonly TeamAuthorizer _authorizer;
     private readonly ExerciseProofs _proofs;
     private readonly TeamItems _items;
+    private readonly OwnQuestions _own;
 
-    internal SetImports(TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items)
+    internal SetImports(TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items, OwnQuestions own)
     {
         _authorizer = authorizer;
         _proofs = proofs;
         _items = items;
+        _own = own;
     }
 
     /// <summary>Saves a set's draft and its questions atomically.</summary>
@@ -35,6 +39,12 @@ public sealed class SetImports
             if (!QuestionSets.IsValidTitle(imported.Title))
             {
                 return TeamOutcome.InvalidTitle;
+            }
+
+            await work.Lock();
+            if (imported.Replaces is { } expected && !await IsUnchanged(work, imported.Set, expected))
+            {
+                return TeamOutcome.EditConflict;
             }
 
             var outcome = await _items.Save(work, imported.Questions);
@@ -62,9 +72,29 @@ public sealed class SetImports
 
         return await QuestionSets.Add(work, imported.Title, imported.Draft);
     }
+
+    private async Task<bool> IsUnchanged(TeamContext work, Guid? set, ReplacedContent expected)
+    {
+        var stored = await work.QuerySets().SingleOrDefaultAsync(row => row.Id == set);
+        var draft = stored is null ? null : new SetDraft(stored.Title, QuestionSets.ParseDraft(stored));
+        var keys = expected.Sources.Keys.Select(question => OwnQuestions.ParseKey(question)!.Value).ToList();
+        var rows = await TeamItems.QueryRows(work).Where(row => keys.Contains(row.Id)).ToListAsync();
+        var sources = rows.Select(row => row.IncompleteSource ?? _own.ToQuestion(row)?.Source ?? "");
+        return SetMerge.AreEqual(draft, expected.Draft)
+            && sources.ToHashSet(StringComparer.Ordinal).SetEquals(expected.Sources.Values);
+    }
 }
 
 /// <summary>A question set that comes from files.</summary>
 /// <param name="Set">The set whose draft it replaces; a team without such a set gets a new one.</param>
 /// <param name="Questions">The team's own questions that come with it, each once.</param>
-public sealed record ImportedSet(Guid? Set, string Title, SetDefinition Draft, ImmutableArray<Question> Questions);
+public sealed record ImportedSet(Guid? Set, string Title, SetDefinition Draft, ImmutableArray<Question> Questions)
+{
+    /// <summary>What the member has agreed to replace. If that has changed since, nothing is saved.</summary>
+    public ReplacedContent? Replaces { get; init; }
+}
+
+/// <summary>What a team has stored of an imported set.</summary>
+/// <param name="Draft">The set's draft, or null if the import adds a set.</param>
+/// <param name="Sources">The latest text of each question that the team already has, by its ID.</param>
+public sealed record ReplacedContent(SetDraft? Draft, ImmutableDictionary<string, string> Sources);

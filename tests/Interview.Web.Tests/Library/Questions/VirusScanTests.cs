@@ -51,6 +51,7 @@ public sealed class VirusScanTests : IAsyncDisposable
             team,
             Encoding.UTF8.GetBytes(ScanningServer.Virus),
             openSet: null,
+            confirm: _ => Task.FromResult(true),
             TestContext.Current.CancellationToken);
 
         Assert.Equal(

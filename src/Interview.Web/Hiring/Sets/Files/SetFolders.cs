@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Data.Code;
 using Interview.Data.Questions;
+using Interview.Data.Teams;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Sets;
 using Interview.Exchange;
@@ -63,8 +64,14 @@ internal sealed class SetFolders(
 
     /// <summary>Saves a folder's set and questions. Saves nothing if any file can't be read.</summary>
     /// <param name="openSet">The set that the user is editing, if any. Then no other set is replaced.</param>
+    /// <param name="confirm">Asks the member whether to replace what the team has stored.</param>
     public async Task<FolderImportResult> Import(
-        Guid user, Guid team, byte[] zip, Guid? openSet, CancellationToken cancel)
+        Guid user,
+        Guid team,
+        byte[] zip,
+        Guid? openSet,
+        Func<SetReplacement, Task<bool>> confirm,
+        CancellationToken cancel)
     {
         var teamItems = await items.ListForTeam(user, team, cancel);
         if (teamItems is null)
@@ -92,7 +99,18 @@ internal sealed class SetFolders(
             return new FolderImportResult(null, faults);
         }
 
-        var saved = await imports.Save(user, team, parsed, cancel);
+        var replacement = new SetReplacement(parsed, replaced, teamItems, bank);
+        if (replacement.HasChanges && !await confirm(replacement))
+        {
+            return new FolderImportResult(null, []);
+        }
+
+        var saved = await imports.Save(user, team, parsed with { Replaces = replacement.Stored }, cancel);
+        if (saved.Outcome == TeamOutcome.EditConflict)
+        {
+            return FolderImportResult.Fail("The set or one of its questions has changed since. Upload the file again.");
+        }
+
         return saved.Succeeded
             ? new FolderImportResult(saved.Value, [])
             : FolderImportResult.Fail($"Not saved. {TeamRefusals.DescribeForTeam(saved.Outcome)}");

@@ -7,6 +7,7 @@ using Interview.Playback.Formatting;
 using Interview.Web.Hiring.Sets.Files;
 using Interview.Web.Library.Questions.Imports;
 using Microsoft.AspNetCore.Components;
+using MudBlazor;
 
 namespace Interview.Web.Hiring.Sets.Importing;
 
@@ -32,6 +33,8 @@ public sealed partial class ImportPanel
     [Inject] private SetFolders Folders { get; set; } = null!;
 
     [Inject] private NavigationManager Navigation { get; set; } = null!;
+
+    [Inject] private IDialogService Dialogs { get; set; } = null!;
 
     /// <summary>Saves the draft's questions. After a refusal, it returns null, and the panel says why.</summary>
     public async Task<AddedImport?> Save()
@@ -128,18 +131,20 @@ public sealed partial class ImportPanel
             return false;
         }
 
-        var result = await Folders.Import(User, Team.Id, file, SetId, CancellationToken.None);
+        var result = await Folders.Import(User, Team.Id, file, SetId, Confirm, CancellationToken.None);
         if (result.Set is { } set)
         {
             // It may be the set that's open, which has to load again.
             Navigation.NavigateTo($"/teams/{Team.Id}/sets/{set}", forceLoad: true);
         }
-        else
+        else if (!result.Problems.IsEmpty)
         {
             Refuse(result.Problems.Take(SetFolders.MaxQuestions));
         }
 
         return true;
+
+        Task<bool> Confirm(SetReplacement replacement) => ReplaceSetDialog.Confirm(Dialogs, replacement);
     }
 
     private void Refuse(params IEnumerable<string> reasons) => _editor.Problems = ["Nothing was imported.", .. reasons];
