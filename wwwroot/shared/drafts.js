@@ -47,6 +47,7 @@ class Draft extends EventTarget {
     const kept = this.#kept;
     if (kept) {
       Object.assign(this, { fields: kept.fields, number: kept.number, owner: kept.owner, state: "saving" });
+      this.basis = kept.basis;
       this.#own = kept.own;
     }
   }
@@ -85,6 +86,16 @@ class Draft extends EventTarget {
     this.state = "saving";
     this.abandon?.({ number: 0 });
     this.#sending?.then(() => this.state === "saving" && this.save()); // it may have been about to end
+  }
+
+  // Sets its fields aside until the person chooses, so that what they type next can still be saved.
+  hold() {
+    const key = `${prefix}${this.address} held`;
+    const fields = { ...JSON.parse(this.storage.getItem(key))?.fields, ...this.fields };
+    this.storage.setItem(key, JSON.stringify({ fields, isLive: true, at: Date.now() }));
+    this.forget();
+    Object.assign(this, { fields: null, state: "clean" });
+    document.dispatchEvent(new Event("draftheld"));
   }
 
   forget() {
@@ -184,9 +195,9 @@ class Draft extends EventTarget {
       return;
     }
 
-    const { fields, number, owner, isLive } = this;
+    const { fields, number, owner, isLive, basis } = this;
     try {
-      const kept = { fields, number, owner, isLive, own: this.#own, at: Date.now() };
+      const kept = { fields, number, owner, isLive, basis, own: this.#own, at: Date.now() };
       this.storage.setItem(prefix + this.address, JSON.stringify(kept));
     } catch {
       // No room: the server gets it in a moment.
@@ -301,6 +312,10 @@ class SavedDraft extends HTMLElement {
       draft.transport = draft.isLive ? (fields) => this.#tellCircuit(fields) : async () => ({ number: 0 });
     }
 
+    if (draft.isUnsaved && this.hasAttribute("basis") && draft.basis !== this.getAttribute("basis")) {
+      draft.hold();
+    }
+
     if (draft.isLive && draft.isUnsaved) {
       draft.restart();
     }
@@ -339,6 +354,7 @@ class SavedDraft extends HTMLElement {
     }
 
     const earlier = draft.isLive && draft.isUnsaved ? draft.fields : {};
+    draft.basis = this.getAttribute("basis") ?? undefined;
     draft.change({ ...earlier, ...read(draft.isLive ? [target] : inputs) });
   }
 

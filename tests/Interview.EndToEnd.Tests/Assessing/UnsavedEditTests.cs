@@ -54,6 +54,45 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
     }
 
     [Theory]
+    [InlineData($"Points for {SetPage.First}", "Use theirs", "7")]
+    [InlineData($"Points for {SetPage.First}", "Keep mine", "3")]
+    [InlineData("Time limit in minutes", "Use theirs", "7")]
+    [InlineData("Title of the set", "Keep mine", "3")]
+    public async Task What_a_closed_tab_typed_in_the_set_replaces_a_newer_value_only_on_request(
+        string label, string choice, string value)
+    {
+        var set = await SetPage.Create(Page, App);
+        await FillOfflineAndClose(set, label, "3");
+        var other = await OpenInAnotherBrowser(set);
+        await other.Field(label).FillAsync("7");
+        await Expect(other.Page.Locator("saved-draft[data-state=saved]")).ToBeAttachedAsync();
+
+        // The choice waits across a reload.
+        await SetPage.Open(Page, set.Url);
+        await SetPage.Open(Page, set.Url);
+        await Expect(Page.Locator(".set-notices")).ToContainTextAsync($"{label}: you typed “3”, and it's now “7”.");
+        await Expect(set.Field(label)).ToHaveValueAsync("7");
+        await Expect(set.Saved).ToBeHiddenAsync();
+        await set.Button(choice).ClickAsync();
+
+        await Expect(set.Saved).ToBeVisibleAsync();
+        await SetPage.Open(other.Page, set.Url);
+        await Expect(other.Field(label)).ToHaveValueAsync(value);
+    }
+
+    [Fact]
+    public async Task Opening_an_unchanged_set_sends_the_points_that_a_closed_tab_typed()
+    {
+        var set = await SetPage.Create(Page, App);
+        await FillOfflineAndClose(set, $"Points for {SetPage.First}", "3");
+
+        await Page.ReloadAsync();
+
+        await Expect(Page.Locator(".set-total")).ToContainTextAsync("4 points");
+        await Expect(set.Saved).ToBeVisibleAsync();
+    }
+
+    [Theory]
     [InlineData("Keep mine", Mine)]
     [InlineData("Use theirs", "Theirs?")]
     public async Task A_merge_into_the_field_that_is_being_typed_in_is_a_conflict(string choice, string prompt)
@@ -255,6 +294,17 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
 
         toServer.Pause();
         await tab.Field(label).FillAsync(text.Replace(SetPage.Second, Mine, StringComparison.Ordinal));
+        await page.CloseAsync();
+    }
+
+    private static async Task FillOfflineAndClose(SetPage set, string label, string value)
+    {
+        var page = await set.Page.Context.NewPageAsync();
+        var (toServer, _) = await SocketGate.Attach(page);
+        var tab = await SetPage.Open(page, set.Url);
+
+        toServer.Pause();
+        await tab.Field(label).FillAsync(value);
         await page.CloseAsync();
     }
 

@@ -30,6 +30,8 @@ public sealed class SetMerge
 
     private static bool Contains<T>(ImmutableArray<T> list, T item) => list.Any(other => AreEqual(other, item));
 
+    private static SetPart WithoutAmounts(SetPart row) => row with { Points = null, Minutes = null };
+
     /// <summary>Sections have no IDs, so they're matched by unchanged content, or else by position.</summary>
     /// <returns>The index of a base section in the edited list, or -1 if it was removed.</returns>
     private static int FindSectionIndex(ImmutableArray<SetSection> basis, int index, ImmutableArray<SetSection> edited)
@@ -132,14 +134,32 @@ public sealed class SetMerge
         var edits = basis.Zip(mine).Where(pair => pair.First != pair.Second).ToList();
         var isEditedInPlace = basis.Length == mine.Length
             && edits.DistinctBy(edit => edit.First).Count() == edits.Count
-            && edits.TrueForAll(edit => !mine.Contains(edit.First) && theirs.Contains(edit.First));
+            && edits.TrueForAll(edit => !mine.Contains(edit.First) && FindRow(edit.First) >= 0);
         if (!isEditedInPlace)
         {
             return MergeList(basis, mine, theirs);
         }
 
-        return [.. theirs.Select(part => edits.Find(edit => edit.First == part).Second ?? part)];
+        var merged = theirs;
+        foreach (var (before, edited) in edits)
+        {
+            var index = FindRow(before);
+            merged = merged.SetItem(index, MergeRow(before, edited, theirs[index]));
+        }
+
+        return merged;
+
+        // They may have given the same row other points or minutes.
+        int FindRow(SetPart row) => theirs.Contains(row)
+            ? theirs.IndexOf(row)
+            : theirs.ToList().FindIndex(part => !basis.Contains(part) && WithoutAmounts(part) == WithoutAmounts(row));
     }
+
+    private SetPart MergeRow(SetPart basis, SetPart mine, SetPart theirs) => mine with
+    {
+        Points = MergeValue(basis.Points, mine.Points, theirs.Points),
+        Minutes = MergeValue(basis.Minutes, mine.Minutes, theirs.Minutes),
+    };
 }
 
 /// <summary>The editable title and definition of a question set.</summary>

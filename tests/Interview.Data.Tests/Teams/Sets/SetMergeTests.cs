@@ -31,6 +31,24 @@ public sealed class SetMergeTests
     public void Changes_to_the_same_thing_are_a_conflict(string basis, string mine, string theirs) =>
         Assert.True(SetMerge.Compute(Read(basis), Read(mine), Read(theirs)).HasConflict);
 
+    [Fact]
+    public void Overriding_a_rows_points_keeps_a_colleagues_other_edits()
+    {
+        var (a, b, c) = (new FixedPart("a"), new FixedPart("b"), new FixedPart("c"));
+
+        var merge = SetMerge.Compute(
+            basis: Rows(a, b),
+            mine: Rows(a with { Points = 3 }, b),
+            theirs: Rows(a with { Points = 7, Minutes = 5 }, b with { Points = 2 }, c));
+
+        Assert.True(merge.HasConflict);
+        Assert.Equal<SetPart>(
+            [a with { Points = 3, Minutes = 5 }, b with { Points = 2 }, c], merge.Draft.Definition.Sections[0].Parts);
+    }
+
+    private static SetDraft Rows(params SetPart[] parts) =>
+        new("Senior", new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []));
+
     private static SetDraft Read(string text) => new(
         "Senior",
         new SetDefinition(

@@ -11,7 +11,6 @@ public sealed class ConcurrentEditTests(SmallApp app)
 
     [Theory]
     [InlineData("Question", "Theirs?", "Theirs?\n\n- [ ] A mutex\n- [x] Mine")]
-    [InlineData("Option 1", "Theirs", "- [ ] Theirs\n- [x] Mine")]
     [InlineData("Explanation", "Theirs.", "- [x] Mine\n\n## Why\n\nTheirs.")]
     public async Task Edits_to_different_fields_both_survive(string field, string text, string merged)
     {
@@ -25,6 +24,53 @@ public sealed class ConcurrentEditTests(SmallApp app)
         await theirs.Fill("Title", "Locks");
         Assert.Contains(merged, await LoadText(mine), StringComparison.Ordinal);
         Assert.Equal("Locks", (await mine.LoadOnlyItem()).Question.Title);
+    }
+
+    [Fact]
+    public async Task Edits_to_two_options_are_a_conflict()
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+
+        await theirs.Fill("Option 1", "Theirs");
+        await mine.Fill("Option 2", "Mine");
+
+        await mine.Expect(".pane-notices", "Not saved");
+        Assert.Contains("- [ ] Theirs\n- [x] A lease", await LoadText(mine), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Option 2", "Theirs", "Mine?\n\n- [ ] A mutex\n- [x] Theirs")]
+    [InlineData("Explanation", "Theirs.", "Mine?\n\n- [ ] A mutex\n- [x] A lease\n\n## Why\n\nTheirs.")]
+    public async Task Keeping_mine_keeps_what_a_colleague_wrote_in_other_fields(string field, string text, string kept)
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+        await theirs.Fill("Question", "Theirs?");
+        await theirs.Fill(field, text);
+        await mine.Fill("Question", "Mine?");
+        await mine.Expect(".pane-notices", "Not saved");
+        var removed = mine.Page.FindAll(".pane-notices [data-change=removed]").Select(line => line.TextContent);
+        Assert.Equal(["Removed: Theirs?"], removed.Where(line => !line.Contains("title:", StringComparison.Ordinal)));
+
+        await mine.Press("Keep mine");
+
+        Assert.Contains(kept, await LoadText(mine), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Keeping_mine_asks_again_if_the_text_has_changed_again()
+    {
+        await using var mine = await Workspace.Open(app, Own);
+        await using var theirs = mine.OpenAgain();
+        await theirs.Fill("Question", "Theirs?");
+        await mine.Fill("Question", "Mine?");
+        await theirs.Fill("Question", "Newer?");
+
+        await mine.Press("Keep mine");
+
+        await mine.Expect(".pane-notices", "Newer?");
+        Assert.Equal("Newer?", (await mine.LoadOnlyItem()).Question.Prompt.Plain);
     }
 
     [Fact]

@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Security.Cryptography;
+using System.Text.Json;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Questions;
@@ -20,6 +22,9 @@ public sealed partial class SetRowList
     [CascadingParameter] private SetWorkspaceState State { get; set; } = null!;
 
     [CascadingParameter] private SetCommands Commands { get; set; } = null!;
+
+    /// <summary>A section or a draw is known only by its position, so a draft's basis is the whole set.</summary>
+    private string Basis => Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(State.Set)));
 
     private double Points => State.Rows.Sum(row => row.Count * row.Points);
 

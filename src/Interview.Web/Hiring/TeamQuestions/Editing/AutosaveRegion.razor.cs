@@ -18,6 +18,9 @@ public sealed partial class AutosaveRegion
     /// <summary>Whether restored text that has no field is shown, instead of dropped.</summary>
     [Parameter] public bool KeepsText { get; set; }
 
+    /// <inheritdoc cref="Shared.Drafts.DraftAutosave.Basis"/>
+    [Parameter] public string? Basis { get; set; }
+
     [Parameter] public bool IsHidden { get; set; }
 
     [Parameter] public string? Class { get; set; }

@@ -16,6 +16,7 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     private Guid _team;
     private string _basis = "";
     private string _savedText = "";
+    private string? _overwritable;
     private bool _isRestoredFromOlderText;
     private DateTimeOffset _openedAt;
 
@@ -30,6 +31,9 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
 
     /// <summary>The result of the last save.</summary>
     public TeamOutcome Outcome { get; private set; } = TeamOutcome.Succeeded;
+
+    /// <summary>After a conflict, the text that keeping the member's edits would store.</summary>
+    public string KeptSource { get; private set; } = "";
 
     /// <summary>Whether edits have to wait until the member has said which sets they're for.</summary>
     public Func<bool> NeedsScope { get; set; } = () => false;
@@ -77,11 +81,10 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     /// <summary>Replaces the draft. The caller saves it.</summary>
     public void Reset(string source) => Draft = new QuestionDraft(ItemText.WithoutId(source));
 
-    /// <summary>Lets the next save replace the text that a conflict has shown.</summary>
+    /// <summary>Lets the next save put the member's edits over the text that a conflict has shown.</summary>
     public void AllowOverwrite()
     {
-        SetBasis(Item.LatestSource);
-        _savedText = "";
+        _overwritable = Item.LatestSource;
 
         // That text stays in the history, even if the same member wrote it in another tab.
         _openedAt = time.GetUtcNow();
@@ -124,33 +127,42 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
 
         // No stored text is empty, so that basis conflicts with any text but the one that's being saved.
         var outcome = await WriteAndReload(_isRestoredFromOlderText ? "" : _basis, Checked, optionIds);
-        if (outcome == TeamOutcome.EditConflict && TryMerge(merged))
+        var hasUnseenEdits = false;
+        if (outcome == TeamOutcome.EditConflict)
         {
+            var isMerged = TryMerge(merged);
             var result = await checker.Check(_user, Item.Question.Id, merged);
-            outcome = await WriteAndReload(Item.LatestSource, result, merged.ListOptionIds(Item));
-            Checked = Checked with { Problem = result.Problem };
+            KeptSource = result.Source;
+            if (isMerged || Item.LatestSource == _overwritable)
+            {
+                outcome = await WriteAndReload(Item.LatestSource, result, merged.ListOptionIds(Item));
+                Checked = Checked with { Problem = result.Problem };
+                hasUnseenEdits = merged.GetText() != text;
+            }
         }
 
+        _overwritable = null;
         Outcome = outcome;
         if (outcome == TeamOutcome.Succeeded)
         {
             _savedText = text;
             SetBasis(Checked.Question?.Source ?? Checked.Source);
-            HasUnseenEdits = merged.GetText() != text;
+            HasUnseenEdits = hasUnseenEdits;
         }
     }
 
-    /// <summary>Takes a colleague's edits into a copy of the draft, if they're to other fields.</summary>
+    /// <summary>Takes a colleague's other fields into a copy of the draft. Returns false after a conflict.</summary>
     private bool TryMerge(QuestionDraft copy)
     {
         var basis = new QuestionDraft(ItemText.WithoutId(_basis)).Form;
         var theirs = new QuestionDraft(ItemText.WithoutId(Item.LatestSource)).Form;
-        if (_isRestoredFromOlderText || basis is null || theirs is null || copy.Form is null)
+        if (basis is null || theirs is null || (copy.Form is null && !copy.TryShowForm()))
         {
             return false;
         }
 
-        return new QuestionFormMerge(basis, theirs, copy.Form).TryApply();
+        var merge = QuestionFormMerge.Apply(basis, theirs, copy.Form!);
+        return !merge.HasConflict && !_isRestoredFromOlderText;
     }
 
     private async Task<TeamOutcome> WriteAndReload(string basis, CheckedDraft draft, ImmutableArray<string> optionIds)

@@ -145,6 +145,25 @@ public sealed class QuestionForm
         OtherSections = other.OtherSections;
     }
 
+    /// <summary>The kind, and those of the options, key, and rubric that it has.</summary>
+    internal string DescribeAnswer()
+    {
+        var answer = new QuestionForm();
+        answer.TakeAnswer(this);
+        return answer.ToMarkdown();
+    }
+
+    internal void TakeAnswer(QuestionForm other)
+    {
+        Kind = other.Kind;
+        Options = other.Options;
+        Number = other.Number;
+        Tolerance = other.Tolerance;
+        Truth = other.Truth;
+        ModelAnswer = other.ModelAnswer;
+        Rubric = other.Rubric;
+    }
+
     /// <summary>Clears a title that only repeats the prompt's start, so that it follows the prompt again.</summary>
     internal void ClearDerivedTitle()
     {

@@ -67,14 +67,6 @@ internal sealed partial class QuestionFormRow
 
     public QuestionFormRow Copy() => (QuestionFormRow)MemberwiseClone();
 
-    /// <summary>Takes another row's wording, and keeps its own ID.</summary>
-    public void TakeText(QuestionFormRow other)
-    {
-        Text = other.Text;
-        _loaded = other._loaded;
-        _hasFormatting = other._hasFormatting;
-    }
-
     /// <summary>Returns the option's ID, which rewording doesn't change. An added option gets a new one.</summary>
     /// <param name="stored">The question as it was stored before the form's first edit.</param>
     public string GetId(TeamItem stored) =>

@@ -1,0 +1,76 @@
+using Interview.Web.Hiring.TeamQuestions.Editing;
+
+namespace Interview.Web.UnitTests.Hiring;
+
+public sealed class QuestionFormMergeTests
+{
+    private const string Locks = """
+        ---
+        title: Locks
+        kind: single-choice
+        topic: replication/quorum
+        level: 3
+        ---
+
+        Which lock expires?
+
+        - [ ] A mutex
+        - [x] A lease
+        - [ ] A semaphore
+        """;
+
+    [Fact]
+    public void Marking_an_option_that_a_colleague_typed_over_is_a_conflict()
+    {
+        var (theirs, mine) = (Open(), Open());
+        theirs.Options[2].Text = "A lock that never expires";
+        mine.SetCorrectOptions([2]);
+
+        var merge = QuestionFormMerge.Apply(Open(), theirs, mine);
+
+        Assert.True(merge.HasConflict);
+        Assert.Equal("A semaphore", mine.Options.Single(option => option.IsCorrect).Text);
+    }
+
+    [Fact]
+    public void The_merged_answer_is_one_that_somebody_saw()
+    {
+        var random = new Random(131);
+        for (var run = 0; run < 500; run++)
+        {
+            var (theirs, mine) = (Edit(Open(), random), Edit(Open(), random));
+            var (before, theirAnswer, myAnswer) = (ReadAnswer(Open()), ReadAnswer(theirs), ReadAnswer(mine));
+
+            var merge = QuestionFormMerge.Apply(Open(), theirs, mine);
+
+            Assert.Equal(myAnswer == before ? theirAnswer : myAnswer, ReadAnswer(mine));
+            Assert.Equal(myAnswer != before && theirAnswer != before && myAnswer != theirAnswer, merge.HasConflict);
+        }
+    }
+
+    private static QuestionForm Open() => QuestionFormParser.Parse(Locks)!;
+
+    /// <summary>No edit changes anything but the answer, so the whole text stands for it.</summary>
+    private static string ReadAnswer(QuestionForm form) => form.ToMarkdown();
+
+    private static QuestionForm Edit(QuestionForm form, Random random)
+    {
+        for (var edits = random.Next(3); edits > 0; edits--)
+        {
+            var (row, text) = (random.Next(4), $"Text {random.Next(3)}");
+            Action[] choices =
+            [
+                () => form.Options[row].Text = text,
+                () => form.Options[row].Text = "",
+                () => form.SetCorrectOptions([row]),
+                () => form.SetKind(QuestionForm.Kinds[random.Next(QuestionForm.Kinds.Length)].Value),
+                () => form.Rubric[row].Text = text,
+                () => form.ModelAnswer = text,
+                () => form.Number = $"{row}",
+            ];
+            choices[random.Next(choices.Length)]();
+        }
+
+        return form;
+    }
+}
