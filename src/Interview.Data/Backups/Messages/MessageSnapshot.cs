@@ -69,7 +69,7 @@ internal sealed class MessageSnapshot
             FinishedSession = row.IsFinished ? row.SessionId : null,
             IsResultDue = row.ResultDueAt != null,
             AwaitsReminder = (row.AwaitsReminder && row.SessionId == null && row.Decision == Decision.Open
-                    && row.EmailState != EmailState.GivenUp)
+                    && row.EmailState != null && row.EmailState != EmailState.GivenUp)
                 || db.Emails.Any(email => email.CandidateId == row.Id && email.Later == FollowUpEmailKind.Reminder),
         });
 

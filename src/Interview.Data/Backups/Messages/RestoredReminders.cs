@@ -1,5 +1,4 @@
 using Interview.Data.Model;
-using Interview.Data.Partners;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Records;
@@ -84,7 +83,7 @@ internal sealed class RestoredReminders(InterviewDb db, MessageSnapshot old, Dat
 
             // If the user has confirmed, or the match was moved or canceled, there's nothing to ask them.
             var remindAt = latest.RemindAt == seat.RemindAt ? seat.RemindAt : null;
-            MatchEmailKind? news = latest.News == seat.News ? seat.News : null;
+            var news = latest.News == seat.News ? seat.News : null;
             var isReminded = seat.IsReminded || latest.IsReminded;
             await db.MatchSeats.Where(row => row.MatchId == seat.Match && row.UserId == seat.User)
                 .ExecuteUpdateAsync(rows => rows
