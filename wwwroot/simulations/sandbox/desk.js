@@ -128,6 +128,9 @@ export class Desk {
     if (!name || others.length >= mostSaves) {
       this.say(name ? `You have ${mostSaves} saved runs. Delete one first.` : "Give this run a name first.");
       this.name.focus();
+    } else if (others.length < saves().length && !confirm(`Replace the saved run “${name}”?`)) {
+      this.say("Not saved. Choose another name.");
+      this.name.focus();
     } else if (this.#store([...others, { name, plan: this.run.plan, at: Math.floor(this.run.now) }])) {
       this.name.value = "";
       this.say(`Saved “${name}” in this browser.`);
@@ -140,6 +143,7 @@ export class Desk {
   }
 
   forget(name) {
+    if (!confirm(`Delete the saved run “${name}”?`)) return;
     if (this.#store(saves().filter((one) => one.name !== name))) this.say(`Deleted “${name}”.`);
   }
 
