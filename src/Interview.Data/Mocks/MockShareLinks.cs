@@ -17,19 +17,24 @@ public sealed class MockShareLinks
         _contexts = contexts;
     }
 
-    /// <summary>Creates or revokes the share link for an interview's report.</summary>
+    /// <summary>Shares an interview's report, or revokes its link. Sharing it again keeps the link.</summary>
     /// <returns>The link's key, or null if the link was revoked.</returns>
     public Task<MockCommandResult<string>> Share(
         Guid candidate, Guid id, bool isShared, CancellationToken cancel = default)
     {
-        var key = isShared ? MockSessions.CreateKey() : null;
+        var newKey = MockSessions.CreateKey();
         return _transactions.Run<MockCommandResult<string>>(async db =>
         {
             db.MarkLearnerChanged(candidate);
-            var changed = await db.MockSessions
-                .Where(row => row.Id == id && row.CandidateId == candidate && !row.IsAssessed)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ShareKey, key));
-            return changed == 1 ? new(MockOutcome.Succeeded, key) : new(MockOutcome.NotFound);
+            var own = db.MockSessions.Where(row => row.Id == id && row.CandidateId == candidate && !row.IsAssessed);
+            var changed = await own.ExecuteUpdateAsync(rows =>
+                rows.SetProperty(row => row.ShareKey, row => isShared ? row.ShareKey ?? newKey : null));
+            if (changed == 0)
+            {
+                return new(MockOutcome.NotFound);
+            }
+
+            return new(MockOutcome.Succeeded, await own.Select(row => row.ShareKey).SingleAsync());
         }, cancel);
     }
 

@@ -35,6 +35,18 @@ public abstract class AfterwardsTests(Database database)
     }
 
     [Fact]
+    public async Task Sharing_a_report_again_returns_the_link_that_it_already_has()
+    {
+        var round = await Round.WithPartner(database);
+        var first = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
+
+        var second = await database.MockShareLinks.Share(round.Candidate, round.Id, isShared: true, Learner.Cancel);
+
+        Assert.NotNull(first.Value);
+        Assert.Equal(first.Value, second.Value);
+    }
+
+    [Fact]
     public async Task Two_who_swap_roles_at_once_meet_in_one_second_round()
     {
         var round = await Round.WithPartner(database);
