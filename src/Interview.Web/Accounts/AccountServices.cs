@@ -114,9 +114,7 @@ internal static class AccountServices
             return new FolderEmailTransport(configuration.ResolvePath(folder));
         }
 
-        return environment.IsDevelopment()
-            ? new FolderEmailTransport(configuration.ResolvePath("mails")) { IsDefault = true }
-            : null;
+        return environment.IsDevelopment() ? new FolderEmailTransport(configuration.ResolvePath("mails")) : null;
     }
 
     private static void ConfigureIdentity(IdentityOptions identity)

@@ -13,7 +13,8 @@ using Microsoft.Playwright;
 
 namespace Interview.EndToEnd.Tests.Assessing;
 
-public sealed class DecidingTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
+public sealed class DecidingTests(Chromium chromium, MailingAppProcess app)
+    : BrowserTest(chromium, app), IClassFixture<MailingAppProcess>
 {
     [Fact]
     public async Task A_manager_grades_zeros_with_Enter_declines_a_group_and_sends_the_decisions()

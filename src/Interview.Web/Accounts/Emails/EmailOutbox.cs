@@ -15,11 +15,11 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
     private int _failedCount;
     private long _failedAt;
 
-    /// <summary>Whether an email transport is configured.</summary>
+    /// <summary>Whether emails go anywhere. A folder is enough for trying out links to one's own account.</summary>
     public bool IsConfigured => delivery is not null;
 
-    /// <summary>Whether the operator has chosen where emails go. In a clone, they're only files.</summary>
-    public bool IsSetUp => delivery is not (null or FolderEmailTransport { IsDefault: true });
+    /// <summary>Whether emails reach other people, which those in a folder don't.</summary>
+    public bool HasMailServer => delivery is not (null or FolderEmailTransport);
 
     /// <summary>The number of emails that were rejected or abandoned in this process.</summary>
     public int FailedCount => Volatile.Read(ref _failedCount);
@@ -88,7 +88,7 @@ internal sealed class EmailOutbox(EmailQueue queue, ILogger<EmailOutbox> log, IE
             using var timeout = new CancellationTokenSource(SendTimeout);
             using var mail = BuildMessage(due.Id, email);
             await delivery!.Send(mail, timeout.Token);
-            return (EmailState.Sent, true);
+            return (HasMailServer ? EmailState.Sent : EmailState.NoServer, true);
         }
         catch (Exception reason)
         {

@@ -12,7 +12,7 @@ namespace Interview.Web.Hiring.Deciding;
 /// <summary>Writes the message about a decision, and emails it if a mail server is configured.</summary>
 internal sealed class DecisionEmails(DecisionMessages messages, EmailOutbox outbox, SiteUrl site)
 {
-    public bool CanSend => outbox.IsSetUp;
+    public bool CanSend => outbox.HasMailServer;
 
     /// <summary>Returns the team's default message for a decision, or else ours.</summary>
     public static string GetDefaultMessage(DecisionRecipient recipient, Decision decision)

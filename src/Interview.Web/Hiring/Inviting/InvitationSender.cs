@@ -21,7 +21,7 @@ internal sealed class InvitationSender(
     TimeProvider time)
 {
     /// <summary>Whether emails can be sent.</summary>
-    public bool CanSend => outbox.IsConfigured;
+    public bool CanSend => outbox.HasMailServer;
 
     /// <summary>The absolute URL for a link's secret.</summary>
     public string GetUrl(string key, HttpRequest request) => site.ToAbsolute(AssessmentEndpoints.GetUrl(key), request);

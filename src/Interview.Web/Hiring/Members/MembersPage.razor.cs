@@ -65,7 +65,7 @@ public sealed partial class MembersPage
     private async Task Invite()
     {
         _role = FormText.ParseEnum<TeamRole>(InvitedRole) ?? TeamRole.Viewer;
-        if (!Outbox.IsConfigured || string.IsNullOrWhiteSpace(Colleague))
+        if (!Outbox.HasMailServer || string.IsNullOrWhiteSpace(Colleague))
         {
             var joinKey = await Teams.Invite(User, Id, _role);
             _link = joinKey is null ? null : GetJoinUrl(joinKey);

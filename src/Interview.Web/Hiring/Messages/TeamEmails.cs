@@ -25,7 +25,7 @@ internal sealed class TeamEmails(
     private const int MaxItemsPerEmail = 20;
 
     /// <summary>Whether a mail server and the site's URL are both configured.</summary>
-    public bool CanSend => outbox.IsConfigured && site.Address is not null;
+    public bool CanSend => outbox.HasMailServer && site.Address is not null;
 
     /// <summary>
     /// Queues the due emails. If email isn't available, discards notifications so that they don't accumulate.

@@ -36,7 +36,7 @@ internal sealed partial class DeletionEmails(
     /// <inheritdoc/>
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (outbox.IsConfigured && site.Address is not null)
+        if (outbox.HasMailServer && site.Address is not null)
         {
             return base.ExecuteAsync(stoppingToken);
         }
