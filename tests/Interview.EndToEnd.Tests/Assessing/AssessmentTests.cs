@@ -183,6 +183,7 @@ public sealed class AssessmentTests(Chromium chromium, AppProcess app) : Browser
         Assert.Empty(await Axe.Findings(Page, "one candidate found"));
         await Press(Page, "More for Guest 52");
         await Page.GetByRole(AriaRole.Menuitem, new() { Name = "Withdraw" }).ClickAsync();
+        await Press(Page, "Withdraw");
         await Expect(rows).ToContainTextAsync("Withdrawn");
     }
 

@@ -45,6 +45,7 @@ public sealed class PartnerTests(Chromium chromium, AppProcess app) : BrowserTes
         await Expect(met).ToHaveAttributeAsync("aria-pressed", "true");
 
         await interviewer.Button("Finish").ClickAsync();
+        await interviewer.Button("Finish for both").ClickAsync();
         await Expect(Page.Locator("h1")).ToHaveTextAsync(Score);
         await Link(candidate.Page, "See the report").ClickAsync();
         await Expect(candidate.Page.Locator("h1")).ToHaveTextAsync(Score);

@@ -24,6 +24,7 @@ public sealed class RoundDesignRunTests(Chromium chromium, AppProcess app) : Bro
 
         await Expect(interviewer.Lines.GetByText($"I ran your design. {Failure}")).ToHaveCountAsync(1);
         await interviewer.Button("Finish").ClickAsync();
+        await interviewer.Button("Finish for both").ClickAsync();
         await Expect(Page.Locator("#design-runs")).ToContainTextAsync(Failure);
         await Page.GetByText("Run a copy of the drawing").ClickAsync();
         await Page.Locator("design-runner").ScrollIntoViewIfNeededAsync();

@@ -68,7 +68,8 @@ public sealed class MatchTests(Chromium chromium, AppWithPartners app) : IClassF
 
     private static async Task GiveFeedback(Member interviewer, string words)
     {
-        await interviewer.Press("Finish");
+        await interviewer.Room.Button("Finish").ClickAsync();
+        await interviewer.Press("Finish for both");
         await interviewer.Page.GetByLabel("Lean yes").CheckAsync();
         await interviewer.Page.Locator("[name=strong]").Nth(0).CheckAsync();
         await interviewer.Page.Locator("[name=strong]").Nth(1).CheckAsync();

@@ -35,7 +35,7 @@ public sealed class PartnerWeekTests(AppWithPartners app) : IClassFixture<AppWit
 
     private static async Task GiveFeedback(Partner interviewer, string words, string button)
     {
-        await interviewer.Press("Finish");
+        await interviewer.Press("Finish for both");
         var strengths = interviewer.Page.QuerySelectorAll("[name=strong]").Take(2)
             .Select(choice => ("strong", choice.GetAttribute("value")!));
         var change = interviewer.Page.QuerySelectorAll("[name=change]")[^1].GetAttribute("value")!;

@@ -18,6 +18,9 @@ public sealed partial class IntegrationsPage
     [SupplyParameterFromForm(Name = "secret")]
     private string? Secret { get; set; }
 
+    [SupplyParameterFromForm(Name = "replace")]
+    private string? Replace { get; set; }
+
     [Inject]
     private TrackerConnections Connections { get; set; } = null!;
 
@@ -49,6 +52,12 @@ public sealed partial class IntegrationsPage
     private async Task Connect(Tracker tracker, string? secret)
     {
         _submittedTracker = tracker;
+        if (Replace is null && FindConnection(tracker) is not null)
+        {
+            _problem = $"{tracker} is already connected, and its key still works.";
+            return;
+        }
+
         if (secret is not null && !IsValidSecret(secret))
         {
             _problem = $"Paste the API key as {tracker} shows it.";

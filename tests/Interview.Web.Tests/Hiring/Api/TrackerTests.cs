@@ -342,7 +342,7 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
     private async Task<Tracker> Connect(HiringTeam team, string name, string secret)
     {
         using var connected = await team.Browser.Submit(
-            $"/teams/{team.Id}/integrations", $"[aria-labelledby={name}] form", ("secret", secret));
+            $"/teams/{team.Id}/integrations", $"[aria-labelledby={name}] form", ("secret", secret), ("replace", "on"));
         return new Tracker(app, name, (await connected.Page()).QuerySelector("#tracker-key")!.GetAttribute("value")!);
     }
 
