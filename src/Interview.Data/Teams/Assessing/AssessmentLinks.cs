@@ -63,9 +63,7 @@ public sealed class AssessmentLinks
             Kinds = set.ListKinds(),
             DeletionAskedAt = candidate?.DeletionAskedAt,
             InterviewDecisions = await DecisionNotice.LoadForInterviews(db, candidate, cancel),
-            Decision = candidate is { DecisionMessage: { } message, DecisionSentAt: { } sentAt }
-                ? new DecisionNotice(message, sentAt)
-                : null,
+            Decision = DecisionNotice.FromTest(candidate),
         };
     }
 

@@ -97,7 +97,8 @@ public sealed class DecisionMessages
         .Where(row => candidates.Contains(row.CandidateId))
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DecisionMessage, (string?)null));
 
-    private static Task<string?> FindMergedEmail(InterviewDb db, Guid record, CancellationToken cancel) => (
+    /// <summary>Finds the address that a record without one gets its messages at.</summary>
+    internal static Task<string?> FindMergedEmail(InterviewDb db, Guid record, CancellationToken cancel) => (
         from link in db.CandidateLinks
         join otherLink in db.CandidateLinks on link.PersonId equals otherLink.PersonId
         join other in db.Candidates on otherLink.CandidateId equals other.Id
@@ -122,14 +123,20 @@ public sealed class DecisionMessages
         var to = await Addressee.Load(work.Db, test, record, _emails.UnprotectKey(record.LockedKey), cancel);
         if (status.Source.IsTest)
         {
-            return new DecisionRecipient(status, to, test.AdvanceMessage, test.DeclineMessage);
+            return new DecisionRecipient(status, to, test.AdvanceMessage, test.DeclineMessage)
+            {
+                HasTestPage = record.KeyHash is not null,
+            };
         }
 
         // The record's test may be for another role. Unlike a test's title, a set's can contain a link.
         var set = await QuestionSets.QuerySet(work, status.Source.Id).SingleAsync(cancel);
         var terms = to.Terms with { Title = EmailedNames.IsPlain(set.Title) ? set.Title : "" };
         to = to with { Terms = terms, IsAboutInterview = true };
-        return new DecisionRecipient(status, to, set.AdvanceMessage, set.DeclineMessage);
+        return new DecisionRecipient(status, to, set.AdvanceMessage, set.DeclineMessage)
+        {
+            HasTestPage = record is { KeyHash: not null, SessionId: not null },
+        };
     }
 
     /// <summary>Builds the encrypted emails by round, or returns null if the member sees none of them.</summary>

@@ -51,4 +51,7 @@ public sealed record DecisionRecipient(
 {
     /// <summary>Whether the team has their email address.</summary>
     public bool HasEmail => To.Person.Email.Length > 0;
+
+    /// <summary>Whether they have a test page, which shows the message.</summary>
+    public bool HasTestPage { get; init; }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Reports;
@@ -19,7 +20,8 @@ public sealed record CandidateFileInterview(
         var query = work.Db.LiveInterviews.Where(row => row.CandidateId == record.Id);
         if (view.IsSelfService)
         {
-            query = query.Where(row => row.DecisionSentAt != null);
+            query = query.Where(row => row.DecisionSentAt != null)
+                .Where(row => row.SentDecision == row.Decision || row.DecisionEmailState == EmailState.Sent);
         }
 
         var rows = await query.ToDictionaryAsync(row => row.Id, cancel);

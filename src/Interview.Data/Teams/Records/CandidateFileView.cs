@@ -1,3 +1,4 @@
+using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
@@ -30,13 +31,19 @@ internal sealed record CandidateFileView(bool NamesMembers, IReadOnlySet<string>
     /// Returns the view for self-service downloads: what the candidate's page shows, plus more once the decision is
     /// sent.
     /// </summary>
-    public CandidateFileView ToSelfService(CandidateRow row, AssessmentTerms terms, bool isScoreShown) => this with
+    public CandidateFileView ToSelfService(CandidateRow row, AssessmentTerms terms, bool isScoreShown)
     {
-        IsSelfService = true,
-        HasScore = isScoreShown || row.DecisionSentAt is not null,
-        HasQuestions = terms.Shows == CandidateView.Answers,
-        JudgedUntil = row.DecisionSentAt,
-    };
+        // A message that wasn't emailed may never have reached them, so changing the decision takes it back.
+        var isTold = row.SentDecision == row.Decision || row.DecisionEmailState == EmailState.Sent;
+        var toldAt = isTold ? row.DecisionSentAt : null;
+        return this with
+        {
+            IsSelfService = true,
+            HasScore = isScoreShown || toldAt is not null,
+            HasQuestions = terms.Shows == CandidateView.Answers,
+            JudgedUntil = toldAt,
+        };
+    }
 
     /// <summary>
     /// Converts an answer. For an auto-graded answer, showing the points would reveal the answer key.

@@ -31,6 +31,13 @@ public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navi
 
     private string Verb => Request.Decision == Decision.Open ? "Reopen" : $"{Request.Decision}";
 
+    /// <summary>One person's button saves the decision for the whole selection.</summary>
+    private string VerbForSelection => Session.Rounds.Count > 1 ? $"{Verb} all" : Verb;
+
+    private string CopyLabel => Session.IsNew ? $"{VerbForSelection} and copy" : "Copy message";
+
+    private string OpenMailLabel => Session.IsNew ? $"{VerbForSelection} and open in my mail" : "Open in my mail";
+
     private string Who =>
         Session.Rounds is [var only] ? only.Name : Numbers.Pluralize(Session.Rounds.Count, "candidate");
 
@@ -68,6 +75,36 @@ public sealed partial class DecisionDialog(IJSRuntime js, NavigationManager navi
             _module = await js.InvokeAsync<IJSObjectReference>("import", $"./{Assets["hiring/candidates.js"]}");
             await _module.InvokeVoidAsync("focusDialog");
         }
+    }
+
+    private static string DescribePosting(List<DecisionRecipient> untold)
+    {
+        if (untold.TrueForAll(recipient => recipient.HasTestPage))
+        {
+            return "It also appears on their test page.";
+        }
+
+        return untold.Exists(recipient => recipient.HasTestPage)
+            ? "It also appears on their test page, if they have one."
+            : "";
+    }
+
+    /// <summary>A test page shows a message only while its decision stands.</summary>
+    private string? DescribeEarlierMessage()
+    {
+        var changing = Session.Recipients
+            .Where(recipient => Session.IsNew && recipient.HasTestPage)
+            .Select(recipient => recipient.Status)
+            .Where(status => status.Decision != Request.Decision)
+            .ToList();
+        if (changing.Exists(status => status.Sent?.Decision == status.Decision))
+        {
+            return "This takes your earlier message off their test page.";
+        }
+
+        return changing.Exists(status => status.Sent?.Decision == Request.Decision)
+            ? "This puts your earlier message back on their test page."
+            : null;
     }
 
     private string Describe(CandidateRound round)

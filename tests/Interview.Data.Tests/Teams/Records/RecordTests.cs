@@ -161,7 +161,7 @@ public abstract class RecordTests(Database database)
         database.Clock.Advance(TimeSpan.FromDays(7));
         var untold = await files.FindOwn(attempt.Browser, key, Cancel);
 
-        await round.Sends(Decision.Advance, attempt.Candidate);
+        await round.Emails(Decision.Advance, attempt.Candidate);
         await round.Decides(Decision.Open, attempt.Candidate);
         var told = Assert.Single(await files.ListOwn(attempt.Browser, Cancel));
 

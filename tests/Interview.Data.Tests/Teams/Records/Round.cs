@@ -6,6 +6,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
+using Interview.Data.Tests.Teams.Messages;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -75,6 +76,17 @@ internal sealed record Round(TestTeam Team, Guid Assessment, Question Question)
         await Decides(decision, candidates);
         Assert.Equal(TeamOutcome.Succeeded, (await Service<DecisionMessages>()
             .Send(Team.Owner, Team.Id, new(decision, "Thank you", candidates), Later)).Outcome);
+    }
+
+    public async Task Emails(Decision decision, Guid candidate)
+    {
+        await Decides(decision, candidate);
+        var letter = new DecisionMailing(decision, "Thank you", [candidate])
+        {
+            Write = to => new(to.Person.Email, "Your application", "Thank you"),
+        };
+        Assert.Equal(1, (await Service<DecisionMessages>().Send(Team.Owner, Team.Id, letter, Later)).Value);
+        await Database.Delivers();
     }
 
     public async Task<IReadOnlyList<AuditEntry>> Log() =>

@@ -71,14 +71,50 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
         await table.OpenDialog("Decline Ines: Senior");
         await table.Change("[name=message]", "Not this time.");
 
-        await table.Press("Copy message");
+        await table.Expect(".decision-dialog [data-draft]", "It also appears on their test page.");
+        await table.Press("Decline and copy");
         await table.Expect(".decision-dialog .callout", "Enter a reason");
         await table.Change("[name=reason]", "Vague");
-        await table.CloseDialog("Copy message");
+        await table.CloseDialog("Decline and copy");
 
         await table.Expect(".round-cell:not(.test-cell) .round-status", "Copied");
         Assert.Equal("Hi Ines,\n\nNot this time.\n", Assert.Single(_script!.Invocations["copy"]).Arguments[0]);
         Assert.Contains("Not this time.", Texts(await app.CreateClient().Page($"/assess/{_key}"), ".typed"));
+    }
+
+    [Fact]
+    public async Task A_copied_message_reads_posted_on_their_page_until_the_decision_changes()
+    {
+        await Decide($"decide-{_interview}", "Decline");
+        await using var table = OpenTable();
+        await table.OpenDialog("Tell Ines");
+        await table.CloseDialog("Copy message");
+        var posted = await app.CreateClient().Page($"/assess/{_key}");
+
+        await Decide($"decide-{_interview}", "Advance");
+
+        Assert.Empty(Texts(await app.CreateClient().Page($"/assess/{_key}"), ".typed"));
+        Assert.StartsWith("Posted on", posted.Read(".typed + .aside"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Withdraw", "Withdraw")]
+    [InlineData("New link", "Replace link")]
+    public async Task An_invitations_link_is_turned_off_only_after_a_question(string item, string confirmation)
+    {
+        await _team.Invites(await _team.Assesses(Choice), "Omar", "o@example.org");
+        await using var table = OpenTable();
+        await table.Press("More for Omar");
+        await table.OpenDialog(item);
+        await table.Expect(".mud-dialog", "link stops working");
+        await table.CloseDialog("Cancel");
+        Assert.Empty(_script!.Invocations["post"]);
+
+        await table.Press("More for Omar");
+        await table.OpenDialog(item);
+        await table.CloseDialog(confirmation);
+
+        await table.Page.WaitForAssertionAsync(() => Assert.Single(_script.Invocations["post"]));
     }
 
     [Fact]
