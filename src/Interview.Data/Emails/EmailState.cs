@@ -15,10 +15,10 @@ public enum EmailState
     /// <summary>The mail server rejected the email permanently.</summary>
     Refused,
 
-    /// <summary>The email expired before the mail server accepted it.</summary>
+    /// <summary>The email expired before the mail server accepted it, or its address was corrected.</summary>
     GivenUp,
 
-    /// <summary>The email wasn't queued, because no mail server is configured.</summary>
+    /// <summary>No email goes to the address, usually because no mail server is configured.</summary>
     NoServer,
 
     /// <summary>The email wasn't queued, because the team reached its sending limit.</summary>

@@ -1,6 +1,7 @@
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
@@ -98,7 +99,8 @@ public sealed class CandidateProfiles
 
             var withAddress = await CandidateIdentity.ListRecords(work, email);
             var affected = await CandidateIdentity.ListRecords(work, [candidate, .. withAddress]);
-            await DecisionEvents.PublishChanges(work, affected, () => SetEmail(work, candidate, email.Trim()));
+            await DecisionEvents.PublishChanges(work, affected, () =>
+                CorrectedAddresses.Apply(work, affected, () => SetEmail(work, candidate, email.Trim())));
             return TeamOutcome.Succeeded;
         }, cancel);
 
