@@ -218,6 +218,7 @@ public static class DataServices
         .AddService<IdempotentInvitations>()
         .AddService<InvitationCopies>()
         .AddService<CandidateReminders>()
+        .AddService<EarlierDeadlines>()
         .AddService<DecisionMessages>()
         .AddService<NotificationPreferences>()
         .AddService<NotificationDigests>()

@@ -45,6 +45,9 @@ public enum TeamOutcome
     /// <summary>The deadline is in the past, or outside the assessment's window.</summary>
     InvalidDeadline,
 
+    /// <summary>An invited person would have less time to start, which a member has to confirm.</summary>
+    ShortensDeadline,
+
     /// <summary>A value isn't one of the available options.</summary>
     InvalidChoice,
 
@@ -101,6 +104,9 @@ public enum TeamOutcome
 
     /// <summary>The public link's candidate limit is out of range.</summary>
     InvalidCandidateLimit,
+
+    /// <summary>The assessment already has a public link, which a new one would turn off.</summary>
+    PublicLinkExists,
 
     /// <summary>The attempt has reached its limit of focus and paste events.</summary>
     TooMuchEvidence,

@@ -32,6 +32,7 @@ internal static class TeamRefusals
         TeamOutcome.InvalidMinutes => $"Enter 0 to {Candidates.MaxExtraMinutes} minutes.",
         TeamOutcome.InvalidDeadline =>
             "The deadline has to be in the future, between the test's opening and closing times.",
+        TeamOutcome.ShortensDeadline => "This would shorten an invited person's deadline. Confirm that first.",
         TeamOutcome.InvalidPerson => "Each person needs a valid name and email address.",
         TeamOutcome.InvalidChoice => "That option isn't available. Reload the page, and choose again.",
         TeamOutcome.EditConflict => "This has changed in the meantime. Read it again, then decide.",
@@ -61,6 +62,7 @@ internal static class TeamRefusals
             + "what they may use, and what's recorded are locked.",
         TeamOutcome.InvalidCandidateLimit =>
             $"Enter a limit from 1 to {Numbers.FormatCount(Assessments.MaxPublicCandidates)}.",
+        TeamOutcome.PublicLinkExists => "This test already has a public link, and it still works.",
         TeamOutcome.TooMuchEvidence => "This attempt has reached its limit of recorded events.",
         TeamOutcome.UnconfirmedEmail => "Confirm your email address first.",
         TeamOutcome.TooManySamples => $"You can send up to {InvitationEmails.SamplesPerDay} tests a day.",

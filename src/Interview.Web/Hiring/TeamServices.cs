@@ -36,6 +36,7 @@ internal static class TeamServices
             .AddPerBank<SetFolders>()
             .AddHostedService<DeletionEmails>()
             .AddSingleton<InvitationSender>()
+            .AddSingleton<DeadlineEmails>()
             .AddTransient<QuestionSelectionLoader>()
             .AddPerBank<AssessmentTemplates>()
             .AddPerBank<ExportTables>()

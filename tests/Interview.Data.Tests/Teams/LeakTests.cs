@@ -27,6 +27,7 @@ public abstract class LeakTests(Database database)
         Assessments.ListForTeam: Viewer
         Assessments.ListPage: Viewer
         Assessments.PublishAndCreate: Curator
+        Assessments.ReplacePublicLink: Curator
         Assessments.RevokePublicLink: Curator
         Assessments.UpdateTerms: Curator
         AttemptTimes.ListForAssessment: Viewer
@@ -81,6 +82,8 @@ public abstract class LeakTests(Database database)
         DeletionRequests.ListOpen: Curator
         DeletionWarnings.ListForTeam: Curator
         DemographicSurveys.GetRates: Curator
+        EarlierDeadlines.SetForCandidate: Curator
+        EarlierDeadlines.SetForTest: Curator
         Estimates.GetSheet: Reviewer
         Estimates.ListPending: Reviewer
         Estimates.Save: Reviewer

@@ -198,6 +198,7 @@ internal sealed class TeamThings
     {
         "candidate" when method.Name is nameof(Candidates.Withdraw) or nameof(Candidates.UpdateInvitation) =>
             _invited,
+        "candidate" when method.DeclaringType == typeof(EarlierDeadlines) => _invited,
         "candidate" when method.Name == nameof(Candidates.Extend) => _ids["running"],
         "session" when method.Name == nameof(CandidateMocks.Attach) => _ids["held"],
         "set" when method.Name == nameof(SetLifecycle.Delete) => _ids["unused"],
@@ -225,7 +226,8 @@ internal sealed class TeamThings
         "mock" => "chat",
         "level" => InterviewLevel.Senior,
         "minutes" or "extraMinutes" => 45,
-        "scheduledFor" or "deadline" => null,
+        "scheduledFor" or "deadline" or "writeEmail" => null,
+        "startBy" => _terms.OpensAt.AddDays(1),
         "address" => "https://hooks.example.org/",
         "assessments" or "secret" => null,
         "subject" => _ids["assessment"],

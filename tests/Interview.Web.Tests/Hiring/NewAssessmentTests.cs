@@ -1,6 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Web.Hiring.Inviting;
@@ -129,7 +130,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         foreach (var test in (await Get<Assessments>().ListForTeam(owner.Id, team, Cancel))!)
         {
             var closed = test.Terms with { OpensAt = now.AddDays(-2), ClosesAt = now.AddDays(-1) };
-            await Get<Assessments>().UpdateTerms(owner.Id, team, test.Id, closed, Cancel);
+            await Get<EarlierDeadlines>().SetForTest(owner.Id, team, test.Id, closed, writeEmail: null, Cancel);
         }
     }
 }

@@ -1,4 +1,5 @@
 using Interview.Data.Model;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
@@ -85,43 +86,22 @@ public sealed class Assessments
     /// Updates an assessment's terms. Once a candidate has started, the time limit, allowed help, and recording
     /// settings can't change.
     /// </summary>
+    /// <remarks>It refuses to shorten an invitation's deadline, which <see cref="EarlierDeadlines"/> does.</remarks>
     public Task<TeamOutcome> UpdateTerms(
         Guid user, Guid teamId, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
         _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
-            var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
-            if (row is null)
+            await work.Lock();
+            var invited = work.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
+            if (terms.AreValid && (await PromisedDeadlines.ListLosingTime(work, invited, terms.ClosesAt)).Count > 0)
             {
-                return TeamOutcome.NotFound;
+                return TeamOutcome.ShortensDeadline;
             }
 
-            if (!terms.AreValid)
-            {
-                return TeamOutcome.InvalidTerms;
-            }
-
-            var invited = work.Db.Candidates.Where(candidate => candidate.AssessmentId == assessment);
-            if (!terms.HasSameRules(row.Terms) && await invited.AnyAsync(candidate => candidate.SessionId != null))
-            {
-                return TeamOutcome.RulesLocked;
-            }
-
-            await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
-                .SetProperty(it => it.Terms, terms)
-                .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= work.Now));
-            await work.WriteAuditEntry(TeamAction.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
-            if (terms.OpensAt > row.Terms.OpensAt)
-            {
-                var waiting = invited.Where(candidate => candidate.SessionId == null && candidate.Deadline != null);
-                await InvitationStore.Apply(work.Db, waiting, work.Now, invitation => invitation.Reschedule(), work);
-            }
-
-            return TeamOutcome.Succeeded;
+            return await SaveTerms(work, assessment, terms);
         }, cancel);
 
-    /// <summary>
-    /// Creates a public link that anyone can use to take the assessment, replacing any previous link.
-    /// </summary>
+    /// <summary>Creates a public link that anyone can use to take the assessment, unless it has one.</summary>
     /// <param name="maxCandidates">The candidate limit, from 1 to <see cref="MaxPublicCandidates"/>.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The link's secret key, which is returned only once.</returns>
@@ -129,21 +109,20 @@ public sealed class Assessments
         Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
         _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
         {
-            if (maxCandidates is < 1 or > MaxPublicCandidates)
+            await work.Lock();
+            if (await work.QueryCurrentAssessment(assessment).AnyAsync(row => row.OpenKeyHash != null))
             {
-                return TeamOutcome.InvalidCandidateLimit;
+                return TeamOutcome.PublicLinkExists;
             }
 
-            var target = await work.FindInvitationTarget(assessment);
-            if (!target.Succeeded)
-            {
-                return target.Outcome;
-            }
-
-            var key = LinkKey.Generate();
-            var outcome = await SetLink(work, assessment, LinkKey.Hash(key), maxCandidates);
-            return outcome == TeamOutcome.Succeeded ? key : outcome;
+            return await IssuePublicLink(work, assessment, maxCandidates);
         }, cancel);
+
+    /// <summary>Creates a public link like <see cref="CreatePublicLink"/>. The previous one stops working.</summary>
+    public Task<TeamResult<string>> ReplacePublicLink(
+        Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
+        _authorizer.Write(
+            user, teamId, TeamRight.Curate, work => IssuePublicLink(work, assessment, maxCandidates), cancel);
 
     /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
     public Task<TeamOutcome> RevokePublicLink(
@@ -222,6 +201,57 @@ public sealed class Assessments
         await work.WriteAuditEntry(
             TeamAction.CreatedAssessment, id, new AuditDetails { Assessment = id, Detail = detail });
         return id;
+    }
+
+    /// <summary>Saves an assessment's terms in the caller's transaction.</summary>
+    internal static async Task<TeamOutcome> SaveTerms(TeamContext work, Guid assessment, AssessmentTerms terms)
+    {
+        var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
+        if (row is null)
+        {
+            return TeamOutcome.NotFound;
+        }
+
+        if (!terms.AreValid)
+        {
+            return TeamOutcome.InvalidTerms;
+        }
+
+        var invited = work.Db.Candidates.Where(candidate => candidate.AssessmentId == assessment);
+        if (!terms.HasSameRules(row.Terms) && await invited.AnyAsync(candidate => candidate.SessionId != null))
+        {
+            return TeamOutcome.RulesLocked;
+        }
+
+        await work.QueryAssessment(assessment).ExecuteUpdateAsync(rows => rows
+            .SetProperty(it => it.Terms, terms)
+            .SetProperty(it => it.IsClosed, row.IsClosed && terms.ClosesAt <= work.Now));
+        await work.WriteAuditEntry(TeamAction.ChangedAssessment, assessment, TermsDiff.Compare(row.Terms, terms));
+        if (terms.OpensAt > row.Terms.OpensAt)
+        {
+            var waiting = invited.Where(candidate => candidate.SessionId == null && candidate.Deadline != null);
+            await InvitationStore.Apply(work.Db, waiting, work.Now, invitation => invitation.Reschedule(), work);
+        }
+
+        return TeamOutcome.Succeeded;
+    }
+
+    private static async Task<TeamResult<string>> IssuePublicLink(TeamContext work, Guid assessment, int maxCandidates)
+    {
+        if (maxCandidates is < 1 or > MaxPublicCandidates)
+        {
+            return TeamOutcome.InvalidCandidateLimit;
+        }
+
+        var target = await work.FindInvitationTarget(assessment);
+        if (!target.Succeeded)
+        {
+            return target.Outcome;
+        }
+
+        var key = LinkKey.Generate();
+        var outcome = await SetLink(work, assessment, LinkKey.Hash(key), maxCandidates);
+        return outcome == TeamOutcome.Succeeded ? key : outcome;
     }
 
     private static async Task<TeamOutcome> SetLink(TeamContext work, Guid assessment, string? hash, int maxCandidates)

@@ -82,6 +82,7 @@ public sealed class Candidates
         Apply(user, teamId, candidate, invitation => invitation.Withdraw(), cancel);
 
     /// <summary>Changes the extra time and deadline of a candidate who hasn't started. Null keeps a value.</summary>
+    /// <remarks>It refuses an earlier deadline, which <see cref="EarlierDeadlines"/> sets.</remarks>
     public Task<TeamOutcome> UpdateInvitation(
         Guid user,
         Guid teamId,
@@ -89,7 +90,19 @@ public sealed class Candidates
         int? extraMinutes,
         DateTimeOffset? deadline,
         CancellationToken cancel = default) =>
-        Apply(user, teamId, candidate, invitation => invitation.Update(extraMinutes, deadline), cancel);
+        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        {
+            await work.Lock();
+            if (deadline is { } startBy
+                && startBy > work.Now
+                && (await PromisedDeadlines.ListLosingTime(work, work.QueryCandidate(candidate), startBy)).Count > 0)
+            {
+                return TeamOutcome.ShortensDeadline;
+            }
+
+            var result = await InvitationStore.Apply(work, candidate, record => record.Update(extraMinutes, deadline));
+            return result.Outcome;
+        }, cancel);
 
     /// <summary>Adds time to a running attempt.</summary>
     public Task<TeamOutcome> Extend(

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Web.Hiring.Inviting;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -60,6 +61,7 @@ internal static class CandidateApi
         Guid candidate,
         CandidateChange body,
         Candidates candidates,
+        DeadlineEmails deadlines,
         CancellationToken cancel)
     {
         var isEmpty = body is { ExtraMinutes: null, Deadline: null };
@@ -76,8 +78,15 @@ internal static class CandidateApi
             return ApiProblems.NotFound("candidate");
         }
 
+        // A request that names one candidate's deadline is its own confirmation.
+        if (body.Deadline is { } deadline)
+        {
+            var result = await deadlines.SetForCandidate(key, team, candidate, body.ExtraMinutes, deadline);
+            return ToResult(result.Outcome);
+        }
+
         return ToResult(
-            await candidates.UpdateInvitation(key, team, candidate, body.ExtraMinutes, body.Deadline, cancel));
+            await candidates.UpdateInvitation(key, team, candidate, body.ExtraMinutes, deadline: null, cancel));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(

@@ -79,6 +79,19 @@ internal static partial class CandidateEmails
             "This is our only reminder.",
             FormatContactLine(to.Terms)));
 
+    /// <summary>Builds the message about a shortened deadline, which may have passed already.</summary>
+    public static Email BuildEarlierDeadline(Addressee to, DateTimeOffset now)
+    {
+        var deadline = to.Terms.ClampDeadline(to.Person.Deadline);
+        var time = AssessmentText.FormatTime(to.Terms, deadline);
+        var news = deadline > now
+            ? $"{to.Team} has set an earlier deadline for your test: {to.Terms.Title}. Start anytime before {time}. "
+                + "Your link stays the same."
+            : $"{to.Team} has closed your test early: {to.Terms.Title}. You can no longer start it.";
+        var text = JoinParagraphs($"Hi {GetGreetingName(to.Person)},", news, FormatContactLine(to.Terms));
+        return CreateEmail(to, link: null, $"Earlier deadline: your test with {to.Team}", text);
+    }
+
     /// <summary>
     /// Builds the decision email. The subject omits the outcome because others may see a notification.
     /// </summary>

@@ -1,5 +1,6 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Messages;
 using Interview.Web.Shared;
 using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
@@ -12,6 +13,8 @@ public sealed partial class EditInvitationForm
     private const int InvalidMinutes = -1;
 
     private Candidate? _candidate;
+    private DateTimeOffset? _unconfirmedDeadline;
+    private IReadOnlyList<DeadlineRecipient>? _shortened;
     private string? _problem;
 
     [Parameter, EditorRequired] public Guid TeamId { get; set; }
@@ -24,7 +27,10 @@ public sealed partial class EditInvitationForm
     [SupplyParameterFromForm(FormName = "extra", Name = "minutes")] private int? Minutes { get; set; }
     [SupplyParameterFromForm(FormName = "extra", Name = "deadline")] private string? Deadline { get; set; }
     [SupplyParameterFromForm(FormName = "extra", Name = "added")] private string? Added { get; set; }
+    [SupplyParameterFromForm(FormName = "extra", Name = EarlierDeadlineQuestion.FieldName)]
+    private string? DeadlineAnswer { get; set; }
     [Inject] private Candidates Candidates { get; set; } = null!;
+    [Inject] private DeadlineEmails Deadlines { get; set; } = null!;
     [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     protected override async Task OnInitializedAsync()
@@ -38,6 +44,11 @@ public sealed partial class EditInvitationForm
     private async Task Save(Candidate candidate)
     {
         var outcome = await Update(candidate);
+        if (_unconfirmedDeadline is not null || _shortened is not null)
+        {
+            return;
+        }
+
         if (outcome == TeamOutcome.Succeeded)
         {
             Navigation.NavigateTo(ListUrl);
@@ -59,7 +70,9 @@ public sealed partial class EditInvitationForm
             return await Candidates.Extend(User, TeamId, candidate.Id, FormText.ParseInt(Added) ?? InvalidMinutes);
         }
 
-        var hasNewDeadline = Deadline is not null && Deadline != LocalTimeInput.ToInputValue(candidate.Deadline);
+        var hasNewDeadline = Deadline is not null
+            && Deadline != LocalTimeInput.ToInputValue(candidate.Deadline)
+            && DeadlineAnswer != EarlierDeadlineQuestion.Keep;
         var deadline = hasNewDeadline ? LocalTimeInput.Parse(Deadline) : null;
         if (hasNewDeadline && deadline is null)
         {
@@ -71,6 +84,20 @@ public sealed partial class EditInvitationForm
             return TeamOutcome.InvalidMinutes;
         }
 
-        return await Candidates.UpdateInvitation(User, TeamId, candidate.Id, Minutes, deadline);
+        var outcome = await Candidates.UpdateInvitation(User, TeamId, candidate.Id, Minutes, deadline);
+        return outcome == TeamOutcome.ShortensDeadline ? await AskOrShorten(candidate, deadline!.Value) : outcome;
+    }
+
+    private async Task<TeamOutcome> AskOrShorten(Candidate candidate, DateTimeOffset deadline)
+    {
+        if (DeadlineAnswer != EarlierDeadlineQuestion.GetConfirmation(deadline))
+        {
+            _unconfirmedDeadline = deadline;
+            return TeamOutcome.ShortensDeadline;
+        }
+
+        var result = await Deadlines.SetForCandidate(User, TeamId, candidate.Id, Minutes, deadline);
+        _shortened = result.Value;
+        return result.Outcome;
     }
 }

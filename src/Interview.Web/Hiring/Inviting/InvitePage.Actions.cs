@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Sets;
 using Interview.Web.Shared.Drafts;
@@ -18,6 +19,8 @@ public sealed partial class InvitePage
     private IReadOnlyList<string> _alreadyInvited = [];
     private IReadOnlyList<Candidate> _candidates = [];
     private IReadOnlyList<NameConflict> _nameConflicts = [];
+    private IReadOnlyList<Candidate> _losingTime = [];
+    private IReadOnlyList<DeadlineRecipient>? _shortened;
     private SentInvitations? _sent;
     private string? _error;
     private string? _status;
@@ -26,7 +29,12 @@ public sealed partial class InvitePage
 
     [SupplyParameterFromForm(Name = "")] private TermsForm? SentTerms { get; set; }
 
+    [SupplyParameterFromForm(Name = EarlierDeadlineQuestion.FieldName)]
+    private string? DeadlineAnswer { get; set; }
+
     [Inject] private Candidates Candidates { get; set; } = null!;
+
+    [Inject] private DeadlineEmails Deadlines { get; set; } = null!;
 
     [Inject] private CandidateProfiles Profiles { get; set; } = null!;
     [Inject] private SetImports Imports { get; set; } = null!;
@@ -85,8 +93,7 @@ public sealed partial class InvitePage
 
         if (IsSettings)
         {
-            var outcome = await Assessments.UpdateTerms(User, Id, _assessment!.Id, _terms);
-            return RedirectOrDescribe(outcome, AssessmentUrl);
+            return await SaveSettings(_assessment!.Id);
         }
 
         if (IsNew && _form.Later is not null)
@@ -117,6 +124,46 @@ public sealed partial class InvitePage
         }
 
         return TermsForm.FindError(_terms);
+    }
+
+    private async Task<string?> SaveSettings(Guid assessment)
+    {
+        var outcome = await Assessments.UpdateTerms(User, Id, assessment, _terms);
+        if (outcome != TeamOutcome.ShortensDeadline)
+        {
+            return RedirectOrDescribe(outcome, AssessmentUrl);
+        }
+
+        if (DeadlineAnswer == EarlierDeadlineQuestion.GetConfirmation(_terms.ClosesAt))
+        {
+            return await ShortenDeadlines(assessment);
+        }
+
+        var invited = await Candidates.ListForAssessment(User, Id, assessment) ?? [];
+        var losingTime = invited.Where(person => person.LosesTimeTo(_terms.ClosesAt)).ToList();
+        if (DeadlineAnswer != EarlierDeadlineQuestion.Keep && losingTime.Count > 0)
+        {
+            _losingTime = losingTime;
+            return null;
+        }
+
+        // Close as early as their deadlines allow.
+        _terms = _terms with { ClosesAt = losingTime.Select(person => person.Deadline).Append(_terms.ClosesAt).Max() };
+        return TermsForm.FindError(_terms)
+            ?? RedirectOrDescribe(await Assessments.UpdateTerms(User, Id, assessment, _terms), AssessmentUrl);
+    }
+
+    private async Task<string?> ShortenDeadlines(Guid assessment)
+    {
+        var result = await Deadlines.SetForTest(User, Id, assessment, _terms);
+        if (!result.Succeeded)
+        {
+            return TeamRefusals.DescribeForTeam(result.Outcome);
+        }
+
+        _shortened = result.Value;
+        await DraftCleanupMiddleware.Clear(Context);
+        return null;
     }
 
     private async Task<string?> CopyTemplate()

@@ -66,6 +66,8 @@ public sealed partial class InvitePage
 
     private bool ShowsInviteeFields => !IsSettings && _sent is null;
 
+    private bool IsDone => _sent is not null || _shortened is not null;
+
     private bool SendsEmails => Invitations.CanSend && _form.WantsEmails;
 
     private string AssessmentUrl => $"{TeamUrl}/assessments/{_assessment?.Id ?? _sent?.Assessment}";
@@ -188,7 +190,7 @@ public sealed partial class InvitePage
     {
         if (IsSettings)
         {
-            return "Saving doesn't email anyone.";
+            return "Saving doesn't email anyone. If it would shorten someone's deadline, we ask first.";
         }
 
         if (!IsNew && _terms.ClosesAt <= Time.GetUtcNow())

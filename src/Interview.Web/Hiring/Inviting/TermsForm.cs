@@ -110,7 +110,7 @@ public sealed class TermsForm
     {
         Title = Title?.Trim() ?? "",
         OpensAt = LocalTimeInput.Parse(Opens) ?? before.OpensAt,
-        ClosesAt = LocalTimeInput.Parse(Closes) ?? before.ClosesAt,
+        ClosesAt = ChooseClosingTime(before),
         Minutes = FormText.ParseInt(Minutes) ?? 0,
         KeepUntil = LocalTimeInput.Parse(Keep) ?? before.KeepUntil,
         Shows = FormText.ParseEnum<CandidateView>(Shows) ?? before.Shows,
@@ -217,9 +217,12 @@ public sealed class TermsForm
         return zone?.Id;
     }
 
-    private string? ChooseTimeZone(AssessmentTerms before)
-    {
-        var keepsClosingTime = Closes == LocalTimeInput.ToInputValue(before.ClosesAt);
-        return keepsClosingTime && before.TimeZone is not null ? before.TimeZone : GetVisitorTimeZone();
-    }
+    private bool KeepsClosingTime(AssessmentTerms before) => Closes == LocalTimeInput.ToInputValue(before.ClosesAt);
+
+    /// <summary>The field has no seconds, so parsing an untouched one would shorten every deadline.</summary>
+    private DateTimeOffset ChooseClosingTime(AssessmentTerms before) =>
+        KeepsClosingTime(before) ? before.ClosesAt : LocalTimeInput.Parse(Closes) ?? before.ClosesAt;
+
+    private string? ChooseTimeZone(AssessmentTerms before) =>
+        KeepsClosingTime(before) && before.TimeZone is not null ? before.TimeZone : GetVisitorTimeZone();
 }

@@ -3,11 +3,13 @@ using Interview.Data.Crash;
 using Interview.Data.Model;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Shortcuts;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Query;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Assessing;
 
@@ -26,6 +28,8 @@ public abstract class InvitationStoreTests(Database database)
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private EarlierDeadlines Deadlines => database.Services.GetRequiredService<EarlierDeadlines>();
 
     [Fact]
     public void Only_the_store_updates_candidates()
@@ -157,7 +161,7 @@ public abstract class InvitationStoreTests(Database database)
             Command.Submit => database.Sessions.Finish(row.LearnerId ?? default, row.SessionId ?? default, Cancel),
             Command.Renew => Remember(database.Candidates.Renew(owner, team, row.Id, Cancel), row.Email!),
             Command.Withdraw => database.Candidates.Withdraw(owner, team, row.Id, Cancel),
-            Command.Update => database.Candidates.UpdateInvitation(owner, team, row.Id, 5, now.AddHours(1), Cancel),
+            Command.Update => Deadlines.SetForCandidate(owner, team, row.Id, 5, now.AddHours(1), null, Cancel),
             Command.Extend => database.Candidates.Extend(owner, team, row.Id, 5, Cancel),
             Command.Reopen => database.Candidates.Reopen(owner, team, row.Id, 5, Cancel),
             Command.Postpone => Postpone(now.AddMinutes(random.Next(4) == 0 ? 120 : 1), browser == 0 ? 1 : null),
@@ -180,9 +184,8 @@ public abstract class InvitationStoreTests(Database database)
     private async Task Postpone(DateTimeOffset opening, int? daysToStart)
     {
         _terms = _terms with { OpensAt = opening, ClosesAt = opening.AddDays(7), DaysToStart = daysToStart };
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await database.Assessments.UpdateTerms(_team.Owner, _team.Id, _assessment, _terms, Cancel));
+        var result = await Deadlines.SetForTest(_team.Owner, _team.Id, _assessment, _terms, writeEmail: null, Cancel);
+        Assert.Equal(TeamOutcome.Succeeded, result.Outcome);
     }
 
     private async Task DeleteData(int browser)

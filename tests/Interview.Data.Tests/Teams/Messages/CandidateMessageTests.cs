@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Interview.Data.Tests.Teams.Messages;
 
 /// <summary>What candidates get: the invitation, the reminder, and the decision.</summary>
-public abstract class CandidateMessageTests(Database database)
+public abstract partial class CandidateMessageTests(Database database)
 {
     private static CancellationToken Cancel => Learner.Cancel;
 
