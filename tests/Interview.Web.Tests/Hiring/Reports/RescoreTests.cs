@@ -24,7 +24,7 @@ public sealed class RescoreTests(TeamApp app)
         var url = await SetPageContext.FindUrl(team.Browser, assessment);
         await using var updating = await SetPageContext.Open(app, team.Owner, url);
         await updating.Press("Update…");
-        await updating.Press("Update");
+        await updating.Press("Update and rank separately");
         await updating.AssertTexts(".set-pending p");
 
         await using var page = await SetPageContext.Open(app, team.Owner, url);

@@ -108,7 +108,7 @@ public sealed class RewordedOptionTests(TeamApp app)
             "Ann answered “Send an idempotency key”: 1 → 0",
             "Bob answered “Raise the timeuot”: 0 → 1");
         await page.Change("[name=rescore]", confirms);
-        await page.Press(confirms ? "Update and re-score" : "Update");
+        await page.Press(confirms ? "Update and re-score" : "Update and rank separately");
         await page.AssertTexts(".set-pending p");
 
         Assert.Equal((annsResult, "Send an idempotency key"), await ReadAnswer(team, ann));

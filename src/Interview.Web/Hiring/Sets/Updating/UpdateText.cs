@@ -13,6 +13,7 @@ internal static class UpdateText
     public static string GetAction(SetUpdatePreview preview) => preview switch
     {
         { Effect: EditEffect.Rescored } => "Update and re-score",
+        { Effect: EditEffect.Separate, EarlierTexts.IsEmpty: false } => "Update and rank separately",
         { Pending.NotStarted: 0 } => "Update",
         _ => $"Update for {Numbers.Pluralize(preview.Pending.NotStarted, "person", "people")}",
     };
