@@ -79,7 +79,7 @@ internal static partial class QuestionContent
     /// <param name="move">Gives each part's index in the text that this key is compared with.</param>
     public static string GetKey(Question question, Func<int, int> move)
     {
-        IEnumerable<string> facts = question switch
+        var facts = question switch
         {
             ChoiceQuestion choice =>
                 choice.Options.Index().Where(option => option.Item.IsRight).Select(option => $"{move(option.Index)}"),
