@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using Interview.Data.Code;
 using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Questions;
-using Interview.Questions.Kinds;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Items;
@@ -46,14 +44,7 @@ public sealed class ItemAutosave
             }
 
             await SetIncompleteSource(work, row, source: null);
-            var outcome = await SaveText(work, row, edit);
-            if (outcome == TeamOutcome.Succeeded && question is ChoiceQuestion choice
-                && choice.Options.Length == edit.OptionIds.Length)
-            {
-                await OptionIds.Save(work, row, choice, edit.OptionIds);
-            }
-
-            return outcome;
+            return await SaveText(work, row, edit);
         }, cancel);
     }
 
@@ -138,8 +129,4 @@ public sealed class ItemAutosave
 /// <summary>A valid text from a question's editor.</summary>
 /// <param name="Basis">The <see cref="TeamItem.LatestSource"/> that the member edited.</param>
 /// <param name="OpenedAt">When the editor was opened. The text that it had then stays in the history.</param>
-public sealed record AutosaveEdit(string Basis, Question Question, DateTimeOffset OpenedAt)
-{
-    /// <summary>For each option, its ID from <see cref="TeamItem.GetOptionId"/>, or a new one. May be empty.</summary>
-    public ImmutableArray<string> OptionIds { get; init; } = [];
-}
+public sealed record AutosaveEdit(string Basis, Question Question, DateTimeOffset OpenedAt);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Interview.Questions;
-using Interview.Questions.Kinds;
 
 namespace Interview.Data.Teams.Items;
 
@@ -21,23 +20,6 @@ public sealed record TeamItem(Question Question, ItemState State, DateTimeOffset
 
     /// <summary>Whether a set can ask it.</summary>
     public bool IsUsable => State == ItemState.Published && IncompleteSource is null;
-
-    internal OptionIds OptionIds { get; init; } = OptionIds.Empty;
-
-    /// <summary>Returns the ID that an editor keeps for the option with this plain text.</summary>
-    public string GetOptionId(string text)
-    {
-        var byWording = OptionIds.FromWording(text);
-        if (Question is not ChoiceQuestion choice)
-        {
-            return byWording;
-        }
-
-        return choice.Options.Zip(OptionIds.ListForQuestion(choice))
-            .Where(pair => OptionIds.FromWording(pair.First.Text.Plain) == byWording)
-            .Select(pair => pair.Second)
-            .FirstOrDefault(byWording);
-    }
 }
 
 /// <summary>An event in the history of a team's question.</summary>

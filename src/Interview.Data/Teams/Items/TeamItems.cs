@@ -48,11 +48,7 @@ public sealed class TeamItems
                 return null;
             }
 
-            return item with
-            {
-                Events = [.. await ItemEvents.List(work, found.Id, cancel)],
-                OptionIds = OptionIds.Deserialize(found.OptionIds),
-            };
+            return item with { Events = [.. await ItemEvents.List(work, found.Id, cancel)] };
         }, cancel);
 
     /// <summary>Creates or updates a question. A coding exercise must pass the judge's validation.</summary>

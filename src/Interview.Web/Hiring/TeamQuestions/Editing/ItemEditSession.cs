@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using Interview.Data.Teams;
@@ -93,10 +92,9 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     /// <summary>Saves the draft as an edit of a copy, which has the text that the member began with.</summary>
     public async Task<TeamOutcome> SaveAs(Question copy)
     {
-        var optionIds = Draft.ListOptionIds(Item);
         var draft = await checker.Check(_user, copy.Id, Draft);
         _openedAt = DateTimeOffset.MaxValue;
-        return await Retries.Run(() => Write(copy.Id, copy.Source, draft, optionIds));
+        return await Retries.Run(() => Write(copy.Id, copy.Source, draft));
     }
 
     private async Task SaveAfter(Task previous)
@@ -121,12 +119,11 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     private async Task SaveDraft(string text)
     {
         // The member keeps typing, so read all of the draft before the first await.
-        var optionIds = Draft.ListOptionIds(Item);
         var merged = Draft.Copy();
         Checked = await checker.Check(_user, Item.Question.Id, Draft);
 
         // No stored text is empty, so that basis conflicts with any text but the one that's being saved.
-        var outcome = await WriteAndReload(_isRestoredFromOlderText ? "" : _basis, Checked, optionIds);
+        var outcome = await WriteAndReload(_isRestoredFromOlderText ? "" : _basis, Checked);
         var hasUnseenEdits = false;
         if (outcome == TeamOutcome.EditConflict)
         {
@@ -135,7 +132,7 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
             KeptSource = result.Source;
             if (isMerged || Item.LatestSource == _overwritable)
             {
-                outcome = await WriteAndReload(Item.LatestSource, result, merged.ListOptionIds(Item));
+                outcome = await WriteAndReload(Item.LatestSource, result);
                 Checked = Checked with { Problem = result.Problem };
                 hasUnseenEdits = merged.GetText() != text;
             }
@@ -165,16 +162,16 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
         return !merge.HasConflict && !_isRestoredFromOlderText;
     }
 
-    private async Task<TeamOutcome> WriteAndReload(string basis, CheckedDraft draft, ImmutableArray<string> optionIds)
+    private async Task<TeamOutcome> WriteAndReload(string basis, CheckedDraft draft)
     {
-        var outcome = await Retries.Run(() => Write(Item.Question.Id, basis, draft, optionIds));
+        var outcome = await Retries.Run(() => Write(Item.Question.Id, basis, draft));
         Item = await Retries.Run(() => items.Find(_user, _team, Item.Question.Id)) ?? Item;
         return outcome;
     }
 
-    private Task<TeamOutcome> Write(string id, string basis, CheckedDraft draft, ImmutableArray<string> optionIds) =>
+    private Task<TeamOutcome> Write(string id, string basis, CheckedDraft draft) =>
         draft.Question is { } question
-            ? autosave.Save(_user, _team, new AutosaveEdit(basis, question, _openedAt) { OptionIds = optionIds })
+            ? autosave.Save(_user, _team, new AutosaveEdit(basis, question, _openedAt))
             : autosave.SaveIncomplete(_user, _team, id, basis, draft.Source);
 
     private void SetBasis(string source)

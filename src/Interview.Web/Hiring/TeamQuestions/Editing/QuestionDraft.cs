@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using Interview.Data.Teams.Items;
 
 namespace Interview.Web.Hiring.TeamQuestions.Editing;
 
@@ -41,10 +39,6 @@ public sealed partial class QuestionDraft
         Form.IsEdited = Form.ToMarkdown() != _loadedFormText;
         return Form.IsEdited ? Form.ToMarkdown() : Markdown;
     }
-
-    /// <summary>Lists the IDs of the options in <see cref="GetText"/>. Markdown has none.</summary>
-    internal ImmutableArray<string> ListOptionIds(TeamItem stored) =>
-        Form is null ? [] : [.. Form.Options.Where(option => option.HasContent).Select(option => option.GetId(stored))];
 
     internal QuestionDraft Copy()
     {

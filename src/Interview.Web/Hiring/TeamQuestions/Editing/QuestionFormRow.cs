@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Interview.Data.Teams.Items;
 using Interview.Exchange;
 using Interview.Exchange.MarkdownLists;
 using Interview.Exchange.Markup;
@@ -12,8 +11,6 @@ internal sealed partial class QuestionFormRow
 {
     private (string Text, string Markdown) _loaded = ("", "");
     private bool _hasFormatting;
-    private string? _loadedPlainText;
-    private string? _id;
 
     /// <summary>Plain text, like a spreadsheet's cell, unless it has backticks or was loaded with formatting.</summary>
     public string Text { get; set; } = "";
@@ -62,15 +59,9 @@ internal sealed partial class QuestionFormRow
         _hasFormatting = RichText.OfMarkdown(Escape(plain)) != rendered;
         Text = _hasFormatting ? markdown : plain;
         _loaded = (Text, markdown);
-        _loadedPlainText = rendered?.Plain;
     }
 
     public QuestionFormRow Copy() => (QuestionFormRow)MemberwiseClone();
-
-    /// <summary>Returns the option's ID, which rewording doesn't change. An added option gets a new one.</summary>
-    /// <param name="stored">The question as it was stored before the form's first edit.</param>
-    public string GetId(TeamItem stored) =>
-        _id ??= _loadedPlainText is null ? $"{Guid.NewGuid():n}" : stored.GetOptionId(_loadedPlainText);
 
     /// <summary>Writes the row as a list item that starts with the marker.</summary>
     public string ToMarkdown(string marker)
