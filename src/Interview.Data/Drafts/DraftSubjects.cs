@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
+using Interview.Data.Teams.Assessing;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Drafts;
@@ -35,8 +36,7 @@ internal static partial class DraftSubjects
                 return await db.Members.Where(row => row.OrganizationId == id && row.UserId == user)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Role, row => row.Role)) > 0;
             case "candidates":
-                return await db.Candidates.Where(row => row.Id == id)
-                    .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Number, row => row.Number)) > 0;
+                return await InvitationStore.Lock(db.Candidates.Where(row => row.Id == id)) > 0;
             case "interviews":
                 return await db.LiveInterviews.Where(row => row.Id == id)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Version, row => row.Version)) > 0;

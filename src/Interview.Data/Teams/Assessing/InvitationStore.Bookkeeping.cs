@@ -33,6 +33,10 @@ internal static partial class InvitationStore
     public static Task<int> SetName(IQueryable<CandidateRow> rows, string name) =>
         rows.Where(row => row.Name != null).ExecuteUpdateAsync(set => set.SetProperty(row => row.Name, name));
 
+    /// <summary>Locks rows with an update that changes nothing.</summary>
+    public static Task<int> Lock(IQueryable<CandidateRow> rows) =>
+        rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ExtraMinutes, row => row.ExtraMinutes));
+
     public static Task<int> ClearReminder(IQueryable<CandidateRow> rows) =>
         rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.AwaitsReminder, false));
 
@@ -83,9 +87,8 @@ internal static partial class InvitationStore
         .SetProperty(row => row.TrackerAddress, (string?)null));
 
     /// <summary>Keeps an assessment's candidates from starting until the transaction ends.</summary>
-    public static Task<int> LockUnstarted(InterviewDb db, Guid assessment) => db.Candidates
-        .Where(row => row.AssessmentId == assessment && row.SessionId == null)
-        .ExecuteUpdateAsync(set => set.SetProperty(row => row.ExtraMinutes, row => row.ExtraMinutes));
+    public static Task<int> LockUnstarted(InterviewDb db, Guid assessment) =>
+        Lock(db.Candidates.Where(row => row.AssessmentId == assessment && row.SessionId == null));
 
     /// <summary>Moves unstarted invitations within a series. Their links and numbers stay.</summary>
     public static Task<int> MoveUnstarted(InterviewDb db, Guid from, Guid to) => db.Candidates

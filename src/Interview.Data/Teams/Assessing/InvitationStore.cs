@@ -79,8 +79,7 @@ internal static partial class InvitationStore
             await db.LockSession(session);
         }
 
-        // An update that changes nothing locks the rows.
-        await rows.ExecuteUpdateAsync(set => set.SetProperty(row => row.ExtraMinutes, row => row.ExtraMinutes));
+        await Lock(rows);
         var found = await (
             from row in rows
             join assessment in db.Assessments on row.AssessmentId equals assessment.Id
