@@ -1,5 +1,6 @@
 using System.Text;
 using Interview.Questions;
+using Interview.Questions.Kinds;
 
 namespace Interview.Exchange.Tests;
 
@@ -47,7 +48,6 @@ public sealed class PastedListTests
     [InlineData("a) 404\n*b) 429")]
     [InlineData("A. 404\n*B. 429")]
     [InlineData("(a) 404\n*(b) 429")]
-    [InlineData("a) 404\n*b) 429*")]
     [InlineData("- a) 404\n- *b) 429")]
     [InlineData("- 404\n- 429 (correct)")]
     [InlineData("   1) 404\n   2) 429 (correct)")]
@@ -82,6 +82,32 @@ public sealed class PastedListTests
     [InlineData("*a) 2\n*b) 3", "- [x] 2\n- [x] 3")]
     public void A_star_marks_each_right_option_unless_it_is_a_bullet(string options, string expected) =>
         AssertImported($"1) Which?\n{options}", expected, noteCount: 0);
+
+    [Theory]
+    [InlineData("a) SELECT 1\n*b) SELECT *", "SELECT *")]
+    [InlineData("a) int*\n*b) char*", "char*")]
+    public void A_starred_option_keeps_a_star_that_belongs_to_its_text(string options, string expected)
+    {
+        var question = (ChoiceQuestion)Parse(Assert.Single(Read($"1) Which?\n{options}").Files));
+
+        Assert.Equal(expected, question.Options[1].Text.Plain);
+    }
+
+    [Fact]
+    public void A_note_tells_of_a_last_star_that_was_taken_for_italics() =>
+        AssertImported("1) Which?\na) 404\n*b) 429*", "- [ ] 404\n- [x] 429\n", noteCount: 1);
+
+    [Fact]
+    public void Options_that_are_all_in_italics_are_not_all_correct() =>
+        AssertImported("1) Which?\n*a) 404*\n*b) 429*\nAnswer: b", "- [ ] 404\n- [x] 429\n", noteCount: 0);
+
+    [Fact]
+    public void An_answer_in_italics_keeps_no_stray_star()
+    {
+        var text = Assert.Single(Read("Q: Why do clients retry?\n*A: Replies get lost.*").Files).Text;
+
+        Assert.DoesNotContain("*", text, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("a) 404\nb) 429*")]

@@ -11,6 +11,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
     private const int MaxPromptLines = 3;
 
     private List<(string Text, bool IsCode)> _lines = [];
+    private StarredOptions _stars = new([]);
     private bool _isPromptBelow;
     private bool _hasRubric;
 
@@ -129,6 +130,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         var answerStart = TakeAnswerLabels();
         var hasLabel = answerStart < _lines.Count;
         var options = FindOptions(answerStart);
+        _stars = new StarredOptions(options.ConvertAll(option => option.Match));
         var hasKey = hasLabel || (options.Count > 1 && options.Exists(option => IsMarked(option.Match)));
         var isLetteredWithoutKey = !hasKey && options.Count > 0 && options[0].Match.Groups["letter"].Success;
 
@@ -155,7 +157,7 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         if (isLetteredWithoutKey)
         {
             var (index, only) = options[0];
-            _lines[index] = (only.Groups["text"].Value, false);
+            _lines[index] = (_stars.GetText(only), false);
             return ReadWithoutOptions(prompt, index);
         }
 
@@ -204,8 +206,8 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
         return isUnbroken && (_isPromptBelow || linesAbove == 0) ? items : [];
     }
 
-    private static bool IsMarked(Match option) =>
-        option.Groups["mark"].Value is "x" or "X" or "*" || HasCorrectMark(option.Value);
+    private bool IsMarked(Match option) =>
+        option.Groups["mark"].Value is "x" or "X" || _stars.IsMarked(option) || HasCorrectMark(option.Value);
 
     private static bool HasCorrectMark(string option) => ListSyntax.CorrectMarkRegex().IsMatch(option);
 
@@ -286,17 +288,17 @@ internal sealed class ListQuestion(int lineNumber, ImportCollector collector)
     private string GetOptionText((int Index, Match Match) option, int end)
     {
         var groups = option.Match.Groups;
-        var text = groups["text"].Value;
+        var text = _stars.GetText(option.Match);
         var boldContinuesPastLetter = groups["bold"].Success && !groups["end"].Success;
         if (boldContinuesPastLetter)
         {
             text = text.Replace("**", "", StringComparison.Ordinal);
         }
 
-        // In "*b) 429*", the stars are italics, and the second one would give the answer away.
-        if (groups["mark"].Value == "*" && text.AsSpan().Count('*') == 1)
+        if (_stars.IsMarked(option.Match) && _stars.IsItalic(option.Match))
         {
-            text = text.TrimEnd().TrimEnd('*');
+            var name = ImportCollector.QuoteName(text);
+            collector.Note(lineNumber, $"The star after {name} was read as italics. If it's text, add it back.");
         }
 
         return $"{text}\n{Join((option.Index + 1)..end)}".Trim();
