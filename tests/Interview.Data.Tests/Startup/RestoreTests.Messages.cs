@@ -6,7 +6,9 @@ using Interview.Data.Preferences;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Messages;
+using Interview.Data.Teams.People;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
@@ -15,6 +17,7 @@ using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Teams;
 using Interview.Data.Tests.Teams.Messages;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Startup;
@@ -59,6 +62,71 @@ public abstract partial class RestoreTests
         Assert.Empty(await Send());
         Assert.True((await ReadStatus(team, links[0])).IsTold);
         Assert.True((await ReadStatus(team, links[1])).IsTold);
+    }
+
+    [Fact]
+    public async Task Repeating_a_decision_that_the_restore_lost_does_not_email_it_again()
+    {
+        var (team, _, links) = await InviteByEmail("ann");
+        await Send();
+        var backup = await BackUp();
+        await DecideAndTell(team, links[0], Decision.Decline);
+        Assert.Equal(["Decline ann@example.org"], await Send());
+
+        await RestoreNow(backup);
+
+        await Decide(team, links[0], Decision.Decline);
+        Assert.True(await ReadStatus(team, links[0]) is { IsTold: true, CanTell: false });
+    }
+
+    [Theory, InlineData(true), InlineData(false)]
+    public async Task A_copied_rejection_that_was_taken_back_is_not_shown_after_a_restore(bool isInBackup)
+    {
+        var (team, _, links) = await InviteByEmail("ann");
+        var letter = new DecisionMailing(Decision.Decline, "Sorry", [links[0].Candidate]) { IsCopied = true };
+        await Decide(team, links[0], Decision.Decline);
+        var before = await BackUp();
+        await Messages.Send(team.Curator, team.Id, letter, Cancel);
+        var after = await BackUp();
+        await Decide(team, links[0], Decision.Advance);
+
+        await RestoreNow(isInBackup ? after : before);
+
+        Assert.Null((await Links.Open(links[0].Key, null, Cancel))!.Decision);
+        Assert.True((await ReadStatus(team, links[0])).IsWaiting);
+    }
+
+    [Fact]
+    public async Task A_new_link_whose_email_the_restore_drops_shows_as_undelivered()
+    {
+        var (team, assessment, links) = await InviteByEmail("ann");
+        await Send();
+        var backup = await BackUp();
+        await EmailNewLink(team, links[0]);
+
+        await RestoreNow(backup);
+
+        Assert.Empty(await Send());
+        var candidates = await database.Candidates.ListForAssessment(team.Owner, team.Id, assessment, Cancel);
+        Assert.Equal(InvitationStatus.Undelivered, Assert.Single(candidates!).Status);
+    }
+
+    [Fact]
+    public async Task A_link_that_was_emailed_since_the_backup_counts_as_sent_only_to_the_address_that_got_it()
+    {
+        var (team, _, links) = await InviteByEmail("ann", "ben");
+        await Send();
+        var backup = await BackUp();
+        await database.Services.GetRequiredService<CandidateProfiles>()
+            .CorrectEmail(team.Curator, team.Id, links[1].Candidate, "benjamin@example.org", Cancel);
+        await EmailNewLink(team, links[0]);
+        await EmailNewLink(team, links[1]);
+        await Send();
+
+        await RestoreNow(backup);
+
+        database.Clock.Advance(TimeSpan.FromDays(6));
+        Assert.Equal(["Reminder ann@example.org"], await Send());
     }
 
     [Fact]
@@ -165,6 +233,33 @@ public abstract partial class RestoreTests
         await RestoreNow(backup);
 
         Assert.Empty(await DeliverEvents());
+    }
+
+    [Fact]
+    public async Task A_tracker_is_not_told_again_of_a_group_that_it_got_since_the_backup()
+    {
+        var backup = await BackUpBeforeEvents();
+        await SetPassingScore(1);
+        Assert.Contains("tracker", await DeliverEvents());
+
+        await RestoreNow(backup);
+
+        await SetPassingScore(1);
+        Assert.Empty(await DeliverEvents());
+    }
+
+    [Fact]
+    public async Task A_damaged_event_in_the_old_database_does_not_prevent_a_restore()
+    {
+        var backup = await BackUpBeforeEvents();
+        await DeliverEvents();
+        await database.Transactions.Run(
+            db => db.Deliveries.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Body, "{")), Cancel);
+
+        var result = await RestoreNow(backup);
+
+        Assert.Empty(await DeliverEvents());
+        Assert.Contains("Webhook and tracker events: ", $"{result}", StringComparison.Ordinal);
     }
 
     [Fact]
@@ -301,6 +396,23 @@ public abstract partial class RestoreTests
         var backup = await BackUp();
         database.Clock.Advance(TimeSpan.FromDays(8));
         return backup;
+    }
+
+    private async Task EmailNewLink(TestTeam team, CandidateLink link)
+    {
+        var renewed = await database.Services.GetRequiredService<InvitationCopies>().Renew(
+            team.Curator, team.Id, link.Candidate, key => new Email("new@example.org", "Invitation", key), Cancel);
+        Assert.Equal(EmailState.Waiting, renewed.Value!.Email);
+    }
+
+    private async Task SetPassingScore(double points)
+    {
+        await using var db = database.Context();
+        var owner = await db.Members.SingleAsync(member => member.Role == TeamRole.Owner, Cancel);
+        var assessment = await db.Assessments.SingleAsync(Cancel);
+        var outcome = await database.Services.GetRequiredService<TypedPassingScores>()
+            .Save(owner.UserId, owner.OrganizationId, assessment.Id, points, Cancel);
+        Assert.Equal(TeamOutcome.Succeeded, outcome);
     }
 
     private async Task Decide(TestTeam team, CandidateLink link, Decision decision)

@@ -2,7 +2,9 @@ using Interview.Data.Emails;
 using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
+using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Messages;
@@ -14,6 +16,9 @@ internal sealed class MessageSnapshot
     /// <summary>The first data format in which an interview's decision can be sent.</summary>
     private const int InterviewMessageDataFormat = 7;
 
+    /// <summary>The first data format that records which group a tracking system was told.</summary>
+    private const int ToldGroupDataFormat = 9;
+
     /// <summary>Stands for a database that's gone, damaged, or another site's.</summary>
     public static MessageSnapshot Unknown { get; } = new();
 
@@ -21,12 +26,15 @@ internal sealed class MessageSnapshot
 
     public HashSet<Guid> Notices { get; private init; } = [];
 
-    public Dictionary<Guid, DeliveryRow> Deliveries { get; private init; } = [];
+    public Dictionary<Guid, Delivery> Deliveries { get; private init; } = [];
 
     public Dictionary<Guid, Candidate> Candidates { get; private init; } = [];
 
     /// <summary>The messages about decisions, by candidate for a test, or by interview.</summary>
-    public Dictionary<Guid, ToldDecision> Decisions { get; private init; } = [];
+    public Dictionary<Guid, ToldDecision.Round> Decisions { get; private init; } = [];
+
+    /// <summary>The groups that tracking systems show, by candidate.</summary>
+    public Dictionary<Guid, ScoreGroup?> ToldGroups { get; private init; } = [];
 
     public Dictionary<Guid, Assessment> Assessments { get; private init; } = [];
 
@@ -48,9 +56,11 @@ internal sealed class MessageSnapshot
             Emails = await old.Emails.Select(row => new QueuedEmail(row.Id, row.Tries, row.DueAt, row.ExpiresAt))
                 .ToDictionaryAsync(email => email.Id),
             Notices = await old.Notices.Select(row => row.Id).ToHashSetAsync(),
-            Deliveries = await old.Deliveries.ToDictionaryAsync(row => row.Id),
+            Deliveries = await old.Deliveries
+                .ToDictionaryAsync(row => row.Id, row => new Delivery(row, WebhookEvents.ParseData(row.Body))),
             Candidates = await QueryCandidates(old).ToDictionaryAsync(candidate => candidate.Id),
             Decisions = decisions,
+            ToldGroups = await old.HasDataFormat(ToldGroupDataFormat) ? await ReadToldGroups(old) : [],
             Assessments = await old.Assessments
                 .Select(row => new Assessment(row.Id, row.IsClosed, row.Terms.Reminds, row.DeletionWarnedOf))
                 .ToDictionaryAsync(assessment => assessment.Id),
@@ -63,9 +73,15 @@ internal sealed class MessageSnapshot
         };
     }
 
+    private static Task<Dictionary<Guid, ScoreGroup?>> ReadToldGroups(InterviewDb db) => db.Candidates
+        .Where(row => row.Tracker != null && row.ToldResult != null)
+        .Select(row => new { row.Id, row.ToldGroup })
+        .ToDictionaryAsync(row => row.Id, row => row.ToldGroup);
+
     private static IQueryable<Candidate> QueryCandidates(InterviewDb db) => db.Candidates.Select(row =>
         new Candidate(row.Id, row.KeyHash, row.EmailState, row.PublishedStatus, row.ToldResult)
         {
+            Email = row.Email,
             FinishedSession = row.IsFinished ? row.SessionId : null,
             IsResultDue = row.ResultDueAt != null,
             AwaitsReminder = (row.AwaitsReminder && row.SessionId == null && row.Decision == Decision.Open
@@ -75,9 +91,14 @@ internal sealed class MessageSnapshot
 
     internal sealed record QueuedEmail(Guid Id, int Tries, DateTimeOffset DueAt, DateTimeOffset ExpiresAt);
 
+    /// <summary>The payload is parsed while reading, where damage can't stop the restore.</summary>
+    internal sealed record Delivery(DeliveryRow Row, WebhookData Data);
+
     internal sealed record Candidate(
         Guid Id, string? KeyHash, EmailState? EmailState, InvitationStatus? PublishedStatus, string? ToldResult)
     {
+        public required string? Email { get; init; }
+
         /// <summary>The attempt whose end was published, if any.</summary>
         public required Guid? FinishedSession { get; init; }
 

@@ -18,6 +18,7 @@ internal sealed class PastEvents(InterviewDb db, MessageSnapshot old, DateTimeOf
         await PublishFinishedAttempts();
         await PublishClosedAssessments();
         await PublishResults();
+        await CopyToldGroups();
         await PublishStatuses();
     }
 
@@ -69,6 +70,18 @@ internal sealed class PastEvents(InterviewDb db, MessageSnapshot old, DateTimeOf
                 await InvitationStore.SetResultDue(query, dueAt: null);
                 await InvitationStore.SetPublishedResult(query, told);
                 await WebhookEvents.Publish(db, type, row with { ToldResult = told }, now);
+            }
+        }
+    }
+
+    /// <summary>Otherwise, the next change to a test would tell tracking systems the same groups again.</summary>
+    private async Task CopyToldGroups()
+    {
+        foreach (var told in old.ToldGroups.GroupBy(candidate => candidate.Value, candidate => candidate.Key))
+        {
+            foreach (var ids in told.Chunk(1000))
+            {
+                await InvitationStore.SetPublishedGroup(db.Candidates.Where(row => ids.Contains(row.Id)), told.Key);
             }
         }
     }

@@ -43,7 +43,7 @@ internal sealed class RestoredDeliveries(InterviewDb db, MessageSnapshot old, Ha
 
     private async Task SettleQueued(DeliveryRow delivery)
     {
-        if (!old.Deliveries.TryGetValue(delivery.Id, out var latest))
+        if (old.Deliveries.GetValueOrDefault(delivery.Id)?.Row is not { } latest)
         {
             await Hold(delivery);
             return;
@@ -102,9 +102,10 @@ internal sealed class RestoredDeliveries(InterviewDb db, MessageSnapshot old, Ha
     {
         var webhooks = await db.Webhooks.Select(row => row.Id).ToHashSetAsync();
         db.Deliveries.AddRange(
-            from delivery in old.Deliveries.Values
+            from latest in old.Deliveries.Values
+            let delivery = latest.Row
             where !inBackup.Contains(delivery.Id) && webhooks.Contains(delivery.WebhookId)
-            let candidate = WebhookEvents.ParseData(delivery.Body).CandidateId
+            let candidate = latest.Data.CandidateId
             where candidate is null || _statuses.ContainsKey(candidate.Value)
             where delivery.DueAt is null || _repeated.Contains(GetContent(delivery))
             select delivery);

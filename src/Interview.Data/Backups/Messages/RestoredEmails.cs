@@ -13,6 +13,7 @@ internal sealed class RestoredEmails(InterviewDb db, MessageSnapshot old)
     {
         var unknownCount = await SettleQueue();
         await SettleInvitations();
+        await SettleNewLinks();
         await SettleDecisions();
         return unknownCount;
     }
@@ -72,6 +73,32 @@ internal sealed class RestoredEmails(InterviewDb db, MessageSnapshot old)
         }
     }
 
+    /// <summary>A link that was replaced since the backup stays replaced, but the backup lacks its email.</summary>
+    private async Task SettleNewLinks()
+    {
+        var notEmailed = await db.Candidates.Where(row => row.KeyHash != null && row.EmailState == null)
+            .Select(row => new { row.Id, row.KeyHash, row.Email })
+            .ToListAsync();
+        foreach (var candidate in notEmailed)
+        {
+            var latest = old.Candidates.GetValueOrDefault(candidate.Id);
+            if (latest?.EmailState is not { } state || latest.KeyHash != candidate.KeyHash)
+            {
+                continue;
+            }
+
+            // An email to an address that was corrected since the backup proves nothing about the restored one.
+            if (state == EmailState.Sent && latest.Email != candidate.Email)
+            {
+                continue;
+            }
+
+            await InvitationStore.RestoreEmailState(
+                db.Candidates.Where(row => row.Id == candidate.Id),
+                state is EmailState.Waiting or EmailState.Delayed ? EmailState.GivenUp : state);
+        }
+    }
+
     private async Task SettleDecisions()
     {
         var queued = await db.Emails.Where(row => row.Later == FollowUpEmailKind.Decision)
@@ -93,22 +120,25 @@ internal sealed class RestoredEmails(InterviewDb db, MessageSnapshot old)
     }
 
     private IEnumerable<(Guid Round, ToldDecision Told)> ListChanges(
-        Dictionary<Guid, ToldDecision> restored, HashSet<Guid> queued) =>
-        from round in restored
-        where !queued.Contains(round.Key)
-        let told = GetLastTold(round.Value, old.Decisions.GetValueOrDefault(round.Key, ToldDecision.None))
-        where told != round.Value
-        select (round.Key, told);
+        Dictionary<Guid, ToldDecision.Round> restored, HashSet<Guid> queued) =>
+        from round in restored.Values
+        where !queued.Contains(round.Id)
+        let told = GetLastTold(round, old.Decisions.GetValueOrDefault(round.Id))
+        where told != round.Told
+        select (round.Id, told);
 
     /// <summary>A restore can't take back what a candidate was told, and a dropped email tells them nothing.</summary>
-    private static ToldDecision GetLastTold(ToldDecision restored, ToldDecision latest)
+    private static ToldDecision GetLastTold(ToldDecision.Round restored, ToldDecision.Round? latest)
     {
-        var isBackupNewer = latest.At is null || restored.At > latest.At;
-        if (!isBackupNewer && !latest.IsQueued)
+        var inBackup = restored.Told.IsQueued ? ToldDecision.None : restored.Told;
+        if (latest?.Told.At is null || restored.Told.At > latest.Told.At)
         {
-            return latest;
+            return inBackup;
         }
 
-        return restored.IsQueued ? ToldDecision.None : restored;
+        // Undoing a change of decision must not put a message that was only posted back on the test page.
+        var told = latest.Told.IsQueued ? inBackup : latest.Told;
+        var wasTakenBack = told.Email != EmailState.Sent && told.Decision != latest.Decision;
+        return wasTakenBack && told.Decision == restored.Decision ? ToldDecision.None : told;
     }
 }

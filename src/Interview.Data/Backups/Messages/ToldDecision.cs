@@ -12,20 +12,24 @@ internal sealed record ToldDecision(Decision? Decision, string? Message, DateTim
 
     public bool IsQueued => Email is EmailState.Waiting or EmailState.Delayed;
 
-    /// <summary>Reads the tests that have a decision or a message, by candidate.</summary>
-    public static Task<Dictionary<Guid, ToldDecision>> ReadForTests(InterviewDb db) => db.Candidates
-        .Where(row => row.Name != null && (row.Decision != Teams.Reports.Decision.Open || row.SentDecision != null))
-        .Select(row => KeyValuePair.Create(
+    /// <summary>Reads the tests by candidate, except those of people who have deleted their data.</summary>
+    public static Task<Dictionary<Guid, Round>> ReadForTests(InterviewDb db) => db.Candidates
+        .Where(row => row.Name != null)
+        .Select(row => new Round(
             row.Id,
+            row.Decision,
             new ToldDecision(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState)))
-        .ToDictionaryAsync(round => round.Key, round => round.Value);
+        .ToDictionaryAsync(round => round.Id);
 
-    /// <summary>Reads the interviews that have a decision or a message.</summary>
-    public static Task<Dictionary<Guid, ToldDecision>> ReadForInterviews(InterviewDb db) => db.LiveInterviews
-        .Where(row => row.Decision != Teams.Reports.Decision.Open || row.SentDecision != null)
+    /// <summary>Reads the interviews, except those of people who have deleted their data.</summary>
+    public static Task<Dictionary<Guid, Round>> ReadForInterviews(InterviewDb db) => db.LiveInterviews
         .Where(row => db.Candidates.Any(candidate => candidate.Id == row.CandidateId && candidate.Name != null))
-        .Select(row => KeyValuePair.Create(
+        .Select(row => new Round(
             row.Id,
+            row.Decision,
             new ToldDecision(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState)))
-        .ToDictionaryAsync(round => round.Key, round => round.Value);
+        .ToDictionaryAsync(round => round.Id);
+
+    /// <summary>A test or an interview. Its decision may have changed since its message.</summary>
+    internal sealed record Round(Guid Id, Decision Decision, ToldDecision Told);
 }

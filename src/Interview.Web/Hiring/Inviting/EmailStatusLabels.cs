@@ -11,8 +11,8 @@ internal static class EmailStatusLabels
     public static string? DescribeFailure(EmailState? state) => state switch
     {
         EmailState.Refused => "The mail server refused the email.",
-        EmailState.GivenUp => "Their address was corrected, or the mail server didn't accept the email within "
-            + $"{EmailQueue.MaxLifetime.Days} days.",
+        EmailState.GivenUp => "Their address was corrected, a backup was restored, "
+            + $"or the mail server didn't accept the email within {EmailQueue.MaxLifetime.Days} days.",
         EmailState.NoServer => "This site doesn't send emails.",
         EmailState.OverLimit =>
             $"An owner's teams can email up to {Numbers.FormatCount(InvitationEmails.PerDay)} invitations a day.",
