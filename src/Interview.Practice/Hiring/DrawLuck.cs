@@ -18,6 +18,7 @@ internal sealed class DrawLuck
 
     private readonly Dictionary<(int Draw, string Question), double> _ease = [];
 
+    /// <summary>Estimates the ease from a test's graded attempts.</summary>
     /// <param name="candidates">Each candidate's answers to drawn questions.</param>
     public DrawLuck(IReadOnlyCollection<IReadOnlyList<DrawnAnswer>> candidates)
     {
@@ -82,6 +83,7 @@ internal sealed class DrawLuck
 
     private sealed record DrawSummary(int Number, int Answers, double Variance, List<QuestionSummary> Questions);
 
+    /// <summary>The answers to one question of a draw.</summary>
     /// <param name="Lead">Its mean score, minus that of its draw.</param>
     private sealed record QuestionSummary(string Id, int Answers, double Lead);
 }

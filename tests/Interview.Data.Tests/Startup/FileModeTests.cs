@@ -11,7 +11,10 @@ public sealed class FileModeTests : IAsyncDisposable
 
     private readonly SqliteDatabase _database = new();
 
-    public FileModeTests() => Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no file modes.");
+    public FileModeTests()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no file modes.");
+    }
 
     private string[] Files => [_database.File, $"{_database.File}-wal", $"{_database.File}-shm"];
 

@@ -123,7 +123,7 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
         Assert.Throws<SettingException>(() => TeamServices.ReadReservedPolicy(settings));
     }
 
-    private static async Task<bool> NewTeamGetsThem(App site, Member owner)
+    private static async Task<bool> NewTeamGetsThem(DefaultTeamsApp site, Member owner)
     {
         var id = Guid.Parse((await owner.CreatesTeam()).Split('/')[^1]);
         return (await site.Services.GetRequiredService<TeamStore>().Find(owner.Id, id, Cancel))!.HasReservedQuestions;

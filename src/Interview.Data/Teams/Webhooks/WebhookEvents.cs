@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 using Interview.Data.Model;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Teams.Trackers;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Teams.Webhooks;

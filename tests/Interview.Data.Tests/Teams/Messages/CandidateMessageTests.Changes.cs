@@ -5,7 +5,6 @@ using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.People;
 using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
-using Interview.Data.Tests.Databases;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Teams.Messages;

@@ -4,7 +4,6 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
-using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
 
 namespace Interview.Data.Tests.Teams.Updates;

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds;
 
 namespace Interview.Data.Tests.Teams.Updates;

@@ -2,7 +2,6 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Shortcuts;
 
 namespace Interview.Data.Tests.Teams.Updates;
 

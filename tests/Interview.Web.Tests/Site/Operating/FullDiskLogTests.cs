@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Net;
 using Interview.Web.Site.Operating;
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;

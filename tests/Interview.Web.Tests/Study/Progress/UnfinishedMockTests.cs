@@ -1,4 +1,3 @@
-using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Solo;
 

@@ -64,6 +64,7 @@ public sealed class DrawLuckTests(ITestOutputHelper output)
 
     private static double RootMeanSquare(IEnumerable<double> values) => Math.Sqrt(values.Average(x => x * x));
 
+    /// <summary>The figures of many cohorts.</summary>
     /// <param name="MentionedShare">The share of candidates whose row mentions their adjustment.</param>
     private sealed record Result(
         double Spread,

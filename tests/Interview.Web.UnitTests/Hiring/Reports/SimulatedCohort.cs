@@ -19,6 +19,7 @@ internal sealed class SimulatedCohort
     private readonly Dictionary<Question, double> _difficulty = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<Question, (int Count, double Sum)> _seen = new(ReferenceEqualityComparer.Instance);
 
+    /// <summary>Gives each question its difficulty.</summary>
     /// <param name="spread">The standard deviation of difficulty among the questions of one draw.</param>
     public SimulatedCohort(IReadOnlyList<Draw> draws, double spread, Random random)
     {
@@ -30,6 +31,7 @@ internal sealed class SimulatedCohort
         }
     }
 
+    /// <summary>Reads a template's draws.</summary>
     /// <param name="file">A template's path in the content's <c>sets</c> folder.</param>
     public static List<Draw> ReadDraws(string file)
     {
@@ -104,6 +106,7 @@ internal sealed class SimulatedCohort
 
     internal sealed record Draw(int Row, int Count, double Points, List<Question> Pool);
 
+    /// <summary>A finished attempt.</summary>
     /// <param name="Truth">The points that they would get on average, over all possible draws.</param>
     /// <param name="Luck">How many points more they could expect from the questions that they drew.</param>
     internal sealed record Candidate(List<DrawnAnswer> Answers, double Truth, double Luck)

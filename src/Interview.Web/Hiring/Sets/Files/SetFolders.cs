@@ -105,7 +105,15 @@ internal sealed class SetFolders(
             return new FolderImportResult(null, []);
         }
 
-        var saved = await imports.Save(user, team, parsed with { Replaces = replacement.Stored }, cancel);
+        return await Save(user, team, parsed with { Replaces = replacement.Stored }, cancel);
+    }
+
+    private static bool IsInExclusionGroup(SetDefinition set, Question question) =>
+        set.Apart.Any(group => group.Contains(question.Id, StringComparer.Ordinal));
+
+    private async Task<FolderImportResult> Save(Guid user, Guid team, ImportedSet set, CancellationToken cancel)
+    {
+        var saved = await imports.Save(user, team, set, cancel);
         if (saved.Outcome == TeamOutcome.EditConflict)
         {
             return FolderImportResult.Fail("The set or one of its questions has changed since. Upload the file again.");
@@ -115,9 +123,6 @@ internal sealed class SetFolders(
             ? new FolderImportResult(saved.Value, [])
             : FolderImportResult.Fail($"Not saved. {TeamRefusals.DescribeForTeam(saved.Outcome)}");
     }
-
-    private static bool IsInExclusionGroup(SetDefinition set, Question question) =>
-        set.Apart.Any(group => group.Contains(question.Id, StringComparer.Ordinal));
 
     private async Task<(ImportedSet? Set, ImmutableArray<string> Problems)> ParseQueued(
         string user, byte[] zip, ImmutableHashSet<string> known, CancellationToken cancel)

@@ -8,6 +8,7 @@ namespace Interview.Web.Hiring.Sets.Files;
 /// <summary>What importing a set's folder would change in what the team has stored.</summary>
 public sealed class SetReplacement
 {
+    /// <summary>Compares a folder with the team's set and questions.</summary>
     /// <param name="set">The set that the folder replaces, or null if it adds one.</param>
     internal SetReplacement(ImportedSet imported, QuestionSet? set, IReadOnlyList<TeamItem> items, QuestionBank bank)
     {
@@ -18,7 +19,8 @@ public sealed class SetReplacement
         Texts = texts.FindAll(text => text.Stored.Question.ContentHash != text.Imported.ContentHash);
         Stored = new ReplacedContent(
             set is null ? null : new SetDraft(set.Title, set.Draft),
-            texts.ToImmutableDictionary(text => text.Imported.Id, text => text.Stored.LatestSource));
+            texts.ToImmutableDictionary(
+                text => text.Imported.Id, text => text.Stored.LatestSource, StringComparer.Ordinal));
         if (set is not null)
         {
             var added = imported.Questions.Where(question => !known.ContainsKey(question.Id))
