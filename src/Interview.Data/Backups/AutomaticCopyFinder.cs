@@ -27,6 +27,13 @@ internal sealed partial class AutomaticCopyFinder(DatabaseOptions options, IDbCo
         return copies;
     }
 
+    /// <summary>Lists the other files that are named after the database and a time, which may be anyone's.</summary>
+    public IEnumerable<string> ListDoubtful(List<AutomaticCopy> known) =>
+        from file in ListFiles()
+        where Path.ChangeExtension(file.FullName, extension: null) == FindDatabaseFile()
+        where TimeExtension().IsMatch(file.Extension) && !known.Exists(copy => copy.Path == file.FullName)
+        select file.FullName;
+
     /// <summary>Lists the files that say when a copy was first seen, if it has since been renamed or deleted.</summary>
     public IEnumerable<FileInfo> ListOrphanedDates() =>
         from file in ListFiles()
@@ -71,6 +78,9 @@ internal sealed partial class AutomaticCopyFinder(DatabaseOptions options, IDbCo
         RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
     private static partial Regex UpgradeName();
+
+    [GeneratedRegex(@"^\.[0-9]{8}-[0-9]{6}$", RegexOptions.None, Timeout.Infinite)]
+    private static partial Regex TimeExtension();
 
     private DateTimeOffset? FindUpgradeTime(FileInfo file, List<string> migrations)
     {

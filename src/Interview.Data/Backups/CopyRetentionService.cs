@@ -15,6 +15,7 @@ internal sealed partial class CopyRetentionService(
     private readonly long _startTimestamp = time.GetTimestamp();
     private readonly HashSet<AutomaticCopy> _announced = [];
     private readonly HashSet<AutomaticCopy> _undeletable = [];
+    private readonly HashSet<string> _doubtful = new(StringComparer.Ordinal);
 
     /// <inheritdoc/>
     protected override TimeSpan InitialDelay => TimeSpan.FromSeconds(10);
@@ -22,7 +23,8 @@ internal sealed partial class CopyRetentionService(
     /// <inheritdoc/>
     protected override async Task RunOnce(CancellationToken cancel)
     {
-        foreach (var copy in await finder.List(cancel))
+        var copies = await finder.List(cancel);
+        foreach (var copy in copies)
         {
             try
             {
@@ -35,6 +37,14 @@ internal sealed partial class CopyRetentionService(
                 {
                     CopyNotDeleted(copy.Path, reason.Message);
                 }
+            }
+        }
+
+        foreach (var path in finder.ListDoubtful(copies))
+        {
+            if (_doubtful.Add(path))
+            {
+                CopyUnrecognized(path);
             }
         }
 
@@ -70,6 +80,11 @@ internal sealed partial class CopyRetentionService(
 
     [LoggerMessage(LogLevel.Information, "Deleted the app's copy of the database, {Path}, after {Days} days.")]
     private partial void CopyDeleted(string path, int days);
+
+    [LoggerMessage(
+        LogLevel.Warning,
+        "{Path} may be left from a restore, or may be your own copy, so it doesn't expire. Delete it or rename it.")]
+    private partial void CopyUnrecognized(string path);
 
     [LoggerMessage(LogLevel.Warning, "The app's copy of the database, {Path}, can't be deleted. {Reason}")]
     private partial void CopyNotDeleted(string path, string reason);

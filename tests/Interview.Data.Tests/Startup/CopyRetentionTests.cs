@@ -150,6 +150,22 @@ public sealed class CopyRetentionTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_log_names_an_earlier_restores_file_once_if_copying_it_has_changed_its_date()
+    {
+        await _database.Transactions.Run(db => RestoreLog.Add(db, _database.Clock.Now.AddDays(-1)), Cancel);
+        var moved = AddEarlierCopy(namedSecondsAgo: 86_400, writtenSecondsAgo: 0, "DELETE");
+        var log = new LogLines<CopyRetentionService>();
+        await using var node = await _database.Start(
+            services => services.AddSingleton<ILogger<CopyRetentionService>>(log));
+
+        await RunAfter(days: 0, node);
+        await RunAfter(days: 31, node);
+
+        Assert.Contains(moved, Assert.Single(log.All), StringComparison.Ordinal);
+        Assert.True(File.Exists(moved));
+    }
+
+    [Fact]
     public async Task A_clock_that_jumps_ahead_deletes_nothing()
     {
         var copy = AddFile($"{Upgrade}.db");
