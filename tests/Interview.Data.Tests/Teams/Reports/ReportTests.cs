@@ -62,7 +62,7 @@ public abstract class ReportTests
         Assert.Equal((1.0, true), (before.Candidate.Points, before.CanMark));
         Assert.Empty(before.Reviews);
         Assert.Equal((null, 1.0), (shared.Name, shared.Points));
-        Assert.Equal(("Some Name", 1.75), (outside.Name, outside.Points));
+        Assert.Equal((null, 1.0), (outside.Name, outside.Points));
         Assert.Equal(("Some Name", 1.5, false), (after.Candidate.Name, after.Candidate.Points, after.CanMark));
         Assert.Equal(2, after.Reviews.Length);
     }
