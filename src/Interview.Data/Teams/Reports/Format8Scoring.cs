@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Teams.Updates;
 using Interview.Questions;
 using Interview.Questions.Kinds;
+using Interview.Questions.Kinds.Numeric;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -92,11 +93,14 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
         var hasOtherWordingsScore = !result.Result.Score.Equals(asked.Score)
             && history.Updates.Any(update => update.Entry.GradingHash is not null)
             && !TextComparison.HasVariant(result.Text, asked.Question);
+        var isUnconverted = FindReplacedUnit(asked.Question, result.Text) is not null
+            && asked.Rescore(result.Text, ImmutableDictionary<int, int>.Empty) is { } converted
+            && !converted.Score.Equals(result.Result.Score);
         return result with
         {
             Reread = reread,
             AcceptsReread = scoring.TextCorrections is [.., { Entry.Same: not null }],
-            IsMisscored = hasOtherWordingsScore || scoring.IsMisread,
+            IsMisscored = hasOtherWordingsScore || isUnconverted || scoring.IsMisread,
         };
     }
 
@@ -109,7 +113,8 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
     private static ScoredAnswer MapToOriginal(ScoredAnswer answer, UpdatedText text, Question original)
     {
         var originalIndexes = text.Places.Index().ToDictionary(pair => pair.Item, pair => pair.Index);
-        if (answer.Rescore(original, originalIndexes) is not { } mapped)
+        var response = answer.Response is null ? null : RepeatUnit(answer.Response, answer.Question, original);
+        if ((answer with { Response = response }).Rescore(original, originalIndexes) is not { } mapped)
         {
             return answer;
         }
@@ -117,6 +122,15 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
         var hasOriginalKey = text.GradingHash == text.OriginalHash;
         return hasOriginalKey ? mapped with { Score = answer.Score } : mapped;
     }
+
+    private static string? FindReplacedUnit(Question asked, Question other) =>
+        asked is NumericQuestion { Unit: not "" and var unit } && (other as NumericQuestion)?.Unit != unit
+            ? unit
+            : null;
+
+    /// <summary>Format 8 gave a number its unit twice, so most answers in a replaced unit kept their score.</summary>
+    private static string RepeatUnit(string response, Question asked, Question other) =>
+        FindReplacedUnit(asked, other) is { } unit ? $"{response} {unit}" : response;
 
     /// <summary>Gives full credit if the chosen option's text is among the correct ones, and none otherwise.</summary>
     private static ScoredAnswer ScoreByKey(ScoredAnswer answer, HashSet<string> correct)
@@ -163,7 +177,7 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
                 .ToDictionary(pair => places[pair.Key], pair => pair.Value);
         }
 
-        var mapped = ResponseMapper.Map(response, asked.Question, variant, pairs);
+        var mapped = ResponseMapper.Map(RepeatUnit(response, asked.Question, variant), asked.Question, variant, pairs);
         return mapped is null ? before : new ScoredAnswer(variant, mapped, variant.Mark(mapped).Score);
     }
 

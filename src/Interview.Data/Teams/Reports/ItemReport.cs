@@ -94,7 +94,7 @@ public sealed record ItemReport(
             .Where(text => text.ContentHash != current.ContentHash && !TextComparison.ChangesKey(text, current));
         foreach (var text in texts)
         {
-            foreach (var (oldIndex, newIndex) in PartMatch.Suggest([(text, current)]).Indexes)
+            foreach (var (oldIndex, newIndex) in PartMatch.Suggest([(text, current)]).AlikeIndexes)
             {
                 wordings[newIndex].Add(text.Options[oldIndex].Text);
             }

@@ -14,6 +14,7 @@ internal sealed class PartMatch
     private readonly ImmutableArray<QuestionPart> _before;
     private readonly ImmutableArray<QuestionPart> _after;
     private readonly Dictionary<int, int> _indexes = [];
+    private readonly HashSet<int> _replaced = [];
 
     private PartMatch(IEnumerable<(Question Before, Question After)> variants)
     {
@@ -30,7 +31,10 @@ internal sealed class PartMatch
     public int NewPartCount => _after.Length;
 
     /// <summary>Whether a suggested pair has so little in common that the part was probably replaced.</summary>
-    public bool HasReplacement { get; private set; }
+    public bool HasReplacement => _replaced.Count > 0;
+
+    /// <summary>The <see cref="Indexes"/> without those of the parts that were probably replaced.</summary>
+    public Dictionary<int, int> AlikeIndexes => _indexes.ExceptBy(_replaced, pair => pair.Key).ToDictionary();
 
     /// <summary>Pairs the parts with equal texts, and then those that look most alike.</summary>
     /// <param name="variants">The two texts, once for each variant in which their parts have to be equal.</param>
@@ -94,9 +98,10 @@ internal sealed class PartMatch
             select (Old: reworded.Part.Index, New: choice.Index, similarity);
         foreach (var (oldIndex, newIndex, similarity) in pairs)
         {
-            if (!_indexes.ContainsValue(newIndex) && _indexes.TryAdd(oldIndex, newIndex))
+            var isPaired = !_indexes.ContainsValue(newIndex) && _indexes.TryAdd(oldIndex, newIndex);
+            if (isPaired && similarity < MinRewordingSimilarity)
             {
-                HasReplacement |= similarity < MinRewordingSimilarity;
+                _replaced.Add(oldIndex);
             }
         }
     }

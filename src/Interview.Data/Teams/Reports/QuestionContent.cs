@@ -37,6 +37,7 @@ internal static partial class QuestionContent
         '\n',
         NormalizeMarkup(question.Prompt.Html),
         (question as MatchQuestion)?.Asked,
+        (question as NumericQuestion)?.Unit,
         question.Scenario,
         GetSetup(question));
 

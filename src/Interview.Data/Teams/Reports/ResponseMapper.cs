@@ -1,6 +1,5 @@
 using Interview.Questions;
 using Interview.Questions.Kinds;
-using Interview.Questions.Kinds.Numeric;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -16,12 +15,6 @@ internal static class ResponseMapper
     /// <param name="pairs">The stored pairs of parts, from old to new index.</param>
     public static string? Map(string response, Question asked, Question corrected, IReadOnlyDictionary<int, int> pairs)
     {
-        // A number is stored without its unit.
-        if (asked is NumericQuestion { Unit: not "" and var unit } && (corrected as NumericQuestion)?.Unit != unit)
-        {
-            return corrected.Read($"{response} {unit}").Response;
-        }
-
         var match = PartMatch.Restore(asked, corrected, pairs);
         var parts = new PartMap(asked, match.Indexes, match.NewPartCount);
         var mapped = QuestionKinds.Get(corrected).MapResponse(corrected, response, parts);

@@ -1,4 +1,5 @@
 using Interview.Questions;
+using Interview.Questions.Kinds.Cloze;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -41,7 +42,9 @@ internal static class TextComparison
 
     private static bool ChangesKey(List<(Question Before, Question After)> variants)
     {
-        var moves = PartMatch.Suggest(variants).Indexes;
+        // A gap's text is only the words around it, so other words don't make it another answer.
+        var match = PartMatch.Suggest(variants);
+        var moves = variants[0].Before is ClozeQuestion ? match.Indexes : match.AlikeIndexes;
         return variants.Exists(pair =>
             QuestionContent.GetKey(pair.Before, index => moves.GetValueOrDefault(index, -1))
             != QuestionContent.GetKey(pair.After, index => index));

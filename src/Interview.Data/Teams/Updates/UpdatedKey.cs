@@ -23,8 +23,9 @@ internal sealed class UpdatedKey
         _text = history.Latest;
         var inEffect = history.FindKey(_text);
 
-        // A key that was confirmed from another wording gives way to the edited text's own.
-        var isBorrowed = inEffect.Correction is not null && !TextComparison.IsSameWording(inEffect.Text, _text);
+        // Another wording's own key gives way to the edited text's, although it was confirmed for this wording.
+        var isBorrowed = inEffect.Correction is { ChangesText: true }
+            && !TextComparison.IsSameWording(inEffect.Text, _text);
         _replacesKey = isBorrowed || TextComparison.ChangesKey(inEffect.Text, _text);
 
         // An edit that leaves the question's own key alone doesn't take back one that the team chose for this test.

@@ -148,7 +148,7 @@ public abstract class OptionMatchingTests(Database database)
         await test.Take("2", "0");
         await test.Edit("How long?", "kind: numeric\nanswer: 2 s");
 
-        await test.Update();
+        await test.Update(await test.ConfirmAll());
         await test.Take("2", "0");
 
         Assert.Equal("2/2, 1/2, 2/2", await test.GetScores());

@@ -1,7 +1,9 @@
+using Interview.Data.Model;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
+using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Teams.Updates;
 
@@ -283,6 +285,112 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
         Assert.Equal("2/2, 2/2", await test.GetScores());
     }
 
+    [Theory]
+    [InlineData(Survives + "- [ ] A page cache\n- [x] Flash memory\n- [ ] A CPU register")]
+    [InlineData("Which one elects a leader?\n\n- [ ] FTP\n- [x] Raft\n- [ ] DNS")]
+    public async Task A_correct_option_that_is_typed_over_with_another_makes_another_question(string body)
+    {
+        var test = await Create();
+        await test.Take("1", "0");
+        await test.Edit(body);
+
+        var update = await test.Update();
+
+        Assert.True(update.IsSeparate);
+        Assert.Equal("2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_correct_option_in_other_words_keeps_one_ranking_once_it_is_confirmed()
+    {
+        var test = await Create();
+        await test.Take("1", "0");
+        await test.Edit(Survives + "- [ ] A page cache\n- [x] The flushed journal\n- [ ] A CPU register");
+
+        var update = await test.Update(await test.ConfirmAll());
+        await test.Take("1", "0");
+
+        Assert.False(update.IsSeparate);
+        Assert.Equal("2/2, 2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task An_option_does_not_get_the_picks_of_the_one_that_it_replaced()
+    {
+        var test = await Create();
+        await test.Take("0", "0");
+        await test.Edit(Survives + "- [ ] Video memory\n- [x] A synced log\n- [ ] A CPU register");
+
+        await test.Update();
+
+        var option = (await FindReport(test)).Options[0];
+        Assert.Equal(("Video memory", 0), (option.Option.Text.Plain, option.Share));
+    }
+
+    [Fact]
+    public async Task Reordering_keeps_a_key_that_the_team_changed_for_an_earlier_wording_in_format_8()
+    {
+        var test = await OpenTest.Create(fixture.Database);
+        var original = (await test.GetItems(await test.Take("1", "0")))[0].ContentHash;
+        await test.Edit(OpenTest.Fixed);
+        await test.Update();
+        await test.Take("1", "0");
+        await AcceptBothOptionsAsInFormat8(test, original);
+        await test.Edit("Which one elects?\n\n- [ ] FTP\n- [x] Raft");
+
+        await test.Update();
+        await test.Take("0", "0");
+
+        Assert.Equal("2/2, 2/2, 2/2", await test.GetScores());
+    }
+
+    [Theory]
+    [InlineData("20 ms", "2 s", "20", "2000")]
+    [InlineData("5 MB", "5 GB", "5", "5000")]
+    [InlineData("5 %", "0.5", "5", "50")]
+    public async Task A_confirmed_key_in_another_unit_scores_the_converted_answers(
+        string oldKey, string newKey, string wrong, string right)
+    {
+        var test = await OpenTest.Create(fixture.Database, $"kind: numeric\nanswer: {oldKey}", "How much?");
+        await test.Take(wrong, "0");
+        await test.Take(right, "0");
+        await test.Edit("How much?", $"kind: numeric\nanswer: {newKey}");
+
+        await test.Update(await test.ConfirmAll());
+
+        Assert.Equal("1/2, 2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task Another_unit_beside_the_field_is_another_wording()
+    {
+        var test = await OpenTest.Create(fixture.Database, "kind: numeric\nanswer: 5 ms", "How long?");
+        await test.Take("5", "0");
+        await test.Edit("How long?", "kind: numeric\nanswer: 5 s");
+        Assert.Single((await test.Preview())!.EarlierTexts);
+
+        await test.Update();
+
+        Assert.Equal("2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task An_answer_that_format_8_did_not_convert_keeps_its_score_until_it_is_reviewed()
+    {
+        var test = await OpenTest.Create(fixture.Database, "kind: numeric\nanswer: 20 ms", "How long?");
+        var original = (await test.GetItems(await test.Take("2000", "0")))[0].ContentHash;
+        var corrected = (await test.Edit("How long?", "kind: numeric\nanswer: 2 s")).ContentHash;
+        var request = new CorrectionRequest(original, corrected);
+        await Apply(test, await test.Team.Confirms(test.Id, request));
+        await StoreCorrection(test, original, new(corrected, new Dictionary<int, int>(), "Why", Guid.Empty));
+        Assert.Equal("1/2", await test.GetScores());
+        Assert.Equal(1, (await FindReport(test)).Misscored);
+
+        await Apply(test, await test.Team.Confirms(test.Id, request));
+
+        Assert.Equal("2/2", await test.GetScores());
+    }
+
     [Fact]
     public async Task A_first_model_answer_reaches_graders_without_an_update()
     {
@@ -295,8 +403,39 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
         Assert.Empty((await test.FindPending()).Edits);
     }
 
+    private static async Task<ItemReport> FindReport(OpenTest test) =>
+        (await test.GetOverview()).Statistics.Items.Single(item => item.Question.Id == test.First.Question);
+
     private Task<TeamOutcome> Apply(OpenTest test, CorrectionRequest request) =>
         fixture.Database.Corrections.Apply(test.Team.Curator, test.Team.Id, test.Id, request, "Why", Cancel);
+
+    /// <summary>In that format, the key of the original text also scored the answers to its later wordings.</summary>
+    private async Task AcceptBothOptionsAsInFormat8(OpenTest test, string original)
+    {
+        await using var db = fixture.Database.Context();
+        var query = db.Assessments.Where(row => row.Id == test.Id);
+        var map = VersionMap.Of(await query.SingleAsync(Cancel));
+        map = map with { Texts = [map.Texts[0] with { GradingHash = original, Places = [0, 1] }] };
+        await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.VersionMap, map.Serialize()), Cancel);
+        var entry = new CorrectionEntry(original, new Dictionary<int, int>(), "Why", Guid.Empty) { Key = [0, 1] };
+        await StoreCorrection(test, original, entry);
+        Assert.Equal("2/2, 2/2", await test.GetScores());
+    }
+
+    private async Task StoreCorrection(OpenTest test, string original, CorrectionEntry entry)
+    {
+        await using var db = fixture.Database.Context();
+        await db.Corrections.Where(row => row.AssessmentId == test.Id).ExecuteDeleteAsync(Cancel);
+        db.Corrections.Add(new CorrectionRow
+        {
+            AssessmentId = test.Id,
+            ContentHash = original,
+            QuestionId = test.First.Question,
+            CorrectedHash = entry.CorrectedHash,
+            Entries = CorrectionEntry.Serialize([entry]),
+        });
+        await db.SaveChangesAsync(Cancel);
+    }
 
     private Task<OpenTest> Create() => OpenTest.Create(fixture.Database, body: Survives + LogIsCorrect);
 }
