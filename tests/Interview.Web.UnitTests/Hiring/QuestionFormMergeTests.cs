@@ -33,6 +33,20 @@ public sealed class QuestionFormMergeTests
     }
 
     [Fact]
+    public void A_new_number_and_a_colleagues_new_unit_are_a_conflict()
+    {
+        var text = "---\nkind: numeric\nanswer: 20\nunit: ms\n---\n\nHow long is the lease?";
+        var theirs = QuestionFormParser.Parse(text.Replace("unit: ms", "unit: s", StringComparison.Ordinal))!;
+        var mine = QuestionFormParser.Parse(text)!;
+        mine.Number = "500";
+
+        var merge = QuestionFormMerge.Apply(QuestionFormParser.Parse(text)!, theirs, mine);
+
+        Assert.True(merge.HasConflict);
+        Assert.Contains("unit: ms", mine.ToMarkdown(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_merged_answer_is_one_that_somebody_saw()
     {
         var random = new Random(131);

@@ -74,7 +74,7 @@ public sealed class QuestionForm
     internal ImmutableArray<QuestionFormRow> Rubric { get; set; } = CreateRows(MaxRubricPoints);
 
     /// <summary>Sections such as hints, each with its heading.</summary>
-    internal List<string> OtherSections { get; private set; } = [];
+    internal List<string> OtherSections { get; set; } = [];
 
     internal bool HasOptions => Kind is SingleChoice or MultipleChoice;
 
@@ -135,17 +135,7 @@ public sealed class QuestionForm
         }
     }
 
-    /// <summary>The keys and sections that only the Markdown shows.</summary>
-    internal string DescribeHiddenParts() =>
-        $"{new QuestionForm { Keys = Keys }.BuildFrontMatter()}{string.Join('\n', OtherSections)}";
-
-    internal void TakeHiddenParts(QuestionForm other)
-    {
-        Keys = other.Keys;
-        OtherSections = other.OtherSections;
-    }
-
-    /// <summary>The kind, and those of the options, key, and rubric that it has.</summary>
+    /// <summary>The kind, options, key, and rubric, with what only the Markdown shows, such as a unit.</summary>
     internal string DescribeAnswer()
     {
         var answer = new QuestionForm();
@@ -155,6 +145,7 @@ public sealed class QuestionForm
 
     internal void TakeAnswer(QuestionForm other)
     {
+        Keys = other.Keys;
         Kind = other.Kind;
         Options = other.Options;
         Number = other.Number;

@@ -32,7 +32,7 @@ internal sealed class QuestionFormMerge
         merge.Merge(form => form.FollowUps, text => mine.FollowUps = text);
         merge.Merge(form => form.RedFlags, text => mine.RedFlags = text);
         merge.Merge(form => $"{form.KeepsOrder}", _ => mine.KeepsOrder = theirs.KeepsOrder);
-        merge.Merge(form => form.DescribeHiddenParts(), _ => mine.TakeHiddenParts(theirs));
+        merge.Merge(form => string.Concat(form.OtherSections), _ => mine.OtherSections = theirs.OtherSections);
 
         // One person's key with another's options would be an answer that no one has seen.
         merge.Merge(form => form.DescribeAnswer(), _ => mine.TakeAnswer(theirs));
