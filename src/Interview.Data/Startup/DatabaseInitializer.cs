@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
+using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Startup;
@@ -28,6 +29,7 @@ internal abstract class DatabaseInitializer(
                 await LegacyInterviewDecisions.Assign(db, cancel);
                 await SwappedAnswerRepair.Repair(db, questions, time.GetNow(), cancel);
                 await MissedTrackerDecisions.Publish(db, time.GetNow(), cancel);
+                await TrackedGroups.FlagUnknown(db, time.GetNow());
                 await EraseDeletedData(db, cancel);
             }
             finally

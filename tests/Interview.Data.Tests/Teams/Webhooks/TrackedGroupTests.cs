@@ -77,6 +77,20 @@ public abstract class TrackedGroupTests(Database database) : IAsyncLifetime
         Assert.Single(await TakeEvents(), receiver => receiver == "tracker");
     }
 
+    [Fact]
+    public async Task After_an_upgrade_a_tracker_gets_an_undecided_candidates_group_once()
+    {
+        await SetPassingScore(1);
+        await using var db = database.Context();
+        await db.Candidates.Where(row => row.AssessmentId == _round.Id)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldGroup, (ScoreGroup?)null), _round.Later);
+
+        await database.Services.PrepareInterviewDatabase(_round.Later);
+        Assert.Equal(["tracker"], await TakeEvents());
+        await database.Services.PrepareInterviewDatabase(_round.Later);
+        Assert.Empty(await TakeEvents());
+    }
+
     private async Task<ScoreGroup?> GetGroup() =>
         (await _round.Overview()).Ranking.Single(candidate => candidate.Id == _round.Attempts[0].Candidate).Group;
 
