@@ -150,8 +150,9 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
             await Stages(viewer));
         Assert.Empty(await Stages(reviewer));
         const string Shown = "section[aria-labelledby=interviews] li";
-        Assert.Equal("Clarify: 1 of 1 points", Texts(await app.CreateClient().Page(link), Shown)[0]);
+        Assert.Equal("Clarify: 1 of 1 points", Texts(await viewer.Page(link), Shown)[0]);
         Assert.Empty(Texts(await reviewer.Page(link), Shown));
+        Assert.Empty(Texts(await app.CreateClient().Page(link), Shown));
 
         async Task<List<string>> Stages(HttpClient browser)
         {
