@@ -81,6 +81,25 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
     }
 
     [Fact]
+    public async Task An_option_that_a_closed_tab_typed_comes_back_with_the_other_options_that_it_showed()
+    {
+        var set = await SetPage.Create(Page, App);
+        var second = await set.Field("Option 2").InputValueAsync();
+        await FillOfflineAndClose(set, "Option 1", Mine);
+        var other = await OpenInAnotherBrowser(set);
+        await other.Field("Option 2").FillAsync("Theirs?");
+        await Expect(other.Page.Locator("saved-draft[data-state=saved]")).ToBeAttachedAsync();
+
+        await Page.ReloadAsync();
+        await set.Button("Keep mine").ClickAsync();
+        await Expect(set.Saved).ToBeVisibleAsync();
+
+        await SetPage.Open(other.Page, set.Url);
+        await Expect(other.Field("Option 1")).ToHaveValueAsync(Mine);
+        await Expect(other.Field("Option 2")).ToHaveValueAsync(second);
+    }
+
+    [Fact]
     public async Task Opening_an_unchanged_set_sends_the_points_that_a_closed_tab_typed()
     {
         var set = await SetPage.Create(Page, App);

@@ -118,6 +118,24 @@ public sealed class ConcurrentEditTests(SmallApp app)
         Assert.Equal("Newer?", (await set.LoadOnlyItem()).Question.Prompt.Plain);
     }
 
+    [Theory]
+    [InlineData("Option 2", "expires?\n\n- [ ] A mutex\n- [ ] Mine\n- [x] A lease")]
+    [InlineData("Question", "Mine\n\n- [ ] A latch\n- [x] A lease")]
+    public async Task A_restored_text_stays_with_the_options_that_it_was_typed_beside(string field, string kept)
+    {
+        await using var set =
+            await Workspace.Open(app, "Which lock expires?\n- [ ] A mutex\n- [ ] A latch\n- [x] A lease");
+        var basis = set.Page.Find("[name=basis]").GetAttribute("value")!;
+        await set.Press("Remove option 1");
+        await using var restored = set.OpenAgain();
+
+        await restored.Change("[name=basis]", basis);
+        await restored.Fill(field, "Mine");
+        await restored.Press("Keep mine");
+
+        Assert.Contains(kept, await LoadText(set), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_merged_edit_survives_further_typing_and_is_shown_on_request()
     {

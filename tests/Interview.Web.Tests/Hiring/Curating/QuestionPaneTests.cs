@@ -125,7 +125,7 @@ public sealed class QuestionPaneTests(SmallApp app)
     public async Task A_draft_that_was_held_in_another_set_is_not_saved_unasked()
     {
         await using var set = await Workspace.Open(app, Own);
-        var basis = set.Page.Find("[name=basis]").GetAttribute("value");
+        var basis = set.Page.Find("[name=basis]").GetAttribute("value")!.Split(' ')[0];
 
         await set.Change("[name=basis]", $"{basis} {Guid.NewGuid()}");
         await set.Fill("Question", "Meant for the other set?");

@@ -17,6 +17,7 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     private string _savedText = "";
     private string? _overwritable;
     private bool _isRestoredFromOlderText;
+    private QuestionForm? _earlierAnswer;
     private DateTimeOffset _openedAt;
 
     public DatabaseRetryPolicy Retries { get; } = new(time);
@@ -69,10 +70,25 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     }
 
     /// <summary>Notes which text the browser's unsaved edits were made to, such as before a crash.</summary>
-    public void RestoreBasis(string? hash) => _isRestoredFromOlderText |= !_seenHashes.Contains(hash ?? "");
+    /// <param name="answer">The answer that the page showed then, as Markdown, or empty.</param>
+    public void RestoreBasis(string hash, string answer)
+    {
+        if (!_isRestoredFromOlderText && !_seenHashes.Contains(hash))
+        {
+            _isRestoredFromOlderText = true;
+            _earlierAnswer = QuestionFormParser.Parse(answer);
+        }
+    }
 
     public Task Save()
     {
+        // The browser has restored all of its fields by the first save.
+        if (_earlierAnswer is not null && Draft.Form is not null && ReadForm(_basis) is { } loaded)
+        {
+            RestoredAnswer.Rebase(Draft.Form, loaded, _earlierAnswer);
+        }
+
+        _earlierAnswer = null;
         Saving = SaveAfter(Saving);
         return Saving;
     }
@@ -96,6 +112,8 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
         _openedAt = DateTimeOffset.MaxValue;
         return await Retries.Run(() => Write(copy.Id, copy.Source, draft));
     }
+
+    private static QuestionForm? ReadForm(string source) => new QuestionDraft(ItemText.WithoutId(source)).Form;
 
     private async Task SaveAfter(Task previous)
     {
@@ -151,8 +169,8 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     /// <summary>Takes a colleague's other fields into a copy of the draft. Returns false after a conflict.</summary>
     private bool TryMerge(QuestionDraft copy)
     {
-        var basis = new QuestionDraft(ItemText.WithoutId(_basis)).Form;
-        var theirs = new QuestionDraft(ItemText.WithoutId(Item.LatestSource)).Form;
+        var basis = ReadForm(_basis);
+        var theirs = ReadForm(Item.LatestSource);
         if (basis is null || theirs is null || (copy.Form is null && !copy.TryShowForm()))
         {
             return false;

@@ -138,7 +138,7 @@ public sealed class QuestionForm
     /// <summary>The kind, options, key, and rubric, with what only the Markdown shows, such as a unit.</summary>
     internal string DescribeAnswer()
     {
-        var answer = new QuestionForm();
+        var answer = new QuestionForm { Prompt = "?" }; // so that it reads back as a question
         answer.TakeAnswer(this);
         return answer.ToMarkdown();
     }

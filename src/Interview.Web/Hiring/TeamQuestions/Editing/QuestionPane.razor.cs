@@ -89,8 +89,12 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
 
     private bool IsDraftFromHere => CanCopy && (_draftSet ?? SetId) == SetId;
 
-    /// <summary>The browser keeps this with its draft, so that no other page saves a held edit unasked.</summary>
-    private string Basis => NeedsScope ? $"{Session.BasisHash} {_draftSet ?? SetId}" : Session.BasisHash;
+    /// <summary>What the browser keeps with its draft: the edited text, a held edit's set, and the answer.</summary>
+    private string Basis => string.Join(
+        ' ',
+        Session.BasisHash,
+        NeedsScope ? _draftSet ?? SetId : null,
+        Uri.EscapeDataString(Form?.DescribeAnswer() ?? ""));
 
     private string EditingHint =>
         OtherTitles.Count == 0 ? "Click any text to edit" : $"Also in {Prose.FormatList(OtherTitles)}";
@@ -164,8 +168,8 @@ public sealed partial class QuestionPane(TeamItems items, IDialogService dialogs
     private void RestoreBasis(string? basis)
     {
         var parts = (basis ?? "").Split(' ');
-        Session.RestoreBasis(parts[0]);
-        _draftSet ??= parts is [_, var set] && Guid.TryParse(set, out var id) ? id : null;
+        Session.RestoreBasis(parts[0], Uri.UnescapeDataString(parts.ElementAtOrDefault(2) ?? ""));
+        _draftSet ??= parts is [_, var set, ..] && Guid.TryParse(set, out var id) ? id : null;
     }
 
     /// <summary>A question opens in the form, but the browser may restore an edit that was made as Markdown.</summary>
