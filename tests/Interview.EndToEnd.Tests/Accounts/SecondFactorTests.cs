@@ -56,6 +56,7 @@ public sealed class SecondFactorTests(Chromium chromium, AppProcess app) : Brows
         await account.Register();
         await account.Press("Add a passkey");
         await page.GetByRole(AriaRole.Button, new() { Name = "Remove the passkey from" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Remove passkey" }).ClickAsync();
         await Expect(page.GetByText("no password to steal")).ToBeVisibleAsync();
         await account.SignOut();
 

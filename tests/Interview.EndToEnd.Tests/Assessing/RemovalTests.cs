@@ -34,6 +34,7 @@ public sealed class RemovalTests(Chromium chromium, AppProcess app) : BrowserTes
 
         await owner.GotoAsync($"{team.Address}/members");
         await Press(owner, $"Remove {team.Email}");
+        await Press(owner, "Remove from the team");
 
         await Expect(Heading(Page)).ToHaveTextAsync("Page not found");
         await Expect(candidate.GetByText("Your interviewer has left this interview.")).ToBeVisibleAsync();
