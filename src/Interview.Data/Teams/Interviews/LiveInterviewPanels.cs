@@ -41,20 +41,13 @@ internal static class LiveInterviewPanels
 
     /// <summary>Lists all records of the people whom the member still has to score.</summary>
     /// <remarks>Code that shows a decision must hide it for these, so that it can't sway a scorecard.</remarks>
-    public static async Task<HashSet<Guid>> ListUnscoredCandidates(TeamContext work, CancellationToken cancel)
-    {
-        var owed = QueryMissing(work).Where(row => row.MemberId == work.User).Select(row => row.InterviewId);
-        var candidates = await work.QueryInterviews()
-            .Where(row => row.CanceledAt == null && owed.Contains(row.Id))
-            .Select(row => row.CandidateId)
-            .ToListAsync(cancel);
-        if (candidates.Count == 0)
-        {
-            return [];
-        }
+    public static Task<HashSet<Guid>> ListUnscoredCandidates(TeamContext work, CancellationToken cancel) =>
+        ListCandidates(
+            work, QueryMissing(work).Where(row => row.MemberId == work.User).Select(row => row.InterviewId), cancel);
 
-        return [.. await CandidateIdentity.ListRecords(work, candidates)];
-    }
+    /// <summary>Lists the records of the people for whom any interviewer has yet to submit a scorecard.</summary>
+    public static Task<HashSet<Guid>> ListAwaitingScorecard(TeamContext work, CancellationToken cancel) =>
+        ListCandidates(work, QueryMissing(work).Select(row => row.InterviewId), cancel);
 
     public static async Task<bool> AreAllMembers(TeamContext work, List<Guid> ids)
     {
@@ -66,4 +59,19 @@ internal static class LiveInterviewPanels
     public static void Add(TeamContext work, Guid interview, IEnumerable<Guid> members) =>
         work.Db.PanelMembers.AddRange(members.Select(
             member => new PanelMemberRow { InterviewId = interview, MemberId = member, AddedAt = work.Now }));
+
+    private static async Task<HashSet<Guid>> ListCandidates(
+        TeamContext work, IQueryable<Guid> owed, CancellationToken cancel)
+    {
+        var candidates = await work.QueryInterviews()
+            .Where(row => row.CanceledAt == null && owed.Contains(row.Id))
+            .Select(row => row.CandidateId)
+            .ToListAsync(cancel);
+        if (candidates.Count == 0)
+        {
+            return [];
+        }
+
+        return [.. await CandidateIdentity.ListRecords(work, candidates)];
+    }
 }

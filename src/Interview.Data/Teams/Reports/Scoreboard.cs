@@ -76,13 +76,14 @@ internal sealed class Scoreboard
         return new Scoreboard(work, isBlindGrader, assessment.Terms.Minutes, cohort, unscored);
     }
 
-    /// <summary>Loads the attempts for a shared link's reader, who may be a grader that has signed out.</summary>
+    /// <summary>Loads the attempts for a shared link's reader, who may be a member that has signed out.</summary>
     public static async Task<Scoreboard> LoadForNonMember(
         CohortCache cohorts, TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {
         var cohort = await cohorts.Load(work, assessment, cancel);
         var mayBeBlindGrader = await Graders.HasBlindGrader(work, assessment.Id, cancel);
-        return new Scoreboard(work, mayBeBlindGrader, assessment.Terms.Minutes, cohort, unscored: []);
+        var unscored = await LiveInterviewPanels.ListAwaitingScorecard(work, cancel);
+        return new Scoreboard(work, mayBeBlindGrader, assessment.Terms.Minutes, cohort, unscored);
     }
 
     /// <summary>Determines whether the current user must grade an attempt before seeing others' grades.</summary>

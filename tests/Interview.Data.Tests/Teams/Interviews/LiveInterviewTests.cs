@@ -73,6 +73,7 @@ public abstract class LiveInterviewTests(Database database)
             await Get<AssessmentReports>().GetRanking(user, _team.Id, assessment, Cancel),
             (await Get<AssessmentReports>().GetReport(user, _team.Id, candidate, Cancel))!.Candidate,
             (await Get<ReportLinks>().Open(link.Value!, user, Cancel))!.Ranking,
+            (await Get<ReportLinks>().Open(link.Value!, reader: null, Cancel))!.Ranking,
             await Get<CandidateProfiles>().Find(user, _team.Id, candidate, Cancel),
             await _team.ListCandidates(user),
             await Get<DecisionMessages>().ListRecipients(user, _team.Id, [candidate], Cancel),
