@@ -38,6 +38,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Teams.Webhooks;
+using Interview.Data.Upgrades;
 using Interview.Data.Visitors;
 using Interview.Data.Writing;
 using Interview.Questions;
@@ -279,7 +280,7 @@ public static class DataServices
     private static void AddDatabase(IServiceCollection services, DatabaseOptions options)
     {
         services.AddService<PendingWrites>().AddService<ChangeNotifier>().AddService<DatabaseStatus>().AddLogging();
-        services.AddService<DatabaseIdentity>().AddService<WriteCheck>();
+        services.AddService<DatabaseIdentity>().AddService<WriteCheck>().AddService<UpgradeRunner>();
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<AutomaticCopyFinder>(provider, options));
         services.AddHostedService<CopyRetentionService>();
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<DatabaseUpgrade>(provider, options));

@@ -107,8 +107,9 @@ public static class DatabaseMove
 
     private static async Task<bool> HasRows(InterviewDb db, CancellationToken cancel)
     {
-        // An earlier attempt may have made the tables, and recorded their origin.
-        var tables = TableCopier.CreateAll(db.Model).Where(table => table is not TableCopier<DatabaseOriginRow>);
+        // An earlier attempt may have made the tables, and recorded their origin and upgrade steps.
+        var tables = TableCopier.CreateAll(db.Model)
+            .Where(table => table is not (TableCopier<DatabaseOriginRow> or TableCopier<AppliedUpgradeRow>));
         foreach (var table in tables)
         {
             if (await table.Count(db, cancel) > 0)
@@ -126,7 +127,8 @@ public static class DatabaseMove
         await using var reading = await from.Database.BeginTransactionAsync(cancel);
         await using var writing = await to.Database.BeginTransactionAsync(cancel);
 
-        // The copy continues the source's history, so it takes the source's origin.
+        // The copy continues the source's history, so it takes the source's origin and upgrade steps.
+        await to.AppliedUpgrades.ExecuteDeleteAsync(cancel);
         await to.DatabaseOrigins.ExecuteDeleteAsync(cancel);
         foreach (var table in TableCopier.CreateAll(from.Model))
         {

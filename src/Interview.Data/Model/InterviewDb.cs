@@ -130,6 +130,8 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<DatabaseOriginRow> DatabaseOrigins => Set<DatabaseOriginRow>();
 
+    public DbSet<AppliedUpgradeRow> AppliedUpgrades => Set<AppliedUpgradeRow>();
+
     /// <summary>
     /// The keys that protect cookies, stored so that sign-ins survive restarts and work on any server.
     /// </summary>
@@ -209,6 +211,9 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
         ConfigureKeys(modelBuilder.Entity<ContentRow>());
+        modelBuilder.Entity<AppliedUpgradeRow>().HasKey(upgrade => upgrade.Step);
+        modelBuilder.Entity<AppliedUpgradeRow>().Property(upgrade => upgrade.Step).ValueGeneratedNever();
+
         modelBuilder.Entity<QuestionRatingRow>().HasKey(rating => rating.QuestionId);
         ConfigureKeys(modelBuilder.Entity<SessionRow>());
         ConfigureKeys(modelBuilder.Entity<SessionItemRow>());

@@ -40,6 +40,9 @@ internal sealed class LiveInterviewRow
 
     public DateTimeOffset? CanceledAt { get; init; }
 
+    /// <summary>A <c>FrozenReport</c> as JSON, which is shown instead of questions and scorecards.</summary>
+    public string? FrozenReport { get; init; }
+
     /// <summary>The decision on this interview. The candidate's row has the decision on their test.</summary>
     public Decision Decision { get; init; }
 

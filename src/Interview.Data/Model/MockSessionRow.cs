@@ -41,6 +41,9 @@ internal sealed class MockSessionRow
     /// <summary>The match that this round belongs to, or null unless the app matched the partners.</summary>
     public Guid? MatchId { get; init; }
 
+    /// <summary>A <c>FrozenReport</c> as JSON, which is shown instead of a report built from the events.</summary>
+    public string? FrozenReport { get; init; }
+
     /// <summary>The sequence number of the latest change to the interview's events or documents.</summary>
     public int LastChange { get; init; }
 }

@@ -2,13 +2,14 @@ using System.Data.Common;
 using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Webhooks;
+using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Startup;
 
 /// <summary>Opens and migrates the database at startup, or explains in one line why it can't.</summary>
 internal abstract class DatabaseInitializer(
-    IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, DatabaseOrigin origin)
+    IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, DatabaseOrigin origin, UpgradeRunner steps)
 {
     /// <summary>Prepares the database.</summary>
     /// <param name="questions">Provides the questions for stored answers. Called only during an upgrade.</param>
@@ -30,6 +31,7 @@ internal abstract class DatabaseInitializer(
                 await SwappedAnswerRepair.Repair(db, questions, time.GetNow(), cancel);
                 await MissedTrackerDecisions.Publish(db, time.GetNow(), cancel);
                 await TrackedGroups.FlagUnknown(db, time.GetNow());
+                await steps.RunPending(db, cancel);
                 await EraseDeletedData(db, cancel);
             }
             finally
@@ -104,6 +106,11 @@ internal abstract class DatabaseInitializer(
         else
         {
             await db.Database.MigrateAsync(cancel);
+        }
+
+        if (applied.Count == 0)
+        {
+            await UpgradeRunner.SkipAll(db, cancel);
         }
     }
 }

@@ -1,4 +1,5 @@
 using Interview.Data.Model;
+using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 using Npgsql;
 
@@ -6,8 +7,11 @@ namespace Interview.Data.Startup;
 
 /// <inheritdoc/>
 internal sealed class PostgreSqlInitializer(
-    IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, DatabaseOrigin origin, PostgreSqlServer server)
-    : DatabaseInitializer(contexts, upgrade, origin)
+    IDbContextFactory<InterviewDb> contexts,
+    DatabaseUpgrade upgrade,
+    DatabaseOrigin origin,
+    UpgradeRunner steps,
+    PostgreSqlServer server) : DatabaseInitializer(contexts, upgrade, origin, steps)
 {
     private const int MaxAttempts = 200;
 

@@ -1,6 +1,7 @@
 using Interview.Data.Backups;
 using Interview.Data.Deletions;
 using Interview.Data.Model;
+using Interview.Data.Upgrades;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
@@ -12,8 +13,9 @@ internal sealed partial class SqliteInitializer(
     IDbContextFactory<InterviewDb> contexts,
     DatabaseUpgrade upgrade,
     DatabaseOrigin origin,
+    UpgradeRunner steps,
     SqliteFile file,
-    ILogger<SqliteInitializer> log) : DatabaseInitializer(contexts, upgrade, origin)
+    ILogger<SqliteInitializer> log) : DatabaseInitializer(contexts, upgrade, origin, steps)
 {
     // https://sqlite.org/rescode.html
     private const int Busy = 5;

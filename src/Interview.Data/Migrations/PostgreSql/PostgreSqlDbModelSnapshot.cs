@@ -189,6 +189,18 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.ToTable("api_keys");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.AppliedUpgradeRow", b =>
+                {
+                    b.Property<int>("Step")
+                        .HasColumnType("integer")
+                        .HasColumnName("step");
+
+                    b.HasKey("Step")
+                        .HasName("pk_applied_upgrades");
+
+                    b.ToTable("applied_upgrades");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -1363,6 +1375,10 @@ namespace Interview.Data.Migrations.PostgreSql
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("ended_at");
 
+                    b.Property<string>("FrozenReport")
+                        .HasColumnType("text")
+                        .HasColumnName("frozen_report");
+
                     b.Property<bool>("HasLegacyDecision")
                         .HasColumnType("boolean")
                         .HasColumnName("has_legacy_decision");
@@ -1808,6 +1824,10 @@ namespace Interview.Data.Migrations.PostgreSql
                     b.Property<DateTimeOffset>("CreatedAt")
                         .HasColumnType("timestamp with time zone")
                         .HasColumnName("created_at");
+
+                    b.Property<string>("FrozenReport")
+                        .HasColumnType("text")
+                        .HasColumnName("frozen_report");
 
                     b.Property<Guid?>("InterviewerId")
                         .HasColumnType("uuid")

@@ -184,6 +184,18 @@ namespace Interview.Data.Migrations.Sqlite
                     b.ToTable("api_keys");
                 });
 
+            modelBuilder.Entity("Interview.Data.Model.AppliedUpgradeRow", b =>
+                {
+                    b.Property<int>("Step")
+                        .HasColumnType("INTEGER")
+                        .HasColumnName("step");
+
+                    b.HasKey("Step")
+                        .HasName("pk_applied_upgrades");
+
+                    b.ToTable("applied_upgrades");
+                });
+
             modelBuilder.Entity("Interview.Data.Model.AssessmentRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -1358,6 +1370,10 @@ namespace Interview.Data.Migrations.Sqlite
                         .HasColumnType("INTEGER")
                         .HasColumnName("ended_at");
 
+                    b.Property<string>("FrozenReport")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("frozen_report");
+
                     b.Property<bool>("HasLegacyDecision")
                         .HasColumnType("INTEGER")
                         .HasColumnName("has_legacy_decision");
@@ -1803,6 +1819,10 @@ namespace Interview.Data.Migrations.Sqlite
                     b.Property<long>("CreatedAt")
                         .HasColumnType("INTEGER")
                         .HasColumnName("created_at");
+
+                    b.Property<string>("FrozenReport")
+                        .HasColumnType("TEXT")
+                        .HasColumnName("frozen_report");
 
                     b.Property<Guid?>("InterviewerId")
                         .HasColumnType("TEXT")
