@@ -81,12 +81,12 @@ public static class DataServices
     }
 
     /// <summary>
-    /// Applies pending migrations. Creates a missing SQLite file and folder; a PostgreSQL database must already exist.
+    /// Applies pending migrations and upgrade steps. Creates a missing SQLite file and folder; a PostgreSQL database
+    /// must already exist.
     /// </summary>
     /// <exception cref="DatabaseUnavailableException">The database can't be opened or migrated.</exception>
     public static Task PrepareInterviewDatabase(this IServiceProvider services, CancellationToken cancel = default) =>
-        services.GetRequiredService<DatabaseInitializer>()
-            .Run(services.GetRequiredService<QuestionSnapshots>, services.GetRequiredService<TimeProvider>(), cancel);
+        services.GetRequiredService<DatabaseInitializer>().Run(cancel);
 
     private static void AddSessions(IServiceCollection services) => services
         .AddService<QuestionSnapshots>()

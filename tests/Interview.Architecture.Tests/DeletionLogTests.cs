@@ -10,9 +10,12 @@ public sealed class DeletionLogTests
         // These move rows, or replace them with newer ones.
         "AccountMerges.cs", "Corrections.cs", "DatabaseMove.cs", "DecisionMessageWriter.cs", "DocumentVersions.cs",
         "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchRounds.cs", "MemberMerge.cs",
-        "NumericAnswerRepair.cs", "PlanMerge.cs", "QuestionRatings.cs", "QuizSessions.cs", "SessionCode.cs",
-        "ShortInterviewDrafts.cs", "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs",
+        "PlanMerge.cs", "QuestionRatings.cs", "QuizSessions.cs", "SessionCode.cs",
+        "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs",
         "Scorecards.cs",
+
+        // These convert the rows of earlier releases.
+        "Step01NumericAnswers.cs", "Step02ShortInterviewDrafts.cs",
 
         // This undoes an import, which is an edit like any other that a restore takes back.
         "ItemImports.cs",

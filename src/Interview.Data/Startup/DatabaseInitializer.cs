@@ -1,20 +1,17 @@
 using System.Data.Common;
 using Interview.Data.Model;
-using Interview.Data.Sessions;
-using Interview.Data.Teams.Webhooks;
 using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Startup;
 
-/// <summary>Opens and migrates the database at startup, or explains in one line why it can't.</summary>
+/// <summary>Opens and upgrades the database at startup, or explains in one line why it can't.</summary>
 internal abstract class DatabaseInitializer(
     IDbContextFactory<InterviewDb> contexts, DatabaseUpgrade upgrade, DatabaseOrigin origin, UpgradeRunner steps)
 {
     /// <summary>Prepares the database.</summary>
-    /// <param name="questions">Provides the questions for stored answers. Called only during an upgrade.</param>
     /// <exception cref="DatabaseUnavailableException">The database can't be opened or migrated.</exception>
-    public async Task Run(Func<QuestionSnapshots> questions, TimeProvider time, CancellationToken cancel)
+    public async Task Run(CancellationToken cancel)
     {
         try
         {
@@ -24,13 +21,6 @@ internal abstract class DatabaseInitializer(
             {
                 await ApplyPendingMigrations(db, cancel);
                 await origin.Identify(db, cancel);
-                await NumericAnswerRepair.Repair(db, questions, cancel);
-                await ShortInterviewDrafts.Move(db, cancel);
-                await LegacyLiveInterviewPanels.Create(db, cancel);
-                await LegacyInterviewDecisions.Assign(db, cancel);
-                await SwappedAnswerRepair.Repair(db, questions, time.GetNow(), cancel);
-                await MissedTrackerDecisions.Publish(db, time.GetNow(), cancel);
-                await TrackedGroups.FlagUnknown(db, time.GetNow());
                 await steps.RunPending(db, cancel);
                 await EraseDeletedData(db, cancel);
             }
@@ -106,11 +96,6 @@ internal abstract class DatabaseInitializer(
         else
         {
             await db.Database.MigrateAsync(cancel);
-        }
-
-        if (applied.Count == 0)
-        {
-            await UpgradeRunner.SkipAll(db, cancel);
         }
     }
 }

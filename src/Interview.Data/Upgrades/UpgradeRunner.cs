@@ -1,47 +1,60 @@
 using Interview.Data.Model;
+using Interview.Data.Startup;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Upgrades;
 
 /// <summary>Runs each upgrade step that a database hasn't had yet, in order.</summary>
-internal sealed class UpgradeRunner(IServiceProvider services)
+internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<UpgradeRunner> log)
 {
     /// <summary>Databases store these numbers, so a released step keeps its own.</summary>
-    private static readonly (int Number, Type Type)[] Steps =
+    public static readonly IReadOnlyList<(int Number, Type Type)> Steps =
     [
+        (1, typeof(Step01NumericAnswers)),
+        (2, typeof(Step02ShortInterviewDrafts)),
+        (3, typeof(Step03InterviewPanels)),
+        (4, typeof(Step04InterviewDecisions)),
+        (5, typeof(Step05SwappedAnswers)),
+        (6, typeof(Step06TrackerDecisions)),
+        (7, typeof(Step07TrackerGroups)),
     ];
-
-    /// <summary>Records every step as done, because a new database has nothing to convert.</summary>
-    public static async Task SkipAll(InterviewDb db, CancellationToken cancel)
-    {
-        foreach (var (number, _) in await ListPending(db, cancel))
-        {
-            await Record(db, number, cancel);
-        }
-    }
 
     public async Task RunPending(InterviewDb db, CancellationToken cancel)
     {
-        foreach (var (number, type) in await ListPending(db, cancel))
+        var applied = await db.AppliedUpgrades.Select(row => row.Step).ToHashSetAsync(cancel);
+        var pending = Steps.Where(step => !applied.Contains(step.Number)).ToList();
+        if (pending.Count == 0)
         {
+            return;
+        }
+
+        // A new database has nothing to convert.
+        if (await DatabaseOrigin.IsUnused(db))
+        {
+            await Record(db, pending.Select(step => step.Number), cancel);
+            return;
+        }
+
+        foreach (var (number, type) in pending)
+        {
+            LogRunning(type.Name);
+
             // A step is created only when it's due, because some of them wait for the content to load.
             var step = (IUpgradeStep)ActivatorUtilities.CreateInstance(services, type);
             await step.Run(db, cancel);
-            await Record(db, number, cancel);
+            await Record(db, [number], cancel);
         }
     }
 
-    private static async Task<List<(int Number, Type Type)>> ListPending(InterviewDb db, CancellationToken cancel)
+    private static async Task Record(InterviewDb db, IEnumerable<int> numbers, CancellationToken cancel)
     {
-        var applied = await db.AppliedUpgrades.Select(row => row.Step).ToHashSetAsync(cancel);
-        return [.. Steps.Where(step => !applied.Contains(step.Number))];
-    }
-
-    private static async Task Record(InterviewDb db, int number, CancellationToken cancel)
-    {
-        db.AppliedUpgrades.Add(new AppliedUpgradeRow { Step = number });
+        db.AppliedUpgrades.AddRange(numbers.Select(number => new AppliedUpgradeRow { Step = number }));
         await db.SaveChangesAsync(cancel);
         db.ChangeTracker.Clear();
     }
+
+    [LoggerMessage(LogLevel.Information, "Upgrading the stored data: {Step}.", EventName = "UpgradeStepStarted")]
+    private partial void LogRunning(string step);
 }

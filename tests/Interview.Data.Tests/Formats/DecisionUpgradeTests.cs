@@ -1,6 +1,6 @@
-using Interview.Data.Startup;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Upgrades;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
@@ -42,7 +42,7 @@ public abstract class DecisionUpgradeTests
             UPDATE candidates SET decision = 'Decline' WHERE id IN ({record}, {InterviewRecord})
             """);
         await using var db = database.Context();
-        await LegacyInterviewDecisions.Assign(db, Cancel); // as the next startup does
+        await database.RunUpgradeStep<Step04InterviewDecisions>(); // as if it hadn't been recorded
 
         var interview = await db.LiveInterviews.SingleAsync(Cancel);
         var entry = await db.InterviewDecisions.SingleAsync(Cancel);

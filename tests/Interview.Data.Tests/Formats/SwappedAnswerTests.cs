@@ -1,8 +1,7 @@
-using Interview.Data.Sessions;
-using Interview.Data.Startup;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Upgrades;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -42,8 +41,7 @@ public abstract class SwappedAnswerTests
         await using var db = database.Context();
         var decisions = await db.Decisions.CountAsync(Cancel);
 
-        await SwappedAnswerRepair.Repair(
-            db, database.Services.GetRequiredService<QuestionSnapshots>, database.Clock.Now, Cancel);
+        await database.RunUpgradeStep<Step05SwappedAnswers>();
 
         var swapped = await db.Candidates.Where(row => row.Name == "Ann" || row.Name == "Bob").ToListAsync(Cancel);
         Assert.Equal([Decision.Open, Decision.Open], swapped.Select(row => row.Decision));

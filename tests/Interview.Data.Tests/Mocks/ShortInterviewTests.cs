@@ -3,6 +3,7 @@ using Interview.Data.Mocks;
 using Interview.Data.Tests.Accounts;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams;
+using Interview.Data.Upgrades;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Tests.Mocks;
@@ -42,19 +43,19 @@ public abstract class ShortInterviewTests(Database database)
     }
 
     [Fact]
-    public async Task An_interview_that_an_old_node_stored_as_a_draft_is_added_at_the_next_startup()
+    public async Task An_upgrade_adds_an_interview_that_was_stored_as_a_draft_once()
     {
         var user = await database.Visitors.Create(Learner.Cancel);
-        await Interviews.TrySave(user, Create("New node"));
+        await Interviews.TrySave(user, Create("In the table"));
         database.Clock.Advance(TimeSpan.FromMinutes(1));
-        const string Json = $$"""{"Topic":"{{Topic}}","Number":0,"Answers":[{"Step":"Opening","Text":"Old node"}]}""";
+        const string Json = $$"""{"Topic":"{{Topic}}","Number":0,"Answers":[{"Step":"Opening","Text":"A draft"}]}""";
         await database.Drafts.Write(user, $"interview:{Topic}:0", new(Json, 0), Learner.Cancel);
         await database.Drafts.Write(user, "interview:form", new("""{"note":["A form"]}""", 0), Learner.Cancel);
 
-        await database.Services.PrepareInterviewDatabase(Learner.Cancel);
-        await database.Services.PrepareInterviewDatabase(Learner.Cancel);
+        await database.RunUpgradeStep<Step02ShortInterviewDrafts>();
+        await database.RunUpgradeStep<Step02ShortInterviewDrafts>();
 
-        Assert.Equal([(0, "New node"), (1, "Old node")], await ListNumbered(user));
+        Assert.Equal([(0, "In the table"), (1, "A draft")], await ListNumbered(user));
         Assert.NotEmpty((await database.Drafts.Find(user, "interview:form", Learner.Cancel)).Text);
     }
 

@@ -1,5 +1,6 @@
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Upgrades;
 using Interview.Practice.Choosing;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
@@ -85,6 +86,7 @@ public abstract class MisreadAnswerTests(Database database)
         await using var db = database.Context();
         await db.Contents.Where(content => content.Hash == question.ContentHash)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReaderVersion, 0), Cancel);
+        await database.ForgetUpgradeStep<Step01NumericAnswers>();
     }
 
     private protected async Task<Guid> AnswersInAnEarlierVersion()

@@ -2,6 +2,7 @@ using Interview.Data.Model;
 using Interview.Data.Startup;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Formats;
+using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Startup;
@@ -25,6 +26,19 @@ public sealed class MoveTests(SqliteDatabase database, OwnServer server) : IClas
         Assert.Equal(1, moved.Answers);
         Assert.Equal(await StoredRows.Read(before, Learner.Cancel), await StoredRows.Read(after, Learner.Cancel));
         Assert.NotNull(await target.Sessions.Find(learner.User, learner.Session, Learner.Cancel));
+    }
+
+    [Fact]
+    public async Task A_move_that_was_killed_right_after_it_created_the_tables_can_start_over()
+    {
+        await using var target = new PostgreSqlDatabase(server);
+        await target.InitializeAsync();
+        await using var db = target.Context();
+        await db.AppliedUpgrades.ExecuteDeleteAsync(Learner.Cancel);
+
+        await DatabaseMove.Run(await Stopped(), (await target.Options()).ConnectionString, Learner.Cancel);
+
+        Assert.Equal(UpgradeRunner.Steps.Count, await db.AppliedUpgrades.CountAsync(Learner.Cancel));
     }
 
     [Fact]

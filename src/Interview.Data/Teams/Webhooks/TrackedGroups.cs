@@ -10,19 +10,6 @@ namespace Interview.Data.Teams.Webhooks;
 /// <remarks>A group moves with the passing score and with everyone else's results, although the score stays.</remarks>
 internal sealed class TrackedGroups(IDbContextFactory<InterviewDb> contexts, CohortCache cohorts, TimeProvider time)
 {
-    /// <summary>Has the groups compared wherever it's unknown what a tracking system shows for the undecided.</summary>
-    public static Task FlagUnknown(InterviewDb db, DateTimeOffset now)
-    {
-        var withPassingScore = db.Assessments
-            .Where(row => row.PassingScore != null || db.Estimates.Any(estimate => estimate.AssessmentId == row.Id))
-            .Select(row => row.Id);
-        var unknown = db.Candidates
-            .Where(row => row.Tracker != null && row.ToldResult != null && row.ToldGroup == null)
-            .Where(row => row.IsFinished && row.ResultDueAt == null && row.Decision == Decision.Open)
-            .Where(row => withPassingScore.Contains(row.AssessmentId));
-        return InvitationStore.SetResultDue(unknown, now);
-    }
-
     /// <summary>Returns the groups of final results that differ from what their tracking systems were told.</summary>
     public async Task<Dictionary<Guid, ScoreGroup?>> ListChanged(Guid assessmentId, CancellationToken cancel)
     {

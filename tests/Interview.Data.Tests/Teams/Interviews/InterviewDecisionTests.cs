@@ -1,5 +1,4 @@
 using Interview.Data.Emails;
-using Interview.Data.Startup;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
@@ -14,6 +13,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Lines;
 using Interview.Data.Tests.Teams.Messages;
 using Interview.Data.Tests.Teams.Records;
+using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Teams.Interviews;
@@ -319,7 +319,7 @@ public abstract class InterviewDecisionTests(Database database)
     }
 
     [Fact]
-    public async Task A_restart_gives_each_interview_only_what_an_old_node_decided_right_after_it()
+    public async Task An_upgrade_gives_each_interview_only_what_was_decided_right_after_it()
     {
         await TakeTest();
         var first = await Hold(_attempt.Candidate);
@@ -332,7 +332,7 @@ public abstract class InterviewDecisionTests(Database database)
         var third = await Hold(_attempt.Candidate);
         await _test.Decides(Decision.Advance, _attempt.Candidate);
 
-        await LegacyInterviewDecisions.Assign(db, Later);
+        await database.RunUpgradeStep<Step04InterviewDecisions>();
 
         LiveInterview[] after = [await Read(first.Id), await Read(second.Id), await Read(third.Id)];
         Assert.Equal([Decision.Advance, Decision.Decline, Decision.Open], after.Select(held => held.Decision));

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Interview.Data.Crash;
-using Interview.Data.Startup;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
@@ -12,6 +11,7 @@ using Interview.Data.Teams.Records;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -228,7 +228,7 @@ public abstract class LiveInterviewTests(Database database)
         await db.LiveInterviews.Where(row => row.Id == _interview.Id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CreatedBy, (Guid?)null), Cancel);
 
-        await LegacyLiveInterviewPanels.Create(db, Cancel);
+        await database.RunUpgradeStep<Step03InterviewPanels>();
 
         var interview = await Read(_team.Reviewer);
         Assert.Equal([_team.Owner, _team.Curator], interview.Panel.Select(member => member.Id));

@@ -13,6 +13,7 @@ using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Lines;
 using Interview.Data.Tests.Teams.Records;
 using Interview.Data.Tests.Teams.Updates;
+using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Teams.Reports;
@@ -248,14 +249,14 @@ public abstract class LatestDecisionTests(Database database) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_start_tells_the_tracker_once_about_a_decision_that_an_earlier_release_kept_from_it()
+    public async Task An_upgrade_tells_the_tracker_once_about_a_decision_that_an_earlier_release_kept_from_it()
     {
         await Decide(await Hold(_ann), Decision.Decline);
         await using var db = database.Context();
         await db.Deliveries.Where(row => row.DueAt != null).ExecuteDeleteAsync(Later);
 
-        await database.Services.PrepareInterviewDatabase(Later);
-        await database.Services.PrepareInterviewDatabase(Later);
+        await database.RunUpgradeStep<Step06TrackerDecisions>();
+        await database.RunUpgradeStep<Step06TrackerDecisions>();
 
         Assert.Equal(["tracker"], await TakeEvents());
     }

@@ -4,6 +4,7 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Teams.Lines;
+using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Teams.Webhooks;
@@ -85,9 +86,9 @@ public abstract class TrackedGroupTests(Database database) : IAsyncLifetime
         await db.Candidates.Where(row => row.AssessmentId == _round.Id)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ToldGroup, (ScoreGroup?)null), _round.Later);
 
-        await database.Services.PrepareInterviewDatabase(_round.Later);
+        await database.RunUpgradeStep<Step07TrackerGroups>();
         Assert.Equal(["tracker"], await TakeEvents());
-        await database.Services.PrepareInterviewDatabase(_round.Later);
+        await database.RunUpgradeStep<Step07TrackerGroups>();
         Assert.Empty(await TakeEvents());
     }
 

@@ -4,22 +4,19 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Startup;
+namespace Interview.Data.Upgrades;
 
-/// <summary>Sends tracking systems the decisions on interviews that release 1.2.0 kept from them.</summary>
-/// <remarks>
-/// This runs at every startup, because an old node still decides during a rolling upgrade. It looks back only as far as
-/// deliveries are kept, since they show whether a system has been told.
-/// </remarks>
-internal static class MissedTrackerDecisions
+/// <summary>Sends tracking systems the decisions on interviews that format 7 kept from them.</summary>
+/// <remarks>It looks back only as far as deliveries are kept, since they show whether a system has been told.</remarks>
+internal sealed class Step06TrackerDecisions(TimeProvider time) : IUpgradeStep
 {
-    public static async Task Publish(InterviewDb db, DateTimeOffset now, CancellationToken cancel)
+    public async Task Run(InterviewDb db, CancellationToken cancel)
     {
         var teams = await db.Webhooks.Where(row => row.Tracker != null)
             .Select(row => row.OrganizationId).Distinct().ToListAsync(cancel);
         foreach (var team in teams)
         {
-            await Publish(new TeamContext(db, Guid.Empty, team, TeamRole.Owner, now), cancel);
+            await Publish(new TeamContext(db, Guid.Empty, team, TeamRole.Owner, time.GetNow()), cancel);
         }
     }
 

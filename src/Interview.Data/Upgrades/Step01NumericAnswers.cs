@@ -9,21 +9,18 @@ using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Kinds.Predict;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Startup;
+namespace Interview.Data.Upgrades;
 
 /// <summary>
-/// A one-time repair of correct numbers that an earlier version graded as wrong. Learners get the points. A candidate's
-/// answer is only flagged, because their team decides.
+/// Regrades the correct numbers that formats 1 and 2 graded as wrong. Learners get the points. A candidate's answer is
+/// only flagged, because their team decides.
 /// </summary>
-internal static class NumericAnswerRepair
+internal sealed class Step01NumericAnswers(QuestionSnapshots snapshots) : IUpgradeStep
 {
     private const int UnrepairedVersion = 0;
     private const int RepairedVersion = 1;
 
-    /// <summary>Repairs the answers in one transaction, so an interrupted repair reruns at the next startup.</summary>
-    /// <param name="db">The database, which no other process may be using.</param>
-    /// <param name="getSnapshots">Provides the question snapshots. Not called if there's nothing to repair.</param>
-    public static async Task Repair(InterviewDb db, Func<QuestionSnapshots> getSnapshots, CancellationToken cancel)
+    public async Task Run(InterviewDb db, CancellationToken cancel)
     {
         var unrepaired = db.Contents.Where(content => content.ReaderVersion == UnrepairedVersion);
         if (!await unrepaired.AnyAsync(cancel))
@@ -32,7 +29,7 @@ internal static class NumericAnswerRepair
         }
 
         await using var transaction = await db.Database.BeginTransactionAsync(cancel);
-        var questions = await LoadNumericQuestions(db, getSnapshots, cancel);
+        var questions = await LoadNumericQuestions(db, cancel);
         foreach (var misgraded in await ListMisgraded(db, questions, cancel))
         {
             if (misgraded.IsFromCandidate)
@@ -53,8 +50,7 @@ internal static class NumericAnswerRepair
     /// <summary>
     /// Loads the questions that accept typed numbers, by hash. Parses only texts that name such a kind.
     /// </summary>
-    private static async Task<Dictionary<string, Question>> LoadNumericQuestions(
-        InterviewDb db, Func<QuestionSnapshots> getSnapshots, CancellationToken cancel)
+    private async Task<Dictionary<string, Question>> LoadNumericQuestions(InterviewDb db, CancellationToken cancel)
     {
         var contents = await db.Contents
             .Where(content => content.ReaderVersion == UnrepairedVersion)
@@ -66,7 +62,7 @@ internal static class NumericAnswerRepair
         var questions = new Dictionary<string, Question>(StringComparer.Ordinal);
         foreach (var content in contents)
         {
-            var question = await getSnapshots().Load(db, content.QuestionId, content.Hash, cancel);
+            var question = await snapshots.Load(db, content.QuestionId, content.Hash, cancel);
             if (question is NumericQuestion or ClozeQuestion or PredictQuestion)
             {
                 questions[content.Hash] = question;

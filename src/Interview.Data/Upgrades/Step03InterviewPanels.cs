@@ -2,13 +2,16 @@ using Interview.Data.Model;
 using Interview.Data.Teams;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Startup;
+namespace Interview.Data.Upgrades;
 
-/// <summary>Gives the live interviews of data format 5, which any reviewer could score, a panel and an end.</summary>
-/// <remarks>It runs at every startup, because an old node still starts interviews during a rolling upgrade.</remarks>
-internal static class LegacyLiveInterviewPanels
+/// <summary>Gives the live interviews of format 5, which any reviewer could score, a panel and an end.</summary>
+/// <remarks>
+/// The panel consists of the members who drafted or submitted a scorecard, plus the creator if none was submitted. An
+/// interview counts as ended if it has a scorecard or has shown a question.
+/// </remarks>
+internal sealed class Step03InterviewPanels : IUpgradeStep
 {
-    public static async Task Create(InterviewDb db, CancellationToken cancel)
+    public async Task Run(InterviewDb db, CancellationToken cancel)
     {
         foreach (var interview in await db.LiveInterviews.Where(row => row.CreatedBy == null).ToListAsync(cancel))
         {

@@ -4,13 +4,12 @@ using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Startup;
+namespace Interview.Data.Upgrades;
 
-/// <summary>Moves the ten-minute interviews that data format 5 stored as drafts to their own table.</summary>
-/// <remarks>It runs at every startup, because an old node still writes such drafts during a rolling upgrade.</remarks>
-internal static class ShortInterviewDrafts
+/// <summary>Moves the short mocks that format 5 stored as drafts to their own table.</summary>
+internal sealed class Step02ShortInterviewDrafts : IUpgradeStep
 {
-    public static async Task Move(InterviewDb db, CancellationToken cancel)
+    public async Task Run(InterviewDb db, CancellationToken cancel)
     {
         var drafts = db.Drafts.Where(row => EF.Functions.Like(row.Name, FormDrafts.InterviewPrefix + "%"));
         foreach (var user in await drafts.Select(row => row.UserId).Distinct().ToListAsync(cancel))

@@ -11,11 +11,14 @@ using Interview.Data.Teams.Webhooks;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Startup;
+namespace Interview.Data.Upgrades;
 
-/// <summary>Repairs the tests that release 1.2.0 updated, because it paired reworded options by position.</summary>
+/// <summary>
+/// Repairs the scores that an update of format 7 swapped, because it paired reworded options by position. Reopens the
+/// decisions that they led to.
+/// </summary>
 /// <remarks>The answers themselves never changed, so only the stored pairs have to.</remarks>
-internal sealed class SwappedAnswerRepair(TeamContext work, QuestionSnapshots snapshots)
+internal sealed class Step05SwappedAnswers(QuestionSnapshots snapshots, TimeProvider time) : IUpgradeStep
 {
     private const string UpdateReason = "The question was edited.";
 
@@ -26,18 +29,16 @@ internal sealed class SwappedAnswerRepair(TeamContext work, QuestionSnapshots sn
         + "options were only reworded. If one was replaced instead, exclude the question.";
 
     /// <summary>Checks each test once, in a transaction of its own.</summary>
-    /// <param name="getSnapshots">Provides the question snapshots. Not called if there's nothing to check.</param>
-    public static async Task Repair(
-        InterviewDb db, Func<QuestionSnapshots> getSnapshots, DateTimeOffset now, CancellationToken cancel)
+    public async Task Run(InterviewDb db, CancellationToken cancel)
     {
         var updated = await db.Assessments.Where(row => row.VersionMap != null).ToListAsync(cancel);
         foreach (var test in updated.Where(row => VersionMap.Of(row).Texts.Any(text => !text.IsVerified)))
         {
             await using var transaction = await db.Database.BeginTransactionAsync(cancel);
-            var work = new TeamContext(db, Guid.Empty, test.OrganizationId, TeamRole.Owner, now);
+            var work = new TeamContext(db, Guid.Empty, test.OrganizationId, TeamRole.Owner, time.GetNow());
             await work.Lock();
             var current = await work.QueryAssessment(test.Id).SingleAsync(cancel);
-            await new SwappedAnswerRepair(work, getSnapshots()).Repair(current, cancel);
+            await Repair(work, current, cancel);
             await transaction.CommitAsync(cancel);
             db.ChangeTracker.Clear();
         }
@@ -70,7 +71,7 @@ internal sealed class SwappedAnswerRepair(TeamContext work, QuestionSnapshots sn
         return correction with { Entry = entry };
     }
 
-    private async Task Repair(AssessmentRow test, CancellationToken cancel)
+    private async Task Repair(TeamContext work, AssessmentRow test, CancellationToken cancel)
     {
         var attempts = new GradedAttempts(snapshots, new QuestionRevisions(snapshots));
         var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Id, work.Now);
@@ -78,7 +79,7 @@ internal sealed class SwappedAnswerRepair(TeamContext work, QuestionSnapshots sn
         var after = before;
         foreach (var item in before.Set.Items.Where(item => before.Map.FindLatest(item.ContentHash) is not null))
         {
-            after = await RepairQuestion(after, await attempts.LoadQuestion(work.Db, item, cancel), cancel);
+            after = await RepairQuestion(work.Db, after, await attempts.LoadQuestion(work.Db, item, cancel), cancel);
             await Corrections.ReplaceCorrections(
                 work, test.Id, item.Question, item.ContentHash, after.GetCorrections(item.ContentHash));
         }
@@ -105,7 +106,7 @@ internal sealed class SwappedAnswerRepair(TeamContext work, QuestionSnapshots sn
 
     /// <summary>Repeats a question's updates in order, each from the text before it.</summary>
     private async Task<StoredAttempts> RepairQuestion(
-        StoredAttempts stored, Question original, CancellationToken cancel)
+        InterviewDb db, StoredAttempts stored, Question original, CancellationToken cancel)
     {
         var texts = stored.Map.Texts;
         var corrections = stored.GetCorrections(original.ContentHash);
@@ -114,7 +115,7 @@ internal sealed class SwappedAnswerRepair(TeamContext work, QuestionSnapshots sn
         var repairedPlaces = storedPlaces;
         foreach (var (index, text) in texts.Index().Where(entry => entry.Item.OriginalHash == original.ContentHash))
         {
-            var question = await snapshots.Load(work.Db, text.Question, text.Hash, cancel);
+            var question = await snapshots.Load(db, text.Question, text.Hash, cancel);
             ImmutableArray<int> moves = [.. storedPlaces.Zip(text.Places).Order().Select(pair => pair.Second)];
             if (!text.IsVerified)
             {

@@ -3,7 +3,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 
-namespace Interview.Data.Startup;
+namespace Interview.Data.Upgrades;
 
 /// <summary>Examines how release 1.2.0 paired the parts of two texts, given as each old part's new index.</summary>
 internal static class GuessedPairs

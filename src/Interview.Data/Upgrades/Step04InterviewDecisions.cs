@@ -4,14 +4,15 @@ using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.People;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Startup;
+namespace Interview.Data.Upgrades;
 
-/// <summary>Gives interviews the decisions that data formats 5 and 6 stored on the candidate's record.</summary>
+/// <summary>Gives live interviews the decisions that formats 5 and 6 stored on the candidate's record.</summary>
 /// <remarks>
-/// The record keeps them too, because old nodes read them there, and the team's systems were told about them. This runs
-/// at every startup, because an old node still stores decisions during a rolling upgrade.
+/// An interview gets those that were made after its first scorecard, and before the person's next test or interview.
+/// The record keeps them too, so that the API and the team's systems still agree. The home page doesn't ask to send
+/// them.
 /// </remarks>
-internal static class LegacyInterviewDecisions
+internal sealed class Step04InterviewDecisions : IUpgradeStep
 {
     /// <summary>The actions that reopened, restored, or copied a test's decision as a side effect.</summary>
     private static readonly List<TeamAction> IndirectActions =
@@ -20,7 +21,7 @@ internal static class LegacyInterviewDecisions
         TeamAction.MergedCandidates,
     ];
 
-    public static async Task Assign(InterviewDb db, CancellationToken cancel)
+    public async Task Run(InterviewDb db, CancellationToken cancel)
     {
         var pending = await (
             from decision in db.Decisions
@@ -118,7 +119,7 @@ internal static class LegacyInterviewDecisions
         var entry = stored.Entry;
         var record = stored.Record;
 
-        // A new node may have decided since.
+        // The interview's own, later decision stands.
         if (await work.Db.InterviewDecisions.AnyAsync(row => row.InterviewId == interview.Id && row.Id >= entry.Id))
         {
             return;
