@@ -1,0 +1,65 @@
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+using Interview.Simulation.Tests;
+
+namespace Interview.Web.Tests.Formats;
+
+/// <summary>
+/// Compares what each user sees after an upgrade with a record, such as <c>3.txt</c>. A record has each user's grades,
+/// with the page that showed them, and the stored phrases that the user could read.
+/// </summary>
+internal static partial class ShownValues
+{
+    public static async Task Check(ReleasedDatabase released, UpgradedApp app)
+    {
+        var file = Path.Combine(GetFolder(), $"{released.Format}.txt");
+        var phrases = released.ListPhrases();
+        var mocks = released.ListIds("mock_sessions");
+
+        // What anyone can see comes from the bank, which is free to change.
+        var everyones = ListValues(await UserPages.Read(app.CreateClient(), mocks), phrases).ToList();
+        var shown = new List<string>();
+        foreach (var user in released.ListIds("users"))
+        {
+            var pages = await UserPages.Read(await app.CreateBrowser(user), mocks);
+            var values = ListValues(pages, phrases).Except(everyones, StringComparer.Ordinal);
+            shown.AddRange(values.Select(value => $"{Shorten($"{user}")} {value}"));
+        }
+
+        // A record is written once, by its release.
+        if (Rewriting.IsAsked && !File.Exists(file))
+        {
+            await File.WriteAllLinesAsync(file, shown, TestContext.Current.CancellationToken);
+        }
+
+        var recorded = await File.ReadAllLinesAsync(file, TestContext.Current.CancellationToken);
+        var lost = recorded.Except(shown, StringComparer.Ordinal).Select(line => $"lost: {line}");
+        var leaked = shown.Except(recorded, StringComparer.Ordinal)
+            .Where(line => line.Split(' ')[1] == "reads")
+            .Select(line => $"leaked: {line}");
+        Assert.NotEmpty(recorded);
+        Assert.True(!lost.Any() && !leaked.Any(), string.Join('\n', lost.Concat(leaked)));
+    }
+
+    private static IEnumerable<string> ListValues(Dictionary<string, string> pages, List<string> phrases) => phrases
+        .Where(phrase => pages.Values.Any(text => text.Contains(phrase, StringComparison.Ordinal)))
+        .Select(phrase => $"reads {phrase}")
+        .Concat(ListGrades(pages));
+
+    /// <summary>Pages with a query only filter or repeat what another page shows.</summary>
+    private static IEnumerable<string> ListGrades(Dictionary<string, string> pages) =>
+        from page in pages.OrderBy(page => page.Key, StringComparer.Ordinal)
+        where !page.Key.Contains('?', StringComparison.Ordinal)
+        from grade in Grade().Matches(page.Value).Select(match => match.Value).Distinct(StringComparer.Ordinal)
+        select $"sees {grade} on {Shorten(page.Key)}";
+
+    private static string Shorten(string text) => Id().Replace(text, "${end}");
+
+    private static string GetFolder([CallerFilePath] string thisFile = "") => Path.GetDirectoryName(thisFile)!;
+
+    [GeneratedRegex(@"(?<!\S)[\d.]+( of [\d.]*\d|%(?!\w))", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex Grade();
+
+    [GeneratedRegex("[0-9a-f-]{26,30}(?<end>[0-9a-f]{6})", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex Id();
+}
