@@ -1,3 +1,5 @@
+using Interview.Simulation.Tests.Fixtures;
+
 namespace Interview.Simulation.Tests;
 
 public sealed class EstimateTests

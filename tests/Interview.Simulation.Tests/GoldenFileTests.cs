@@ -1,6 +1,7 @@
 using Interview.Simulation.Histories;
 using Interview.Simulation.Histories.Models;
 using Interview.Simulation.Histories.Transactions;
+using Interview.Simulation.Tests.Fixtures;
 using Interview.Simulation.Tests.Histories;
 
 namespace Interview.Simulation.Tests;

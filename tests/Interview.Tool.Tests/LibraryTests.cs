@@ -7,6 +7,7 @@ namespace Interview.Tool.Tests;
 /// Runs the examples in the library's docs against its package. A code block with a file name above it is that file,
 /// other C# blocks are top-level statements, and the <c>text</c> blocks hold the output.
 /// </summary>
+[Trait("Category", "CI")]
 public sealed partial class LibraryTests(EmptyMachine machine)
 {
     private const string Project = """

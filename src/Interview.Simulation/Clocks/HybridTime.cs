@@ -51,15 +51,6 @@ public readonly record struct HybridTime(long Wall, int Logical) : IComparable<H
         return new HybridTime(wall, logical);
     }
 
-    /// <summary>Returns the later of the two timestamps, without counting an event.</summary>
-    /// <param name="other">The observed timestamp.</param>
-    /// <remarks>
-    /// Databases do this with a reply's timestamp (CockroachDB calls it Update), so the next <see cref="Tick"/> is
-    /// later than both. Tick, Observe, Tick counts two events where <see cref="Receive"/> counts one, so its logical
-    /// part can be larger.
-    /// </remarks>
-    public HybridTime Observe(HybridTime other) => other > this ? other : this;
-
     /// <inheritdoc/>
     public int CompareTo(HybridTime other) => (Wall, Logical).CompareTo((other.Wall, other.Logical));
 

@@ -79,7 +79,7 @@ public sealed class ShiVizLog
         return runs;
     }
 
-    /// <summary>Converts the run to a trace in causal order, as <see cref="ShiVizText.Read"/> does.</summary>
+    /// <summary>Converts the run to a trace in causal order.</summary>
     /// <exception cref="FormatException">The clocks are inconsistent. The message gives the line.</exception>
     public Trace ToTrace() => ShiVizOrder.BuildTrace(_events);
 

@@ -3,36 +3,10 @@ using System.Text;
 
 namespace Interview.Simulation.Traces;
 
-/// <summary>Reads a ShiViz log line by line.</summary>
-/// <remarks>The process and clock can appear above each event's text or, as ShiViz expects, below it.</remarks>
-internal sealed class ShiVizReader(string log)
+/// <summary>Reads the vector clocks of a ShiViz log, and reports errors by line.</summary>
+internal static class ShiVizReader
 {
     private const int MaxQuoteLength = 60;
-
-    private readonly string[] _lines = log.ReplaceLineEndings("\n").Split('\n');
-    private int _line;
-
-    /// <summary>Returns the events in log order.</summary>
-    public List<LoggedEvent> Read()
-    {
-        SkipHeader();
-        var events = new List<LoggedEvent>();
-        var isTextFirst = _line < _lines.Length && !HasClock(_lines[_line]) && IsClockNext();
-        for (; _line < _lines.Length; _line++)
-        {
-            if (IsBetweenRuns(isTextFirst))
-            {
-                throw Fault(_line + 1, $"\"{_lines[_line].Trim()}\" begins another run. Provide one run at a time.");
-            }
-
-            if (!string.IsNullOrWhiteSpace(_lines[_line]))
-            {
-                events.Add(isTextFirst ? ReadTextAndEvent() : ReadEvent());
-            }
-        }
-
-        return events;
-    }
 
     /// <summary>Creates an exception for an error on a line.</summary>
     public static FormatException Fault(int line, string fault) =>
@@ -68,74 +42,6 @@ internal sealed class ShiVizReader(string log)
     /// <summary>Truncates text for quoting in an error message.</summary>
     public static string Truncate(string text) =>
         text.Length <= MaxQuoteLength ? text : $"{text.AsSpan(0, MaxQuoteLength - 1)}…";
-
-    private void SkipHeader()
-    {
-        var lastLine = Array.FindLast(_lines, line => !string.IsNullOrWhiteSpace(line)) ?? string.Empty;
-        var isTextFirst = HasClock(lastLine);
-        while (_line < _lines.Length && IsHeaderLine(isTextFirst))
-        {
-            _line++;
-        }
-    }
-
-    private bool IsHeaderLine(bool isTextFirst) =>
-        string.IsNullOrWhiteSpace(_lines[_line]) || IsExpression(_lines[_line]) || IsBetweenRuns(isTextFirst);
-
-    /// <summary>Whether a line is a ShiViz expression, which GoVector writes at the top of a log.</summary>
-    private static bool IsExpression(string line) => line.Contains("(?<", StringComparison.Ordinal);
-
-    /// <summary>Whether the line is a delimiter such as <c>=== Run 2 ===</c> rather than event text.</summary>
-    private bool IsBetweenRuns(bool isTextFirst) =>
-        _lines[_line].Trim() is ['=', '=', '=', .., '=', '=', '='] && !(isTextFirst && IsClockNext());
-
-    private bool IsClockNext() =>
-        HasClock(_lines.Skip(_line + 1).FirstOrDefault(line => !string.IsNullOrWhiteSpace(line), string.Empty));
-
-    private LoggedEvent ReadEvent()
-    {
-        var (host, clock) = ReadHost();
-        var number = _line + 1;
-        _line++;
-        if (_line < _lines.Length && _lines[_line].Length > 0)
-        {
-            return new LoggedEvent(number, host, clock, _lines[_line]);
-        }
-
-        throw new TextCursor(string.Empty, line: number + 1).Fault("the text of the event");
-    }
-
-    private LoggedEvent ReadTextAndEvent()
-    {
-        var text = _lines[_line];
-        _line++;
-        if (_line == _lines.Length)
-        {
-            throw new TextCursor(string.Empty, line: _line + 1).Fault("a process and its clock");
-        }
-
-        var (host, clock) = ReadHost();
-        return new LoggedEvent(_line + 1, host, clock, text);
-    }
-
-    private (string Host, List<(string Host, int Time)> Clock) ReadHost()
-    {
-        var cursor = new TextCursor(_lines[_line], line: _line + 1);
-        var host = cursor.TakeWhile(character => !char.IsWhiteSpace(character));
-        cursor.SkipBlanks();
-        if (IsTime(host) && !cursor.IsAtEnd && cursor.Next != '{')
-        {
-            host = cursor.TakeWhile(character => !char.IsWhiteSpace(character));
-        }
-
-        var clock = ReadClock(cursor, host);
-        if (!clock.Exists(entry => entry.Host == host))
-        {
-            throw cursor.FaultAt(0, $"a clock with an entry for {host}");
-        }
-
-        return (host, clock.FindAll(entry => entry.Time > 0));
-    }
 
     /// <summary>Whether a word is the time of day, which GoVector can write before the process.</summary>
     private static bool IsTime(string word) => word.Length > 0 && word.All(char.IsAsciiDigit);

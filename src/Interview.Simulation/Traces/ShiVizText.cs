@@ -31,17 +31,6 @@ public static class ShiVizText
         return text.ToString();
     }
 
-    /// <summary>Parses a ShiViz log into a trace.</summary>
-    /// <param name="text">
-    /// The log of one run. Leading ShiViz expressions and blank lines between events are ignored.
-    /// </param>
-    /// <returns>
-    /// The events in causal order. An event whose clock advances for another process is a receive, and the latest event
-    /// that it observes is the send.
-    /// </returns>
-    /// <exception cref="FormatException">The log is malformed. The message gives the line and column.</exception>
-    public static Trace Read(string text) => ShiVizOrder.BuildTrace(new ShiVizReader(text).Read());
-
     private static string Host(Trace trace, int lane) =>
         string.Concat(trace.Lanes[lane].Id.Select(character => char.IsWhiteSpace(character) ? '_' : character));
 

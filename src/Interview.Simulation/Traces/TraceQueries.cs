@@ -45,31 +45,4 @@ public static class TraceQueries
 
         return [.. lanes.Select(lane => lane.ToImmutableArray())];
     }
-
-    /// <summary>Returns the index of the first event at which two traces differ.</summary>
-    /// <returns>
-    /// The length of the common prefix, or null if the traces are equal. Vector clocks aren't compared, because they
-    /// are derived from the other fields.
-    /// </returns>
-    public static int? FirstDifference(this Trace trace, Trace other)
-    {
-        if (!trace.Lanes.SequenceEqual(other.Lanes))
-        {
-            return 0;
-        }
-
-        var prefixLength = 0;
-        var shorterLength = Math.Min(trace.Events.Length, other.Events.Length);
-        while (prefixLength < shorterLength && AreSame(trace.Events[prefixLength], other.Events[prefixLength]))
-        {
-            prefixLength++;
-        }
-
-        return prefixLength == trace.Events.Length && prefixLength == other.Events.Length ? null : prefixLength;
-    }
-
-    private static bool AreSame(TraceEvent left, TraceEvent right) =>
-        (left.Lane, left.Kind, left.Text, left.Cause, left.AtMicroseconds)
-            == (right.Lane, right.Kind, right.Text, right.Cause, right.AtMicroseconds)
-        && left.Changes.SequenceEqual(right.Changes);
 }

@@ -1,10 +1,10 @@
 using BenchmarkDotNet.Attributes;
 using Interview.Simulation.Clusters;
-using Interview.Simulation.Clusters.Protocols.Paxos;
 using Interview.Simulation.Clusters.Protocols.Registers;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Search;
 using Interview.Simulation.Models;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Benchmarks.Library;
 

@@ -43,8 +43,7 @@ public sealed class ClockLawTests
                 && ticked.Wall >= reading
                 && received > own
                 && received > sent
-                && received.Wall == Math.Max(reading, Math.Max(own.Wall, sent.Wall))
-                && received <= own.Tick(reading).Observe(sent).Tick(reading);
+                && received.Wall == Math.Max(reading, Math.Max(own.Wall, sent.Wall));
         }).Check(Many);
 
     private static bool IsLattice<T>((T, T, T) three, Func<T, T, T> merge, Func<T, T, Causality> compare)

@@ -22,24 +22,6 @@ public sealed class HybridTimeTests
         string before, int reading, string sent, string after) =>
         Assert.Equal(after, At(before).Receive(reading, At(sent)).ToString());
 
-    /// <summary>
-    /// The history from CockroachDB's clock test, where a receive is a clock read, an update, and another read.
-    /// </summary>
-    [Fact]
-    public void A_receipt_of_two_readings_gives_the_stamps_that_CockroachDB_publishes()
-    {
-        var clock = default(HybridTime);
-
-        Assert.Equal(new(5, 0), clock = clock.Tick(5));
-        Assert.Equal(new(6, 0), clock = clock.Tick(6));
-        Assert.Equal(new(10, 6), clock = clock.Tick(10).Observe(new(10, 5)).Tick(10));
-        Assert.Equal(new(10, 7), clock = clock.Tick(7));
-        Assert.Equal(new(10, 9), clock = clock.Tick(8).Observe(new(10, 4)).Tick(8));
-        Assert.Equal(new(10, 100), clock = clock.Tick(10).Observe(new(10, 99)).Tick(10));
-        Assert.Equal(new(11, 1), clock = clock.Tick(11).Observe(new(10, 31)).Tick(11));
-        Assert.Equal(new(11, 2), clock.Tick(11));
-    }
-
     /// <summary>The same history under figure 5 of the paper, where a receive is a single event.</summary>
     [Fact]
     public void A_receipt_of_one_event_counts_one_less_where_the_own_clock_leads()
@@ -62,8 +44,6 @@ public sealed class HybridTimeTests
         HybridTime small = new(9, 7), large = new(10, 0);
 
         Assert.True(small < large && large > small && small <= large && large >= small);
-        Assert.Equal(large, small.Observe(large));
-        Assert.Equal(large, large.Observe(small));
     }
 
     private static HybridTime At(string text)

@@ -30,16 +30,6 @@ public sealed class MergeLawTests
             random.Below(5), new Stamp(register.WrittenAt.Time + 1 + random.Below(3), replica)));
 
     [Fact]
-    public void A_register_that_keeps_concurrent_writes_converges() => Replicas<MultiValueRegister<int>>.AssertLaws(
-        new MultiValueRegister<int>(), (register, replica, random) => register.Write(replica, random.Below(5)));
-
-    [Fact]
-    public void Versions_with_siblings_converge_even_after_blind_writes() => Replicas<Siblings<int>>.AssertLaws(
-        new Siblings<int>(),
-        (key, server, random) => key.Put(
-            server, random.Below(2) == 0 ? key.Context : VersionVector.Empty, random.Below(5)));
-
-    [Fact]
     public void A_text_converges() => Replicas<RgaText>.AssertLaws(
         new RgaText(),
         (text, replica, random) => text.Text.Length > 0 && random.Below(3) == 0

@@ -39,41 +39,6 @@ public sealed class RegisterAndSetTests
         Assert.Throws<ArgumentException>(() => register.Write("other", new Stamp(5, 1)));
     }
 
-    /// <summary>
-    /// The motivation for dots in Preguiça et al., 2010: a per-server vector can't distinguish the two writes.
-    /// </summary>
-    [Fact]
-    public void Two_clients_that_write_through_one_server_with_one_context_become_siblings()
-    {
-        var key = new Siblings<string>().Put(1, VersionVector.Empty, "v");
-        var read = key.Context;
-
-        var both = key.Put(1, read, "w").Put(1, read, "z");
-
-        Assert.Equal(["w", "z"], both.Values);
-        Assert.Equal(["x"], both.Put(1, both.Context, "x").Values);
-    }
-
-    [Fact]
-    public void A_write_through_another_server_replaces_what_its_client_had_read()
-    {
-        var first = new Siblings<string>().Put(1, VersionVector.Empty, "v");
-        var second = new Siblings<string>().Put(2, first.Context, "w");
-
-        Assert.Equal(["w"], second.Values);
-        Assert.Equal(["w"], first.Merge(second).Values);
-        Assert.Equal(["u", "w"], first.Put(1, first.Context, "u").Merge(second).Values);
-    }
-
-    [Fact]
-    public void A_blind_write_replaces_nothing()
-    {
-        var key = new Siblings<string>().Put(1, VersionVector.Empty, "v").Put(1, VersionVector.Empty, "w");
-
-        Assert.Equal(["v", "w"], key.Values);
-        Assert.Equal("{1:2}", key.Context.ToString());
-    }
-
     [Fact]
     public void A_counter_refuses_to_shrink_where_it_can_only_grow()
     {

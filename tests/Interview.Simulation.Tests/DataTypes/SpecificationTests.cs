@@ -48,37 +48,6 @@ public sealed class SpecificationTests
                     .Select(item => item.Element)));
         }).Check(Many);
 
-    /// <summary>
-    /// Each write records the writes that its replica had seen. Only writes that no other has seen are visible.
-    /// </summary>
-    [Fact]
-    public void A_register_shows_exactly_the_writes_that_no_other_known_write_has_seen() =>
-        Prop.ForAll<ulong>(seed =>
-        {
-            var random = new Xoshiro256(seed);
-            var registers = Enumerable.Repeat(new MultiValueRegister<int>(), 3).ToArray();
-            var known = Enumerable.Range(0, 3).Select(_ => new HashSet<int>()).ToArray();
-            var seen = new List<HashSet<int>>();
-            for (var step = 0; step < 15; step++)
-            {
-                var (replica, other) = (random.Below(3), random.Below(3));
-                if (random.Below(2) == 0)
-                {
-                    registers[replica] = registers[replica].Merge(registers[other]);
-                    known[replica].UnionWith(known[other]);
-                }
-                else
-                {
-                    registers[replica] = registers[replica].Write(replica, seen.Count);
-                    seen.Add([.. known[replica]]);
-                    known[replica].Add(seen.Count - 1);
-                }
-            }
-
-            return Enumerable.Range(0, 3).All(replica => registers[replica].Values.ToHashSet().SetEquals(
-                known[replica].Where(write => !known[replica].Any(later => seen[later].Contains(write)))));
-        }).Check(Many);
-
     [Fact]
     public void Counters_show_the_sum_of_all_that_was_added_anywhere() =>
         Prop.ForAll<ulong>(seed =>

@@ -1,3 +1,5 @@
+using Interview.Simulation.Tests.Fixtures;
+
 namespace Interview.Simulation.Tests.Formulas;
 
 /// <summary>Compares a seeded sample with the exact value that it estimates.</summary>

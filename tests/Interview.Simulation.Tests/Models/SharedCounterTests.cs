@@ -1,6 +1,6 @@
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Kernel.Search;
-using Interview.Simulation.Models;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Models;
 

@@ -1,5 +1,6 @@
 using System.Numerics;
 using Interview.Simulation.Programs;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Programs;
 
@@ -119,7 +120,7 @@ public sealed class CounterTests
     public void A_schedule_given_by_a_learner_is_judged_turn_by_turn()
     {
         var program = Texts.Same(2, Counter, ReadX, WriteX);
-        var judged = Texts.Schedules(program).Judge(ScheduleText.Parse(program, "ABBA"));
+        var judged = Texts.Schedules(program).Judge(ScheduleParser.Parse(program, "ABBA"));
 
         Assert.Equal(
             [

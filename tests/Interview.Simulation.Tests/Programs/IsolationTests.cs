@@ -1,4 +1,5 @@
 using Interview.Simulation.Programs;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Programs;
 
@@ -136,5 +137,5 @@ public sealed class IsolationTests
             """)));
 
     private static ProgramState Run(ConcurrentProgram program, string schedule) =>
-        Texts.Schedules(program).Judge(ScheduleText.Parse(program, schedule))[^1].State;
+        Texts.Schedules(program).Judge(ScheduleParser.Parse(program, schedule))[^1].State;
 }

@@ -138,19 +138,6 @@ public sealed class ProgramTextTests
     public void A_malformed_program_says_where_and_what_was_expected(string text, string message) =>
         Assert.Equal(message, Assert.Throws<FormatException>(() => ProgramText.Parse(text)).Message);
 
-    [Theory]
-    [InlineData("ABXB", "Character 3: expected one of the threads A and B.")]
-    [InlineData("AB AA", "Character 5: A has only 2 steps.")]
-    [InlineData("ABA", "Character 4: expected 1 step more of B.")]
-    [InlineData("", "Character 1: expected 2 steps more of A.")]
-    public void A_malformed_schedule_says_at_which_character(string schedule, string message)
-    {
-        var program = Texts.Same(2, string.Empty, "skip", "skip");
-
-        Assert.Equal(
-            message, Assert.Throws<FormatException>(() => ScheduleText.Parse(program, schedule)).Message);
-    }
-
     [Fact]
     public void A_program_that_is_built_by_hand_keeps_the_same_rules()
     {

@@ -2,6 +2,7 @@ using FsCheck;
 using FsCheck.Fluent;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Programs;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Programs;
 
@@ -122,7 +123,7 @@ public sealed class ScheduleSpaceTests
             """);
         var system = new ProgramSystem(program);
         var (narrator, state) = (system.Narrate(), system.Initial);
-        foreach (var turn in ScheduleText.Parse(program, "ABA"))
+        foreach (var turn in ScheduleParser.Parse(program, "ABA"))
         {
             system.TryApply(state, turn, out var next);
             narrator.Step(state, turn, next);

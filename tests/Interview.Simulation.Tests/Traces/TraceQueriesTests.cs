@@ -27,19 +27,6 @@ public sealed class TraceQueriesTests
     }
 
     [Fact]
-    public void Two_traces_part_where_they_first_differ()
-    {
-        var trace = SmallTraces.TwoTerms();
-        var shorter = trace with { Events = trace.Events[..3] };
-        var other = trace with { Events = trace.Events.SetItem(1, trace.Events[1] with { Text = "Something else." }) };
-
-        Assert.Null(trace.FirstDifference(SmallTraces.TwoTerms()));
-        Assert.Equal(3, trace.FirstDifference(shorter));
-        Assert.Equal(1, trace.FirstDifference(other));
-        Assert.Equal(0, trace.FirstDifference(SmallTraces.Lost()));
-    }
-
-    [Fact]
     public void The_plain_text_has_a_line_for_each_event() => Assert.Equal(
         """
         1  S1  local      S1 starts.  {term = 1}

@@ -1,5 +1,4 @@
 using System.Numerics;
-using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Detection;
 
@@ -35,27 +34,5 @@ public static class FalseAlarms
             new("The mean wait for k consecutive losses. The count resets after each false alarm.",
                 $"(p^-k - 1) / (1 - p) = ({p}^-{missed} - 1) / (1 - {p}) = {Figure.Format(mean)}"),
         ]);
-    }
-
-    /// <summary>Estimates by simulation the mean number of heartbeats until a false alarm.</summary>
-    /// <param name="loss">The chance that a heartbeat is lost; more than 0, up to 1.</param>
-    /// <param name="missed">The consecutive losses that raise an alarm (k); from 1 to 100.</param>
-    /// <param name="trials">How many alarms to wait for; at least 2.</param>
-    public static MeanEstimate Sample(double loss, int missed, int trials, Xoshiro256 random)
-    {
-        Required.Within(loss, 1e-9, 1);
-        Required.Within(missed, 1, MostMissed);
-        return MeanEstimate.Of(trials, () =>
-        {
-            var heartbeats = 0L;
-            var inARow = 0;
-            while (inARow < missed)
-            {
-                heartbeats++;
-                inARow = random.Happens(loss) ? inARow + 1 : 0;
-            }
-
-            return heartbeats;
-        });
     }
 }

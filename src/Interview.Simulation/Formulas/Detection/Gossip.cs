@@ -68,11 +68,6 @@ public sealed record Gossip
     public bool SpreadsWithin(int rounds, Xoshiro256 random) =>
         1 + Spread(random, rounds).Sum(round => round.Length) == LiveNodes;
 
-    /// <summary>Estimates by simulation the mean number of rounds needed to inform every node.</summary>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    public MeanEstimate SampleRounds(int trials, Xoshiro256 random) =>
-        MeanEstimate.Of(trials, () => Spread(random, int.MaxValue).Length);
-
     /// <summary>Like <see cref="Spread"/>, with the same random draws, but can list the other contacts, too.</summary>
     internal ImmutableArray<GossipRound> Simulate(Xoshiro256 random, int mostRounds, bool listsWasted)
     {

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Interview.Simulation.Formulas.Detection;
 
 /// <summary>
@@ -80,28 +78,6 @@ public sealed class GossipRounds
 
         return rounds;
     }
-
-    /// <summary>Returns the mean number of informed nodes at the start and after each round.</summary>
-    /// <param name="rounds">The number of rounds; from 0 to 100,000.</param>
-    /// <returns>The initial value, 1, followed by one value per round.</returns>
-    /// <exception cref="ArgumentOutOfRangeException">The number is outside its range.</exception>
-    public ImmutableArray<double> MeanKnowing(int rounds)
-    {
-        Required.Within(rounds, 0, 100_000);
-        var means = ImmutableArray.CreateBuilder<double>(rounds + 1);
-        var chances = Start();
-        means.Add(MeanInformed(chances));
-        for (var round = 0; round < rounds; round++)
-        {
-            chances = Next(chances);
-            means.Add(MeanInformed(chances));
-        }
-
-        return means.MoveToImmutable();
-    }
-
-    private static double MeanInformed(double[] chances) =>
-        chances.Select((chance, informed) => chance * informed).Sum();
 
     private double[] Start()
     {

@@ -1,5 +1,3 @@
-using Interview.Simulation.Kernel;
-
 namespace Interview.Simulation.Formulas.Detection;
 
 /// <summary>
@@ -44,20 +42,4 @@ public sealed record HealthChecks
             ]);
         }
     }
-
-    /// <summary>Estimates the mean seconds until removal by simulating crashes at random times.</summary>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    public MeanEstimate Sample(int trials, Xoshiro256 random) => MeanEstimate.Of(trials, () =>
-    {
-        var crash = random.Between(0, IntervalSeconds);
-        var check = 0.0;
-        var failures = 0;
-        while (failures < Threshold)
-        {
-            check += IntervalSeconds;
-            failures++;
-        }
-
-        return check - crash;
-    });
 }

@@ -1,5 +1,3 @@
-using Interview.Simulation.Kernel;
-
 namespace Interview.Simulation.Formulas.Detection;
 
 /// <summary>Calculates failure detection time in SWIM, where each member pings one random peer per period.</summary>
@@ -31,34 +29,5 @@ public static class Swim
                 "The mean number of periods is the reciprocal.",
                 $"1 / {Figure.Format(pinged)} = {Figure.Format(1 / pinged)}"),
         ]);
-    }
-
-    /// <summary>Estimates by simulation the mean number of periods to detect a dead member.</summary>
-    /// <param name="members">The group size (n), including the dead member; from 2 to 1,000,000.</param>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    public static MeanEstimate Sample(int members, int trials, Xoshiro256 random)
-    {
-        Required.Within(members, 2, MostMembers);
-        return MeanEstimate.Of(trials, () =>
-        {
-            for (var period = 1; ; period++)
-            {
-                var pinged = false;
-                for (var member = 1; member < members; member++)
-                {
-                    // Every live member has n - 1 peers; number 0 stands for the dead one.
-                    var target = random.Below(members - 1);
-                    if (target == 0)
-                    {
-                        pinged = true;
-                    }
-                }
-
-                if (pinged)
-                {
-                    return period;
-                }
-            }
-        });
     }
 }

@@ -84,61 +84,6 @@ public sealed record ElectionTimeouts
         ]);
     }
 
-    /// <summary>Returns the probability that the first election round has no winner.</summary>
-    /// <param name="delayMs">The message delay (d), in milliseconds; at least 0.</param>
-    /// <returns>
-    /// The probability, assuming that n of n + 1 servers remain, have identical logs, and vote once each.
-    /// </returns>
-    /// <exception cref="ArgumentOutOfRangeException"><paramref name="delayMs"/> is negative.</exception>
-    /// <remarks>
-    /// A server that times out within one delay of the first also becomes a candidate and votes for itself. All others
-    /// vote for the first. By symmetry, "j others within d of the earliest of n" is as likely as "j of n within d",
-    /// which is binomial; the case j = n - 1 includes j = n.
-    /// </remarks>
-    public Explained<double> SplitVote(double delayMs)
-    {
-        Required.NotNegative(delayMs);
-        var share = Math.Min(1, delayMs / WindowMs);
-        var spare = MaxRivals;
-        var split = 0.0;
-        for (var rivals = spare + 1; rivals <= Servers; rivals++)
-        {
-            split += (double)Combinations.Count(Servers, rivals)
-                * Math.Pow(share, rivals) * Math.Pow(1 - share, Servers - rivals);
-        }
-
-        return new(split,
-        [
-            new(
-                $"The first candidate needs {Servers - spare} of {Servers + 1} votes, so it can lose at most "
-                + $"{spare} to other candidates.",
-                $"n - majority = {Servers} - {Servers - spare} = {spare}"),
-            new(
-                "The number of rival candidates is binomial, with n trials and probability d/w.",
-                Text($"P(Bin({Servers}, {share:0.####}) > {spare}) = {split:0.000000}")),
-        ]);
-    }
-
-    /// <summary>Estimates by simulation the probability that the first election round has no winner.</summary>
-    /// <param name="delayMs">The message delay (d), in milliseconds; at least 0.</param>
-    /// <param name="trials">The number of trials; at least 1.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public Estimate SampleSplitVote(double delayMs, int trials, Xoshiro256 random)
-    {
-        Required.NotNegative(delayMs);
-        var timeouts = new double[Servers];
-        return Draw.Share(trials, () =>
-        {
-            for (var i = 0; i < timeouts.Length; i++)
-            {
-                timeouts[i] = random.Between(0, WindowMs);
-            }
-
-            var first = timeouts.Min();
-            return timeouts.Count(timeout => timeout > first && timeout < first + delayMs) > MaxRivals;
-        });
-    }
-
     /// <summary>
     /// Estimates by simulation the probability that the two earliest timeouts are less than a given delay apart.
     /// </summary>
@@ -154,15 +99,6 @@ public sealed record ElectionTimeouts
             return second - first < delayMs;
         });
     }
-
-    /// <summary>Estimates by simulation the mean of the earliest timeout, in milliseconds.</summary>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public MeanEstimate SampleMeanEarliestMs(int trials, Xoshiro256 random) =>
-        MeanEstimate.Of(trials, () => Earliest(random).First);
-
-    /// <summary>The maximum number of rivals that still leaves the first candidate a majority of n + 1.</summary>
-    private int MaxRivals => Servers - (((Servers + 1) / 2) + 1);
 
     /// <summary>Samples all timeouts and returns the two earliest. With one server, the second is infinite.</summary>
     private (double First, double Second) Earliest(Xoshiro256 random)

@@ -92,35 +92,6 @@ public static class HashingExpectation
         ]);
     }
 
-    /// <summary>Estimates by simulation the largest share of a ring with one random point per node.</summary>
-    /// <param name="nodes">The number of nodes (N); from 1 to 10,000.</param>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static MeanEstimate SampleLargestArc(int nodes, int trials, Xoshiro256 random)
-    {
-        Required.Within(nodes, 1, MostNodes);
-        return MeanEstimate.Of(trials, () => Arcs(nodes, random).Max());
-    }
-
-    /// <summary>
-    /// Estimates by simulation the squared coefficient of variation of a node's share: the mean of (N * share - 1)^2.
-    /// </summary>
-    /// <param name="nodes">The number of nodes (N); from 1 to 10,000.</param>
-    /// <param name="points">The number of points per node (v); from 1 to 10,000.</param>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static MeanEstimate SampleSquaredSpread(int nodes, int points, int trials, Xoshiro256 random)
-    {
-        Required.Within(nodes, 1, MostNodes);
-        Required.Within(points, 1, MostNodes);
-        return MeanEstimate.Of(trials, () =>
-        {
-            // The arcs are exchangeable, so it doesn't matter which ones the node owns.
-            var share = Arcs(nodes * points, random).Take(points).Sum();
-            return Math.Pow((nodes * share) - 1, 2);
-        });
-    }
-
     /// <summary>Estimates by sampling the fraction of keys that move when hash mod N becomes hash mod M.</summary>
     /// <param name="from">The old node count (N); from 1 to 10,000.</param>
     /// <param name="to">The new node count (M); from 1 to 10,000.</param>
@@ -135,26 +106,5 @@ public static class HashingExpectation
             var hash = random.Next();
             return hash % (uint)from != hash % (uint)to;
         });
-    }
-
-    /// <summary>Samples the arcs between random points on a ring of length 1, with one point fixed at 0.</summary>
-    /// <remarks>Otherwise the arc that covers 0 would be biased toward being longer.</remarks>
-    private static double[] Arcs(int points, Xoshiro256 random)
-    {
-        var places = new double[points];
-        for (var i = 1; i < points; i++)
-        {
-            places[i] = random.NextDouble();
-        }
-
-        Array.Sort(places);
-        var arcs = new double[points];
-        for (var i = 0; i < points; i++)
-        {
-            var end = i == points - 1 ? 1 : places[i + 1];
-            arcs[i] = end - places[i];
-        }
-
-        return arcs;
     }
 }

@@ -16,7 +16,7 @@ public static class NumberedNodes
     /// <param name="nodes">The number of nodes; at least 1.</param>
     public static Func<string, int> ByJump(int nodes) => key => JumpHash.BucketOf(HashOf(key), nodes);
 
-    /// <summary>Returns a function that maps keys to nodes as <see cref="RendezvousHash"/> does.</summary>
+    /// <summary>Returns a function that maps keys to nodes by rendezvous hashing: the highest score wins.</summary>
     /// <param name="nodes">The number of nodes; at least 1.</param>
     public static Func<string, int> ByRendezvous(int nodes)
     {

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Formulas.Leases;
 /// M. Kleppmann, "How to do distributed locking", 2016; sequencers in M. Burrows, "The Chubby Lock Service", OSDI 2006,
 /// section 2.4. What counts is the highest token that the storage has seen, not the highest that was issued.
 /// </remarks>
-public sealed partial record FencedStorage(string? Value, long? HighestToken, bool Compares)
+public sealed record FencedStorage(string? Value, long? HighestToken, bool Compares)
 {
     /// <summary>An empty store that checks fencing tokens.</summary>
     public static FencedStorage Fenced { get; } = new(null, null, Compares: true);

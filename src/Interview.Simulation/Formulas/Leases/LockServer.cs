@@ -8,7 +8,7 @@ namespace Interview.Simulation.Formulas.Leases;
 /// Models the commands in "Distributed Locks with Redis", redis.io: SET NX PX, and delete only if the caller owns the
 /// key. Unlike Redis, it also numbers its grants, as Chubby and etcd do.
 /// </remarks>
-public sealed partial record LockServer(string? Holder, long EndsAtMs, long AheadMs)
+public sealed record LockServer(string? Holder, long EndsAtMs, long AheadMs)
 {
     /// <summary>A server with no lock and an accurate clock.</summary>
     public static LockServer Empty { get; } = new(null, 0, 0);

@@ -1,5 +1,3 @@
-using Interview.Simulation.Kernel;
-
 namespace Interview.Simulation.Formulas.Replication;
 
 /// <summary>Calculates the writes lost in a failover to a lagging replica.</summary>
@@ -24,29 +22,5 @@ public static class FailoverLoss
                 $"{Figure.Format(writesPerSecond, 6)}/s * {Figure.Format(lagSeconds, 6)} s "
                 + $"= {Figure.Format(lost, 6)}"),
         ]);
-    }
-
-    /// <summary>Estimates the mean number of lost writes by simulating Poisson arrivals.</summary>
-    /// <param name="writesPerSecond">The mean write rate; greater than 0 and at most 10^9.</param>
-    /// <param name="lagSeconds">How far the new leader is behind, in seconds; from 0 to 10^6.</param>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static MeanEstimate SampleLost(
-        double writesPerSecond, double lagSeconds, int trials, Xoshiro256 random)
-    {
-        Required.Within(writesPerSecond, double.Epsilon, 1e9);
-        Required.Within(lagSeconds, 0, 1e6);
-        return MeanEstimate.Of(trials, () =>
-        {
-            var lost = 0;
-            var secondsBeforeFailover = random.Exponential(1 / writesPerSecond);
-            while (secondsBeforeFailover < lagSeconds)
-            {
-                lost++;
-                secondsBeforeFailover += random.Exponential(1 / writesPerSecond);
-            }
-
-            return lost;
-        });
     }
 }

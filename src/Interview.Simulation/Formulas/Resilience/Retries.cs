@@ -1,5 +1,4 @@
 using System.Numerics;
-using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Formulas.Resilience;
 
@@ -33,34 +32,6 @@ public static class Retries
         return new(mean, [new("Attempt i + 1 is made when the first i failed: 1 + f + f^2 + ...", formula)]);
     }
 
-    /// <summary>Returns the probability that a request succeeds within the attempt limit.</summary>
-    /// <param name="failure">The chance that an attempt fails; from 0 to 1.</param>
-    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static Explained<double> Success(double failure, int attempts)
-    {
-        Required.Within(failure, 0, 1);
-        Required.Within(attempts, 1, Most);
-        var success = 1 - Math.Pow(failure, attempts);
-        return new(success,
-        [
-            new("A request fails when every attempt does.",
-                $"1 - f^n = 1 - {Figure.Format(failure)}^{attempts} = {Figure.Format(success)}"),
-        ]);
-    }
-
-    /// <summary>Estimates by simulation the fraction of requests that succeed within the attempt limit.</summary>
-    /// <param name="failure">The chance that an attempt fails; from 0 to 1.</param>
-    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
-    /// <param name="trials">The number of trials; at least 1.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static Estimate SampleSuccess(double failure, int attempts, int trials, Xoshiro256 random)
-    {
-        Required.Within(failure, 0, 1);
-        Required.Within(attempts, 1, Most);
-        return Draw.Share(trials, () => random.Hits(attempts, 1 - failure) > 0);
-    }
-
     /// <summary>
     /// Returns the number of calls that one request causes when every layer retries and every call fails.
     /// </summary>
@@ -74,26 +45,5 @@ public static class Retries
         var calls = BigInteger.Pow(attempts, layers);
         return new(calls,
             [new("Each layer multiplies the calls of the layer above.", $"r^L = {attempts}^{layers} = {calls}")]);
-    }
-
-    /// <summary>Estimates the mean number of attempts per request by simulation.</summary>
-    /// <param name="failure">The chance that an attempt fails; from 0 to 1.</param>
-    /// <param name="attempts">The maximum attempts per request, including the first; from 1 to 1000.</param>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static MeanEstimate SampleAttempts(double failure, int attempts, int trials, Xoshiro256 random)
-    {
-        Required.Within(failure, 0, 1);
-        Required.Within(attempts, 1, Most);
-        return MeanEstimate.Of(trials, () =>
-        {
-            var made = 1;
-            while (made < attempts && random.Happens(failure))
-            {
-                made++;
-            }
-
-            return made;
-        });
     }
 }

@@ -1,5 +1,3 @@
-using Interview.Simulation.Kernel;
-
 namespace Interview.Simulation.Formulas.Sharding;
 
 /// <summary>Formulas for the throughput cost of cross-shard transactions.</summary>
@@ -31,23 +29,5 @@ public static class CrossShard
                 "The total throughput, as a multiple of one shard's.",
                 $"{shards} / {Figure.Format(1 + share, 6)} = {Figure.Format(capacity, 4)}"),
         ]);
-    }
-
-    /// <summary>Estimates by simulation the mean number of shards that a transaction uses.</summary>
-    /// <param name="shards">The number of shards (N); from 1 to 1,000,000.</param>
-    /// <param name="twoShardShare">
-    /// The fraction of transactions that do full work on two shards (f); from 0 to 1. Ignored with one shard.
-    /// </param>
-    /// <param name="trials">The number of trials; at least 2.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A number is outside its range.</exception>
-    public static MeanEstimate SampleSlots(int shards, double twoShardShare, int trials, Xoshiro256 random)
-    {
-        Required.Within(shards, 1, MostShards);
-        Required.Within(twoShardShare, 0, 1);
-        return MeanEstimate.Of(trials, () =>
-        {
-            var isCrossShard = shards > 1 && random.Happens(twoShardShare);
-            return isCrossShard ? 2 : 1;
-        });
     }
 }

@@ -7,22 +7,6 @@ namespace Interview.Simulation.Histories.Transactions;
 /// <param name="Edges">The edges of the transaction dependency graph.</param>
 public sealed record AnomalyReport(ImmutableArray<Anomaly> Anomalies, ImmutableArray<Dependency> Edges)
 {
-    /// <summary>Returns the detected anomalies that an isolation level forbids.</summary>
-    public ImmutableArray<Anomaly> ForbiddenBy(IsolationLevel level) =>
-        [.. Anomalies.Where(anomaly => IsForbidden(anomaly.Kind, level))];
-
-    /// <summary>Determines whether the history is valid at an isolation level.</summary>
-    public bool IsAcceptedBy(IsolationLevel level) => ForbiddenBy(level).IsEmpty;
-
-    private static bool IsForbidden(AnomalyKind kind, IsolationLevel level) => kind switch
-    {
-        AnomalyKind.Internal or AnomalyKind.Garbage or AnomalyKind.IncompatibleOrder or AnomalyKind.G0 => true,
-        AnomalyKind.G1a or AnomalyKind.G1b or AnomalyKind.G1c or AnomalyKind.DirtyUpdate =>
-            level >= IsolationLevel.ReadCommitted,
-        AnomalyKind.LostUpdate or AnomalyKind.GSingle or AnomalyKind.GNonadjacent =>
-            level >= IsolationLevel.SnapshotIsolation,
-        _ => level >= IsolationLevel.RepeatableRead,
-    };
 }
 
 /// <summary>An isolation anomaly found in a transaction history.</summary>

@@ -1,7 +1,7 @@
 using Interview.Simulation.Clusters;
-using Interview.Simulation.Clusters.Protocols.PingPong;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Search;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Clusters.Protocols;
 

@@ -3,6 +3,7 @@ using Interview.Simulation.Clusters.Protocols.PrimaryBackup;
 using Interview.Simulation.Clusters.Timed;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Search;
+using Interview.Simulation.Tests.Fixtures;
 using Interview.Simulation.Traces;
 using Monitor = Interview.Simulation.Clusters.Protocols.PrimaryBackup.Monitor;
 

@@ -1,12 +1,11 @@
 using Interview.Simulation.Clusters;
 using Interview.Simulation.Clusters.Protocols.AbdRegister;
-using Interview.Simulation.Clusters.Protocols.Paxos;
 using Interview.Simulation.Clusters.Protocols.Registers;
-using Interview.Simulation.Clusters.Protocols.SingleCopyRegister;
 using Interview.Simulation.Clusters.Timed;
 using Interview.Simulation.Histories;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Search;
+using Interview.Simulation.Tests.Fixtures;
 using LegalOutcome = Interview.Simulation.Histories.Outcome;
 using Outcome = Interview.Simulation.Kernel.Search.Outcome;
 

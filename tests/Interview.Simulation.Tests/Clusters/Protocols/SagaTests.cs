@@ -2,6 +2,7 @@ using Interview.Simulation.Clusters;
 using Interview.Simulation.Clusters.Protocols.Saga;
 using Interview.Simulation.Clusters.Timed;
 using Interview.Simulation.Kernel.Search;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Clusters.Protocols;
 

@@ -3,6 +3,7 @@ using Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 using Interview.Simulation.Clusters.Timed;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Search;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Clusters.Protocols;
 

@@ -1,5 +1,6 @@
 using Interview.Simulation.Clusters.Timed;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Clusters.Timed;
 

@@ -2,10 +2,8 @@ using FsCheck;
 using FsCheck.Fluent;
 using Interview.Simulation.Clusters;
 using Interview.Simulation.Clusters.Protocols.AbdRegister;
-using Interview.Simulation.Clusters.Protocols.Paxos;
-using Interview.Simulation.Clusters.Protocols.PingPong;
-using Interview.Simulation.Clusters.Protocols.SingleCopyRegister;
 using Interview.Simulation.Clusters.Timed;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Clusters.Timed;
 

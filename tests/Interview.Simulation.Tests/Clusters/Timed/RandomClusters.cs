@@ -1,6 +1,7 @@
 using Interview.Simulation.Clusters;
 using Interview.Simulation.Clusters.Timed;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Clusters.Timed;
 

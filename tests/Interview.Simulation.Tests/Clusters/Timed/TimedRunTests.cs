@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Clusters;
-using Interview.Simulation.Clusters.Protocols.PingPong;
 using Interview.Simulation.Clusters.Timed;
+using Interview.Simulation.Tests.Fixtures;
 using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Clusters.Timed;
@@ -80,34 +80,6 @@ public sealed class TimedRunTests
     }
 
     [Fact]
-    public void Every_moment_of_a_run_can_be_gone_to_in_any_order()
-    {
-        var checkpoints = new TimedCheckpoints<Rumour, int>(Start(4, TimedRecordings.Trace), every: 50);
-
-        foreach (var events in new[] { 260, 0, 49, 50, 51, 100, 730, 1 })
-        {
-            var straight = Start(4, TimedRecordings.Trace);
-            while (straight.Events < events)
-            {
-                straight.Step();
-            }
-
-            var found = checkpoints.After(events);
-            Assert.Equal((events, straight.Now), (found.Events, found.Now));
-            Assert.Equal(straight.Trace()!.Digest, found.Trace()!.Digest);
-        }
-    }
-
-    [Fact]
-    public void A_run_that_ends_is_found_at_its_end()
-    {
-        var run = new TimedRun<int, Ball>(
-            new PingPongNode(), new TimedOptions(2) { Faults = [ScheduledFault.Crash(10_500, 1)] }, seed: 1);
-
-        Assert.Equal(12, new TimedCheckpoints<int, Ball>(run, every: 5).After(1_000).Events);
-    }
-
-    [Fact]
     public void A_message_takes_as_long_as_its_link_says()
     {
         var run = new TimedRun<int, Ball>(
@@ -146,9 +118,9 @@ public sealed class TimedRunTests
         Assert.Equal(450, CountAfter(ScheduledFault.Pause(100_000, 1), ScheduledFault.Resume(200_000, 1)));
         Assert.Equal(50, CountAfter(ScheduledFault.Crash(100_001, 1), ScheduledFault.Restart(200_000, 1)));
         Assert.Equal(50, CountAfter(
-            ScheduledFault.Partition(100_001, Partitions.Halves(2)), ScheduledFault.Heal(200_000)));
+            ScheduledFault.Partition(100_001, PartitionPatterns.Halves(2)), ScheduledFault.Heal(200_000)));
         Assert.Equal(50, CountAfter(
-            ScheduledFault.Partition(100_001, Partitions.OneWay(2, 1, 0)), ScheduledFault.Heal(200_000)));
+            ScheduledFault.Partition(100_001, PartitionPatterns.OneWay(2, 1, 0)), ScheduledFault.Heal(200_000)));
     }
 
     [Fact]
@@ -173,7 +145,7 @@ public sealed class TimedRunTests
             ScheduledFault.Pause(40_000, 2), ScheduledFault.Resume(70_000, 2),
             ScheduledFault.Pause(80_000, 1), ScheduledFault.Crash(90_000, 1), ScheduledFault.Restart(95_000, 1),
             ScheduledFault.ClockJump(100_000, 3, 5_000),
-            .. FaultScript.Flapping(Partitions.Bridge(4), 200_000, 260_000, 20_000),
+            .. FaultScript.Flapping(PartitionPatterns.Bridge(4), 200_000, 260_000, 20_000),
         ]),
     };
 

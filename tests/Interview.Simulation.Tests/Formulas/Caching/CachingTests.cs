@@ -1,5 +1,6 @@
 using Interview.Simulation.Formulas.Caching;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Formulas.Caching;
 

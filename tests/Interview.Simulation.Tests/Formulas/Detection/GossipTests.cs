@@ -1,5 +1,6 @@
 using Interview.Simulation.Formulas.Detection;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Formulas.Detection;
 
@@ -56,7 +57,9 @@ public sealed class GossipTests
     {
         var group = new Gossip(nodes, targets, loss, pulls);
 
-        Near.Exact(group.Rounds.Mean.Value, group.SampleRounds(2_000, new Xoshiro256(15)));
+        var random = new Xoshiro256(15);
+
+        Near.Exact(group.Rounds.Mean.Value, MeanEstimate.Of(2_000, () => group.Spread(random, int.MaxValue).Length));
     }
 
     [Theory]
@@ -89,16 +92,6 @@ public sealed class GossipTests
         Assert.True(rounds.ChanceWithin(enough) >= .99);
         Assert.True(rounds.ChanceWithin(enough - 1) < .99);
         Assert.Equal(0, rounds.RoundsFor(0));
-    }
-
-    // Of three nodes two know after a round; both then miss the third with a chance of 1/2 each, so 3 - 1/4 know.
-    [Fact]
-    public void The_mean_number_that_knows_follows_from_who_is_missed()
-    {
-        Assert.Equal([1, 2], new Gossip(2).Rounds.MeanKnowing(1));
-
-        var three = new Gossip(3).Rounds.MeanKnowing(3);
-        Assert.Equal([1, 2, 2.75, 2.9375], three.Select(mean => Math.Round(mean, 9)));
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using Interview.Simulation.Formulas.Elections;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Formulas.Elections;
 
@@ -35,43 +36,12 @@ public sealed class ElectionTimeoutsTests
         var timeouts = new ElectionTimeouts(servers, 150, 150);
         var exact = timeouts.ChanceWithin(10).Value;
         var sampled = timeouts.SampleChanceWithin(10, 20_000, new Xoshiro256(5));
-        var mean = timeouts.SampleMeanEarliestMs(20_000, new Xoshiro256(5));
+        var random = new Xoshiro256(5);
+        var mean = MeanEstimate.Of(
+            20_000, () => Enumerable.Range(0, servers).Min(_ => 150 + (150 * random.NextDouble())));
 
         Assert.Equal(exact, sampled.Share, 4 * Math.Sqrt(exact * (1 - exact) / 20_000));
         Assert.Equal(timeouts.MeanEarliestMs.Value, mean.Mean, 4 * mean.StandardError);
-    }
-
-    /// <summary>
-    /// With three servers any rival splits the vote, so the chance is that of two close timeouts; with five it takes
-    /// two rivals: 1 - (14/15)^4 - 4 (1/15)(14/15)^3. A window within the delay always splits.
-    /// </summary>
-    [Theory]
-    [InlineData(2, 150, 10, .128889)]
-    [InlineData(4, 150, 10, .024356)]
-    [InlineData(4, 10, 10, 1)]
-    [InlineData(2, 1, 10, 1)]
-    [InlineData(6, 150, 0, 0)]
-    public void A_vote_splits_when_rivals_take_the_majority_away(
-        int servers, double window, double delay, double chance)
-    {
-        var timeouts = new ElectionTimeouts(servers, 150, window);
-        var sampled = timeouts.SampleSplitVote(delay, 20_000, new Xoshiro256(7));
-
-        Assert.Equal(chance, timeouts.SplitVote(delay).Value, .0000005);
-        Assert.Equal(chance, sampled.Share, 1e-9 + (4 * Math.Sqrt(chance * (1 - chance) / 20_000)));
-    }
-
-    [Fact]
-    public void A_split_vote_is_never_likelier_than_two_close_timeouts()
-    {
-        for (var servers = 2; servers <= 8; servers++)
-        {
-            for (var delay = 0; delay <= 160; delay += 10)
-            {
-                var timeouts = new ElectionTimeouts(servers, 150, 150);
-                Assert.True(timeouts.SplitVote(delay).Value <= timeouts.ChanceWithin(delay).Value + 1e-12);
-            }
-        }
     }
 
     [Fact]

@@ -109,8 +109,6 @@ public sealed class HashRingTests
         Assert.Contains("Must be from 1 to 10000", refused.Message, StringComparison.Ordinal);
         Assert.Throws<ArgumentOutOfRangeException>(() => Ring(0, 1));
         Assert.Throws<ArgumentException>(() => new HashRing(["a", "b", "a"], 1, Md5Position.Of));
-        Assert.Throws<ArgumentOutOfRangeException>(
-            () => new RendezvousHash([], (_, _) => 0).OwnerOf("a key that nobody has"));
         Assert.Throws<ArgumentOutOfRangeException>(() => Ring(2, 1).OwnersOf(0, 3));
     }
 

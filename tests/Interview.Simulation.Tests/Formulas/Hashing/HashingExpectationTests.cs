@@ -1,5 +1,6 @@
 using Interview.Simulation.Formulas.Hashing;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Formulas.Hashing;
 
@@ -40,7 +41,7 @@ public sealed class HashingExpectationTests
     public void The_largest_arc_is_about_the_logarithm_over_N(int nodes, double share)
     {
         var exact = HashingExpectation.LargestArc(nodes).Value;
-        var sampled = HashingExpectation.SampleLargestArc(nodes, 20_000, new Xoshiro256(1));
+        var sampled = Samplers.SampleLargestArc(nodes, 20_000, new Xoshiro256(1));
 
         Assert.Equal(share, exact, .0005);
         Assert.Equal(exact, sampled.Mean, 4 * sampled.StandardError);
@@ -53,7 +54,7 @@ public sealed class HashingExpectationTests
     public void More_points_make_the_shares_more_even(int nodes, int points, double spread)
     {
         var exact = HashingExpectation.RelativeSpread(nodes, points).Value;
-        var sampled = HashingExpectation.SampleSquaredSpread(nodes, points, 1000, new Xoshiro256(2));
+        var sampled = Samplers.SampleSquaredSpread(nodes, points, 1000, new Xoshiro256(2));
 
         Assert.Equal(spread, exact, .0005);
         Assert.Equal(exact * exact, sampled.Mean, 4 * sampled.StandardError);
@@ -79,8 +80,6 @@ public sealed class HashingExpectationTests
     public void A_sample_of_no_nodes_is_refused()
     {
         var random = new Xoshiro256(1);
-        Assert.Throws<ArgumentOutOfRangeException>(() => HashingExpectation.SampleLargestArc(0, 10, random));
-        Assert.Throws<ArgumentOutOfRangeException>(() => HashingExpectation.SampleSquaredSpread(1, 0, 10, random));
         Assert.Throws<ArgumentOutOfRangeException>(() => HashingExpectation.SampleMovedByModulo(0, 1, 10, random));
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Formulas.Hashing;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Formulas.Hashing;
 
@@ -36,49 +37,30 @@ public sealed class StatelessHashTests
     }
 
     [Fact]
-    public void Without_its_owner_a_key_goes_to_the_node_that_ranked_second()
-    {
-        var all = new RendezvousHash([.. Five], (node, key) => Md5Position.Of($"{node} {key}"));
-        for (var i = 0; i < 1000; i++)
-        {
-            var ranking = all.Ranking($"key-{i}");
-            var rest = all with { Nodes = all.Nodes.RemoveAt(ranking[0]) };
-
-            Assert.Equal(Five.Length, ranking.Distinct().Count());
-            Assert.Equal(all.OwnerOf($"key-{i}"), ranking[0]);
-            Assert.Equal(Five[ranking[1]], rest.Nodes[rest.OwnerOf($"key-{i}")]);
-        }
-    }
-
-    [Fact]
-    public void Of_equal_scores_the_earlier_nodes_counts() =>
-        Assert.Equal([0, 1, 2], new RendezvousHash(["a", "b", "c"], (_, _) => 7).Ranking("key"));
-
-    [Fact]
     public void Maglev_fills_its_table_as_in_the_paper()
     {
         // Eisenbud et al., table 1: offsets and skips (3, 4), (0, 2), (3, 1) of 7 slots.
-        var first = MaglevTable.Permutation(3, 4, 7);
-        var second = MaglevTable.Permutation(0, 2, 7);
-        var third = MaglevTable.Permutation(3, 1, 7);
+        var first = PublishedMaglev.Permutation(3, 4, 7);
+        var second = PublishedMaglev.Permutation(0, 2, 7);
+        var third = PublishedMaglev.Permutation(3, 1, 7);
 
         Assert.Equal([3, 0, 4, 1, 5, 2, 6], first);
         Assert.Equal([0, 2, 4, 6, 1, 3, 5], second);
         Assert.Equal([3, 4, 5, 6, 0, 1, 2], third);
-        Assert.Equal([1, 0, 1, 0, 2, 2, 0], MaglevTable.Populate([first, second, third]));
+        Assert.Equal([1, 0, 1, 0, 2, 2, 0], PublishedMaglev.Populate([first, second, third]));
 
         // Without the second backend the third one is number 1.
-        Assert.Equal([0, 0, 0, 0, 1, 1, 1], MaglevTable.Populate([first, third]));
+        Assert.Equal([0, 0, 0, 0, 1, 1, 1], PublishedMaglev.Populate([first, third]));
     }
 
     [Theory, InlineData(1), InlineData(4), InlineData(101)]
     public void Numbered_nodes_use_the_table_that_their_full_preferences_give(int nodes)
     {
         const int Size = 10_007;
-        var table = MaglevTable.Populate(
+        var table = PublishedMaglev.Populate(
         [
             .. Enumerable.Range(0, nodes).Select(node => Hash($"n{node}"))
-                .Select(hash => MaglevTable.Preferences(hash, SplitMix64.Mix(hash), Size)),
+                .Select(hash => PublishedMaglev.Preferences(hash, SplitMix64.Mix(hash), Size)),
         ]);
         var keys = Enumerable.Range(0, 2000).Select(key => $"key-{key}").ToList();
 
@@ -92,23 +74,13 @@ public sealed class StatelessHashTests
     [Fact]
     public void Maglev_shares_differ_by_at_most_one_slot()
     {
-        var table = MaglevTable.Populate([.. Five.Select(node => Wishes(node, 1009))]);
+        var table = PublishedMaglev.Populate([.. Five.Select(node => Wishes(node, 1009))]);
         var sizes = table.CountBy(backend => backend).Select(pair => pair.Value).ToArray();
 
         Assert.InRange(sizes.Max() - sizes.Min(), 0, 1);
     }
 
-    [Theory]
-    [InlineData(0, 1, 6, "size")]
-    [InlineData(7, 1, 7, "offset")]
-    [InlineData(0, 0, 7, "skip")]
-    [InlineData(0, 7, 7, "skip")]
-    public void A_permutation_needs_a_prime_and_a_stride_below_it(int offset, int skip, int size, string name) =>
-        Assert.Equal(
-            name,
-            Assert.Throws<ArgumentOutOfRangeException>(() => MaglevTable.Permutation(offset, skip, size)).ParamName);
-
-    private static ImmutableArray<int> Wishes(string node, int size) => MaglevTable.Preferences(
+    private static ImmutableArray<int> Wishes(string node, int size) => PublishedMaglev.Preferences(
         (ulong)Md5Position.Of($"{node} offset"), (ulong)Md5Position.Of($"{node} skip"), size);
 
     private static ImmutableArray<int> Jumped(int buckets) =>

@@ -4,7 +4,7 @@ namespace Interview.Simulation.Tests.Formulas.Leases;
 
 public sealed class LockServerTests
 {
-    private static readonly LockServer HeldByA = LockServer.Empty.Asked("A", 1000, nowMs: 0);
+    private static readonly LockServer HeldByA = LockServer.Empty.Acquire("A", 1000, nowMs: 0);
 
     [Theory]
     [InlineData("B", 999, null)]
@@ -14,33 +14,33 @@ public sealed class LockServerTests
         Assert.Equal(token, LockServer.Empty.Acquire("A", 1000, nowMs: 0).TryAcquire(client, 1000, nowMs).Token);
 
     [Fact]
-    public void A_key_is_given_to_the_first_who_asks() => Assert.Equal("A", HeldByA.Asked("B", 1000, 999).Holder);
+    public void A_key_is_given_to_the_first_who_asks() => Assert.Equal("A", HeldByA.Acquire("B", 1000, 999).Holder);
 
     [Fact]
-    public void A_key_that_is_over_is_given_to_the_next() => Assert.Equal("B", HeldByA.Asked("B", 1000, 1000).Holder);
+    public void A_key_that_is_over_is_given_to_the_next() => Assert.Equal("B", HeldByA.Acquire("B", 1000, 1000).Holder);
 
     [Fact]
     public void Only_its_holder_takes_a_key_back()
     {
-        Assert.Equal("A", HeldByA.Released("B").Holder);
-        Assert.Null(HeldByA.Released("A").Holder);
+        Assert.Equal("A", HeldByA.Release("B").Holder);
+        Assert.Null(HeldByA.Release("A").Holder);
     }
 
     [Theory]
     [InlineData(899, true)]
     [InlineData(900, false)]
     public void A_clock_that_jumps_past_the_rest_of_the_time_drops_the_key(long byMs, bool held) =>
-        Assert.Equal(held, HeldByA.Jumped(byMs).IsHeldAt(100));
+        Assert.Equal(held, HeldByA.AdvanceClock(byMs).IsHeldAt(100));
 
     [Fact]
     public void A_clock_that_is_ahead_does_not_shorten_a_later_key() =>
-        Assert.True(LockServer.Empty.Jumped(5000).Asked("A", 1000, 0).IsHeldAt(999));
+        Assert.True(LockServer.Empty.AdvanceClock(5000).Acquire("A", 1000, 0).IsHeldAt(999));
 
     [Fact]
     public void A_jump_back_or_a_key_without_time_is_refused()
     {
-        Assert.Throws<ArgumentOutOfRangeException>(() => LockServer.Empty.Jumped(-1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => LockServer.Empty.Asked("A", 0, 0));
+        Assert.Throws<ArgumentOutOfRangeException>(() => LockServer.Empty.AdvanceClock(-1));
+        Assert.Throws<ArgumentOutOfRangeException>(() => LockServer.Empty.Acquire("A", 0, 0));
     }
 
     [Fact]

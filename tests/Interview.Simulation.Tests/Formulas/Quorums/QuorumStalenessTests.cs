@@ -67,35 +67,10 @@ public sealed class QuorumStalenessTests
         Assert.Equal(4 / 7.0 * Math.Exp(-33 / 80.0), spreading.Miss(33).Value, 1e-12);
     }
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(1)]
-    [InlineData(4)]
-    public void Reads_go_back_when_they_miss_the_known_version_and_all_newer_ones(int writes)
-    {
-        var system = new QuorumSystem(5, 2, 1);
-
-        Assert.Equal(
-            QuorumStaleness.WithinVersions(system, writes + 1).Value.ToDouble(),
-            QuorumStaleness.MonotonicReads(system, writes).Value,
-            1e-12);
-    }
-
-    [Theory]
-    // Naor and Wool: no strict quorum system of n nodes has a load under 1 / sqrt(n).
-    [InlineData(9, 0, 1, .333333)]
-    [InlineData(9, .01, 1, .3)]
-    [InlineData(9, .0001, 2, .3)]
-    [InlineData(9, 1, 1, 0)]
-    public void Quorums_that_may_miss_can_have_less_load(int n, double missed, int versions, double load) =>
-        Assert.Equal(load, QuorumStaleness.LeastLoad(n, missed, versions).Value, .000001);
-
     [Fact]
     public void Numbers_outside_their_range_are_refused()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => QuorumStaleness.WithinVersions(new(3, 1, 1), 0));
-        Assert.Throws<ArgumentOutOfRangeException>(() => QuorumStaleness.MonotonicReads(new(3, 1, 1), -1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => QuorumStaleness.LeastLoad(3, 1.1, 1));
         Assert.Throws<ArgumentOutOfRangeException>(() => new QuorumPropagation(new(3, 1, 1), double.NaN));
         Assert.Throws<ArgumentOutOfRangeException>(() => new QuorumPropagation(new(3, 1, 1), 1).Miss(-1));
         Assert.Throws<ArgumentOutOfRangeException>(

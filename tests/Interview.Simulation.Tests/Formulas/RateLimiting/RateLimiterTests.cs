@@ -6,66 +6,7 @@ namespace Interview.Simulation.Tests.Formulas.RateLimiting;
 
 public sealed class RateLimiterTests
 {
-    public static TheoryData<string> Kinds =>
-        ["token bucket", "gcra", "fixed window", "sliding log", "sliding counter"];
-
-    [Fact]
-    public void Gcra_gives_the_vector_of_its_library_throttled()
-    {
-        // Rate 1/s, burst 4: time in ms, requests, remaining, reset after, retry after (null: never), passes.
-        (long At, int Requests, int Remaining, long Reset, long? Retry, bool Passes)[] vector =
-        [
-            (0, 6, 5, 0, null, false),
-            (0, 1, 4, 1000, 0, true),
-            (0, 1, 3, 2000, 0, true),
-            (0, 1, 2, 3000, 0, true),
-            (0, 1, 1, 4000, 0, true),
-            (0, 1, 0, 5000, 0, true),
-            (0, 1, 0, 5000, 1000, false),
-            (3000, 1, 2, 3000, 0, true),
-            (3100, 1, 1, 3900, 0, true),
-            (4000, 1, 1, 4000, 0, true),
-            (8000, 1, 4, 1000, 0, true),
-            (9500, 1, 4, 1000, 0, true),
-            (9500, 0, 4, 1000, 0, true),
-            (9500, 2, 2, 3000, 0, true),
-            (9500, 5, 2, 3000, 3000, false),
-        ];
-        IRateLimiter limiter = new Gcra(1000, 4);
-        foreach (var row in vector)
-        {
-            var admission = limiter.Ask(row.At, row.Requests);
-            limiter = admission.Next;
-
-            Assert.Equal(
-                (row.Remaining, row.Retry, row.Passes),
-                (admission.Remaining, admission.RetryAfterMs, admission.Passes));
-            Assert.Equal(row.Reset, ((Gcra)limiter).ResetAfterMs(row.At));
-        }
-    }
-
-    [Fact]
-    public void A_token_bucket_and_the_cell_rate_algorithm_decide_alike()
-    {
-        Prop.ForAll(Questions(), questions =>
-        {
-            var bucket = Limiter("token bucket");
-            var cells = Limiter("gcra");
-            foreach (var (at, requests) in questions)
-            {
-                var (one, other) = (bucket.Ask(at, requests), cells.Ask(at, requests));
-                if ((one.Passes, one.Remaining, one.RetryAfterMs)
-                    != (other.Passes, other.Remaining, other.RetryAfterMs))
-                {
-                    return false;
-                }
-
-                (bucket, cells) = (one.Next, other.Next);
-            }
-
-            return true;
-        }).QuickCheckThrowOnFailure();
-    }
+    public static TheoryData<string> Kinds => ["token bucket", "fixed window", "sliding log"];
 
     [Theory, MemberData(nameof(Kinds))]
     public void Asking_again_at_the_time_named_passes_and_one_millisecond_before_it_does_not(string kind)
@@ -145,45 +86,20 @@ public sealed class RateLimiterTests
         Assert.Equal(most, new TokenBucket(perMinute, 60_000, burst).MostIn(seconds * 1000).Value);
 
     [Fact]
-    public void A_sliding_counter_weighs_the_window_before_by_what_is_left_of_it()
-    {
-        var limiter = Ask(new SlidingCounter(100, 60_000), 30_000, 84);
-
-        // A quarter into the next window, three quarters of the 84 still count: 63 + 36 = 99.
-        limiter = Ask(limiter, 75_000, 36);
-
-        var answer = limiter.Ask(75_000);
-        Assert.True(answer.Passes);
-        Assert.Equal(0, answer.Remaining);
-        Assert.False(answer.Next.Ask(75_000).Passes);
-    }
-
-    [Fact]
     public void A_number_outside_its_range_is_refused()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => new TokenBucket(0, 1, 1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new Gcra(1, -1));
         Assert.Throws<ArgumentOutOfRangeException>(() => new FixedWindow(1, 0));
         Assert.Throws<ArgumentOutOfRangeException>(() => new SlidingLog(0, 1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new SlidingCounter(1, 0));
         Assert.Throws<ArgumentOutOfRangeException>(() => new FixedWindow(1, 1).Ask(-1));
     }
 
     private static IRateLimiter Limiter(string kind) => kind switch
     {
         "token bucket" => new TokenBucket(1, 7, 5),
-        "gcra" => new Gcra(7, 4),
         "fixed window" => new FixedWindow(5, 35),
-        "sliding log" => new SlidingLog(5, 35),
-        _ => new SlidingCounter(5, 35),
+        _ => new SlidingLog(5, 35),
     };
-
-    private static IRateLimiter Ask(IRateLimiter limiter, long atMs, int requests)
-    {
-        var answer = limiter.Ask(atMs, requests);
-        Assert.True(answer.Passes);
-        return answer.Next;
-    }
 
     /// <summary>Generates up to 30 calls, 0 to 20 ms apart, each for 0 to 7 requests.</summary>
     private static Arbitrary<(long At, int Requests)[]> Questions() =>

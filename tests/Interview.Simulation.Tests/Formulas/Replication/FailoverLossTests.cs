@@ -1,6 +1,7 @@
 using System.Globalization;
 using Interview.Simulation.Formulas.Replication;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Formulas.Replication;
 
@@ -19,18 +20,15 @@ public sealed class FailoverLossTests
     [InlineData(50, .05)]
     public void Writes_at_random_moments_lose_as_many_on_average(double rate, double lag)
     {
-        var sampled = FailoverLoss.SampleLost(rate, lag, 2000, new Xoshiro256(11));
+        var sampled = Samplers.SampleLost(rate, lag, 2000, new Xoshiro256(11));
 
         var lost = (double)FailoverLoss.Lost((decimal)rate, (decimal)lag).Value;
         Assert.Equal(lost, sampled.Mean, 4 * sampled.StandardError);
     }
 
     [Fact]
-    public void A_negative_lag_or_rate_is_refused()
-    {
+    public void A_negative_lag_or_rate_is_refused() =>
         Assert.Throws<ArgumentOutOfRangeException>(() => FailoverLoss.Lost(1, -1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => FailoverLoss.SampleLost(-1, 1, 10, new Xoshiro256(1)));
-    }
 
     private static decimal Number(string text) => decimal.Parse(text, CultureInfo.InvariantCulture);
 }

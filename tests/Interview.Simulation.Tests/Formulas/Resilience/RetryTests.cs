@@ -1,24 +1,22 @@
 using System.Numerics;
 using Interview.Simulation.Formulas.Resilience;
 using Interview.Simulation.Kernel;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Formulas.Resilience;
 
 public sealed class RetryTests
 {
     [Theory]
-    [InlineData(.5, 3, 1.75, .875)]
-    [InlineData(.9, 3, 2.71, .271)]
-    [InlineData(1, 3, 3, 0)]
-    [InlineData(0, 3, 1, 1)]
-    [InlineData(.25, 1, 1, .75)]
-    public void Attempts_and_success_follow_from_the_failure_of_one(
-        double failure, int attempts, double mean, double success)
+    [InlineData(.5, 3, 1.75)]
+    [InlineData(.9, 3, 2.71)]
+    [InlineData(1, 3, 3)]
+    [InlineData(0, 3, 1)]
+    [InlineData(.25, 1, 1)]
+    public void The_mean_number_of_attempts_follows_from_the_failure_of_one(double failure, int attempts, double mean)
     {
         Assert.Equal(mean, Retries.MeanAttempts(failure, attempts).Value, 1e-12);
-        Assert.Equal(success, Retries.Success(failure, attempts).Value, 1e-12);
-        Near.Exact(mean, Retries.SampleAttempts(failure, attempts, 20_000, new Xoshiro256(3)));
-        Near.Exact(success, Retries.SampleSuccess(failure, attempts, 20_000, new Xoshiro256(3)));
+        Near.Exact(mean, Samplers.SampleAttempts(failure, attempts, 20_000, new Xoshiro256(3)));
     }
 
     [Theory]
@@ -40,50 +38,11 @@ public sealed class RetryTests
         Assert.Equal(factor * 10_000, budget.CallsWhenAllFail(10_000, attempts), 1e-9);
     }
 
-    [Theory]
-    [InlineData(Jitter.None, 3, 8, 8)]
-    [InlineData(Jitter.Full, 0, 1, .5)]
-    [InlineData(Jitter.Full, 3, 8, 4)]
-    [InlineData(Jitter.Full, 9, 100, 50)]
-    [InlineData(Jitter.Equal, 3, 8, 6)]
-    [InlineData(Jitter.Decorrelated, 0, 1, 2)]
-    [InlineData(Jitter.Decorrelated, 1, 2, 3.5)]
-    [InlineData(Jitter.Decorrelated, 2, 4, 5.75)]
-    public void The_means_of_jittered_delays_are_those_of_their_definitions(
-        Jitter jitter, int retry, double ceiling, double mean)
-    {
-        var backoff = new Backoff(1, 100, jitter);
-
-        Assert.Equal(ceiling, backoff.Ceiling(retry), 1e-12);
-        Assert.Equal(mean, backoff.MeanDelay(retry).Value, 1e-12);
-        Near.Exact(mean, backoff.SampleDelay(retry, 20_000, new Xoshiro256(4)));
-    }
-
     [Fact]
-    public void Decorrelated_jitter_has_no_closed_mean_once_the_cap_can_be_reached()
+    public void A_number_outside_its_range_is_refused()
     {
-        Assert.Throws<ArgumentOutOfRangeException>(() => new Backoff(1, 80, Jitter.Decorrelated).MeanDelay(3));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new Backoff(2, 1, Jitter.Full));
         Assert.Throws<ArgumentOutOfRangeException>(() => new RetryBudget(-1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => Retries.SampleAttempts(.5, 0, 9, new Xoshiro256(1)));
-        Assert.Throws<ArgumentOutOfRangeException>(() => Retries.SampleSuccess(1.5, 1, 9, new Xoshiro256(1)));
         Assert.Throws<ArgumentOutOfRangeException>(() => AdaptiveThrottle.Sample(1, 2, 2, 9, new Xoshiro256(1)));
-    }
-
-    [Fact]
-    public void No_delay_leaves_its_range()
-    {
-        var random = new Xoshiro256(5);
-        foreach (var jitter in Enum.GetValues<Jitter>())
-        {
-            var backoff = new Backoff(2, 50, jitter);
-            var delay = 2.0;
-            for (var retry = 0; retry < 200; retry++)
-            {
-                delay = backoff.Delay(retry % 10, delay, random);
-                Assert.InRange(delay, jitter switch { Jitter.Full => 0, Jitter.Equal => 1, _ => 2 }, 50);
-            }
-        }
     }
 
     [Theory]

@@ -1,5 +1,4 @@
 using Interview.Simulation.Formulas.Sharding;
-using Interview.Simulation.Kernel;
 
 namespace Interview.Simulation.Tests.Formulas.Sharding;
 
@@ -13,19 +12,13 @@ public sealed class CrossShardTests
     [InlineData(10, 1, 5)]
     [InlineData(2, 1, 1)]
     [InlineData(1, 1, 1)]
-    public void Transactions_over_two_shards_take_two_slots(int shards, double share, double capacity)
-    {
-        var slots = CrossShard.SampleSlots(shards, share, 20_000, new Xoshiro256(17));
-
+    public void Transactions_over_two_shards_take_two_slots(int shards, double share, double capacity) =>
         Assert.Equal(capacity, CrossShard.Capacity(shards, share).Value, .00005);
-        Assert.Equal(shards / capacity, slots.Mean, (4 * slots.StandardError) + .0001);
-    }
 
     [Fact]
     public void Numbers_outside_their_range_are_refused()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => CrossShard.Capacity(0, 0));
         Assert.Throws<ArgumentOutOfRangeException>(() => CrossShard.Capacity(1, 1.5));
-        Assert.Throws<ArgumentOutOfRangeException>(() => CrossShard.SampleSlots(2, -1, 10, new Xoshiro256(1)));
     }
 }

@@ -25,7 +25,7 @@ public sealed class SessionGuaranteesTests
     public void Each_guarantee_is_broken_alone_and_the_pair_is_told(
         string history, SessionGuarantee broken, string sentence)
     {
-        var verdicts = SessionGuarantees.CheckAll(SessionOperation.Of(HistoryText.Read(history), Order));
+        var verdicts = SessionGuarantees.CheckAll(ReadSession(history));
 
         var verdict = Assert.Single(verdicts, verdict => !verdict.Holds);
         Assert.Equal(broken, verdict.Guarantee);
@@ -38,7 +38,7 @@ public sealed class SessionGuaranteesTests
     [InlineData("A 0..1 read x -> 2; A 2..3 read y -> 0")] // another key may be behind
     [InlineData("A 0..1 write x 1; A 2.. read x; A 4..5 read x failed")]
     public void What_no_guarantee_speaks_of_breaks_none(string history) => Assert.All(
-        SessionGuarantees.Check(SessionOperation.Of(HistoryText.Read(history), Order)),
+        SessionGuarantees.CheckAll(ReadSession(history)),
         verdict => Assert.True(verdict.Holds));
 
     [Fact]
@@ -52,7 +52,16 @@ public sealed class SessionGuaranteesTests
         Assert.Equal([(0, 1), (2, 3), (2, 4)], verdict.Breaches.Select(breach => (breach.Earlier, breach.Later)));
     }
 
-    [Fact]
-    public void A_write_without_a_place_in_the_order_is_refused() => Assert.Throws<ArgumentException>(
-        () => SessionOperation.Of(HistoryText.Read("A 0..1 write x 9"), Order));
+    /// <summary>Reads the completed operations of a history, with each write's position in the store's order.</summary>
+    private static SessionOperation[] ReadSession(string history) =>
+    [
+        .. from operation in HistoryText.Read(history)
+           where operation.End == OperationEnd.Returned
+           let key = operation.Input.Key
+           select operation.Input.Verb == Verb.Read
+               ? SessionOperation.Read(operation.Client, key, GetPosition(Request.Write(key, operation.Result!)))
+               : SessionOperation.Write(operation.Client, key, GetPosition(operation.Input)),
+    ];
+
+    private static int GetPosition(Request write) => Array.IndexOf(Order, write) + 1;
 }

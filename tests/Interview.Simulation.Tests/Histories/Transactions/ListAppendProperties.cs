@@ -3,6 +3,7 @@ using FsCheck;
 using FsCheck.Fluent;
 using Interview.Simulation.Histories;
 using Interview.Simulation.Histories.Transactions;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Histories.Transactions;
 

@@ -1,5 +1,6 @@
 using Interview.Simulation.Histories;
 using Interview.Simulation.Histories.Transactions;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Histories.Transactions;
 

@@ -1,7 +1,7 @@
 using Interview.Simulation.Clusters;
-using Interview.Simulation.Clusters.Protocols.PingPong;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
+using Interview.Simulation.Tests.Fixtures;
 using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Tests.Kernel.Runs;

@@ -1,5 +1,6 @@
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Models;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Kernel.Runs;
 
@@ -57,47 +58,6 @@ public sealed class ChooserTests
 
         Assert.Contains("Step 2: the choice must be one of 0, 1.", wrong.Message, StringComparison.Ordinal);
         Assert.Contains("only 2 steps", shortOne.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Without_a_change_of_priority_one_thread_follows_the_other() =>
-        Assert.DoesNotContain(
-            Enumerable.Range(0, 200),
-            seed => Loses(new PriorityChooser((ulong)seed, processes: 2, steps: 4, depth: 1)));
-
-    /// <summary>
-    /// A lost increment needs one switch after the first read. One change among 4 steps hits it every fourth time;
-    /// the paper's bound for 2 processes, 4 steps and depth 2 is 1 / (2 * 4).
-    /// </summary>
-    [Fact]
-    public void One_change_of_priority_finds_the_lost_increment_more_often_than_its_bound()
-    {
-        var lost = Enumerable.Range(0, 4_000)
-            .Count(seed => Loses(new PriorityChooser((ulong)seed, processes: 2, steps: 4, depth: 2)));
-
-        // Expect 1 in 4, within four standard errors of 4,000 trials (110).
-        Assert.InRange(lost, 1_000 - 110, 1_000 + 110);
-        Assert.True(lost > 4_000 / 8);
-    }
-
-    [Theory]
-    [InlineData(0, 4, 2, "processes")]
-    [InlineData(2, 0, 2, "steps")]
-    [InlineData(2, 4, 0, "depth")]
-    public void Numbers_under_1_are_refused_by_name(int processes, int steps, int depth, string name)
-    {
-        var error = Assert.Throws<ArgumentOutOfRangeException>(() => new PriorityChooser(1, processes, steps, depth));
-
-        Assert.Equal((name, (object)0), (error.ParamName, error.ActualValue));
-    }
-
-    [Fact]
-    public void A_process_that_was_not_announced_is_refused()
-    {
-        var error = Assert.Throws<ArgumentException>(
-            () => RandomRun.Of(new UnlockedCounter(3), new PriorityChooser(1, processes: 2, steps: 6, depth: 1), 6));
-
-        Assert.Contains("Process 2 can act; processes must be from 0 to 1", error.Message, StringComparison.Ordinal);
     }
 
     private static bool Loses(IChooser chooser) => RandomRun.Of(TwoThreads, chooser, 4).Last.Counter == 1;

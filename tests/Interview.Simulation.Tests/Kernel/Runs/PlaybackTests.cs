@@ -1,7 +1,7 @@
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Kernel.Search;
-using Interview.Simulation.Models;
+using Interview.Simulation.Tests.Fixtures;
 using Interview.Simulation.Tests.Kernel.Search;
 using Interview.Simulation.Traces;
 
@@ -79,7 +79,6 @@ public sealed class PlaybackTests
         run.Choose(0);
         Assert.Equal([0, 0], run.Choices);
         Assert.Equal([0, 1, 0, 0], run.DepartedFrom);
-        Assert.Equal(1, RunDifference.Between(run.Choices, run.DepartedFrom));
         run.Choose(0);
         run.Choose(0);
         Assert.Equal(PropertyStanding.Open, run.Properties[0].Standing);

@@ -1,6 +1,7 @@
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
 using Interview.Simulation.Models;
+using Interview.Simulation.Tests.Fixtures;
 using Interview.Simulation.Tests.Kernel.Search;
 
 namespace Interview.Simulation.Tests.Kernel.Runs;

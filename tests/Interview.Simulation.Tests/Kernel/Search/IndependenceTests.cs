@@ -1,6 +1,7 @@
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Search;
 using Interview.Simulation.Models;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 

@@ -1,9 +1,9 @@
 using Interview.Simulation.Clusters;
-using Interview.Simulation.Clusters.Protocols.Paxos;
 using Interview.Simulation.Clusters.Protocols.Registers;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Search;
 using Interview.Simulation.Models;
+using Interview.Simulation.Tests.Fixtures;
 
 namespace Interview.Simulation.Tests.Kernel.Search;
 

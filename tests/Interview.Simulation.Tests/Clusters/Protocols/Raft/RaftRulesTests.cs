@@ -38,18 +38,6 @@ public sealed class RaftRulesTests
     public void The_commit_index_is_the_largest_that_a_majority_has_stored(int index, params int[] stored) =>
         Assert.Equal(index, RaftRules.ReachedByMajority<int>(stored));
 
-    [Theory]
-    [InlineData(100, new[] { 100, 101, 99 }, new[] { 101, 102, 103 })]
-    [InlineData(5, new[] { 12, 5, 0 }, new[] { 12, 5, 6 })]
-    [InlineData(0, new[] { 100, 100, 100 }, new[] { 100, 0, 0 })]
-    [InlineData(101, new[] { 100, 101, 103 }, new int[0])]
-    [InlineData(103, new int[0], new[] { 101, 104, 103, 103, 0 })]
-    public void A_joint_majority_is_one_of_the_old_and_one_of_the_new_servers(int index, int[] old, int[] next)
-    {
-        Assert.Equal(index, RaftRules.ReachedByBothMajorities<int>(old, next));
-        Assert.Equal(index, RaftRules.ReachedByBothMajorities<int>(next, old));
-    }
-
     [Fact]
     public void A_majority_has_reached_the_value_and_none_has_reached_a_larger_one() =>
         Prop.ForAll(
@@ -82,33 +70,10 @@ public sealed class RaftRulesTests
         int onMajority, CommitRule rule, int commit) =>
         Assert.Equal(commit, RaftRules.Commit(Log("1 2 4"), term: 4, commit: 1, onMajority, rule));
 
-    /// <summary>A letter for each server: yes, no, or a dot for one not heard from.</summary>
-    [Theory]
-    [InlineData("y", "", VoteResult.Won)]
-    [InlineData("yn", "", VoteResult.Lost)]
-    [InlineData("y.", "", VoteResult.Pending)]
-    [InlineData("yn.", "", VoteResult.Pending)]
-    [InlineData("nn.", "", VoteResult.Lost)]
-    [InlineData("yy.", "", VoteResult.Won)]
-    [InlineData("", "yyn..", VoteResult.Pending)]
-    [InlineData("yy.", "yyy..", VoteResult.Won)]
-    [InlineData("yy.", "yy...", VoteResult.Pending)]
-    [InlineData("yyy", "nnn..", VoteResult.Lost)]
-    [InlineData("y..", "nn.", VoteResult.Lost)]
-    public void While_the_members_change_a_vote_is_won_only_with_both_majorities(
-        string old, string next, VoteResult result)
-    {
-        Assert.Equal(result, RaftRules.VoteOfBothMajorities(Votes(old), Votes(next)));
-        Assert.Equal(result, RaftRules.VoteOfBothMajorities(Votes(next), Votes(old)));
-    }
-
     [Fact]
     public void No_server_has_no_majority()
     {
-        Assert.Throws<ArgumentException>(() => RaftRules.VoteOfMajority([]));
-        Assert.Throws<ArgumentException>(() => RaftRules.VoteOfBothMajorities([], []));
         Assert.Throws<ArgumentException>(() => RaftRules.ReachedByMajority<int>([]));
-        Assert.Throws<ArgumentException>(() => RaftRules.ReachedByBothMajorities<int>([], []));
         Assert.Throws<ArgumentOutOfRangeException>(() => RaftRules.Majority(0));
     }
 
@@ -124,9 +89,6 @@ public sealed class RaftRulesTests
             () => new RaftNode(new RaftOptions(3) { ShortestTimeout = 2, LongestTimeout = 1 }));
         Assert.Throws<ArgumentOutOfRangeException>(() => new RaftNode(new RaftOptions(3) { Heartbeat = 0 }));
     }
-
-    private static bool?[] Votes(string votes) =>
-        [.. votes.Select(vote => vote switch { 'y' => true, 'n' => false, _ => (bool?)null })];
 
     internal static RaftLog Log(string terms) =>
         RaftLog.OfTerms(terms.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse));

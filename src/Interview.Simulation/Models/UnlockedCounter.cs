@@ -1,6 +1,0 @@
-namespace Interview.Simulation.Models;
-
-/// <summary>Threads that read a counter and write back what they read, plus 1: increments get lost.</summary>
-/// <param name="threads">How many threads, from 1 to <see cref="SharedCounter.MostThreads"/>.</param>
-/// <exception cref="ArgumentOutOfRangeException">The value is out of range.</exception>
-public sealed class UnlockedCounter(int threads) : SharedCounter(threads, [CounterStep.Read, CounterStep.Write]);
