@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Interview.Questions.Kinds.Numeric;
 
 namespace Interview.Mocks.Estimates;
 
@@ -42,7 +43,7 @@ internal sealed partial record EstimateUnit(Dimension Dimension, double Factor, 
 
         if (measure.Groups["time"] is { Success: true } time)
         {
-            return unit with { Dimension = Dimension.Time, Factor = GetSeconds(time.Value) };
+            return unit with { Dimension = Dimension.Time, Factor = (double)(Units.PeriodSeconds(time.Value) ?? 1) };
         }
 
         return measure.Success ? unit with { Dimension = Dimension.Percent } : unit;
@@ -69,17 +70,6 @@ internal sealed partial record EstimateUnit(Dimension Dimension, double Factor, 
 
         return Math.Pow(1000, SizePrefixes.IndexOf(prefix, StringComparison.OrdinalIgnoreCase) + 1);
     }
-
-    private static double GetSeconds(string unit) => unit.ToLowerInvariant() switch
-    {
-        "µs" or "microsecond" => 1e-6,
-        "ms" or "millisecond" => 1e-3,
-        "min" or "minute" => 60,
-        "h" or "hr" or "hour" => 3600,
-        "day" => SecondsPerDay,
-        "year" => 365 * SecondsPerDay,
-        _ => 1,
-    };
 
     [GeneratedRegex(
         """

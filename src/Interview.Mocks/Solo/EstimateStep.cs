@@ -50,9 +50,6 @@ internal sealed class EstimateStep(StepState state)
     public static string GetLabel(ExpectedNumber number) =>
         number.Label ?? $"{Prose.Capitalize(number.Of)} ({number.Unit})";
 
-    public EstimatesChecked Check(IReadOnlyList<string> texts, IReadOnlyList<string> calculated) => new(
-    [
-        .. Numbers.Select((number, index) =>
-            GivenEstimate.Read(number, texts.ElementAtOrDefault(index) ?? "", calculated.ElementAtOrDefault(index))),
-    ]);
+    public EstimatesChecked Check(IReadOnlyList<string> texts) =>
+        new([.. Numbers.Select((number, index) => GivenEstimate.Read(number, texts.ElementAtOrDefault(index) ?? ""))]);
 }

@@ -1,7 +1,5 @@
-using System.Globalization;
+using Interview.Mocks.Calculator;
 using Interview.Mocks.Estimates;
-using Interview.Questions;
-using Interview.Questions.Kinds.Numeric;
 using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Solo;
@@ -15,11 +13,10 @@ internal sealed record GivenEstimate(string Text, double? Value, EstimateVerdict
     public bool IsUnreadable => Value is null && Text.Length > 0;
 
     /// <summary>Reads an estimate, and checks it against its range.</summary>
-    /// <param name="calculated">The result of the page's calculator, if that could read the text.</param>
-    public static GivenEstimate Read(ExpectedNumber expected, string text, string? calculated)
+    public static GivenEstimate Read(ExpectedNumber expected, string text)
     {
-        var value = text.Length == 0 ? null : ParseResult(calculated) ?? ReadAsInQuiz(expected, text);
-        if (value is not >= 0)
+        var value = EstimateCalculator.Calculate(text, expected.Unit, EstimateStep.GetLabel(expected));
+        if (value is null)
         {
             return new GivenEstimate(text, Value: null, EstimateVerdict.Skipped);
         }
@@ -30,16 +27,6 @@ internal sealed record GivenEstimate(string Text, double? Value, EstimateVerdict
         }
 
         return new GivenEstimate(text, value, value < expected.From ? EstimateVerdict.TooLow : EstimateVerdict.TooHigh);
-    }
-
-    private static double? ParseResult(string? text) =>
-        double.TryParse(text, CultureInfo.InvariantCulture, out var value) && double.IsFinite(value) ? value : null;
-
-    /// <summary>The quiz's reader knows words and decimal commas, as in "seven" and "1,5 TB".</summary>
-    private static double? ReadAsInQuiz(ExpectedNumber expected, string text)
-    {
-        var reading = AskedUnit.Of(expected.Unit, RichText.Of(EstimateStep.GetLabel(expected))).Read(text);
-        return reading.Problem is null ? (double)reading.Values[0] : null;
     }
 }
 

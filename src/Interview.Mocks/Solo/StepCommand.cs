@@ -9,9 +9,6 @@ internal sealed record StepCommand(StepAction Action, string Version)
     /// <summary>The question, the answer, or each estimate.</summary>
     public ImmutableArray<string> Texts { get; init; } = [];
 
-    /// <summary>The calculator's result for each estimate.</summary>
-    public ImmutableArray<string> Calculated { get; init; } = [];
-
     /// <summary>The position of the chosen option, or of each checked one.</summary>
     public ImmutableArray<int> Options { get; init; } = [];
 

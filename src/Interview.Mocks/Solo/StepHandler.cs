@@ -92,7 +92,7 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
             return StepRefusal.Stale;
         }
 
-        var answer = step.Check(command.Texts, command.Calculated);
+        var answer = step.Check(command.Texts);
         var unreadable = answer.Estimates.ToList().FindIndex(estimate => estimate.IsUnreadable);
         if (unreadable >= 0)
         {

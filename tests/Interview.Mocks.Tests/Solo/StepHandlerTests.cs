@@ -46,17 +46,17 @@ public sealed class StepHandlerTests
     }
 
     [Theory]
-    [InlineData("11", "", "InRange")]
-    [InlineData("11,000 GB", "", "InRange")]
-    [InlineData("22B * 500 bytes", "11", "InRange")]
-    [InlineData("11 GB", "NaN", "TooLow")]
-    [InlineData("110", "", "TooHigh")]
-    [InlineData("", "11", "Skipped")]
-    public void An_estimate_of_11_TB_is_read_with_or_without_the_calculator(string text, string result, string verdict)
+    [InlineData("11", "InRange")]
+    [InlineData("11,000 GB", "InRange")]
+    [InlineData("22B * 500 bytes", "InRange")]
+    [InlineData("11 GB", "TooLow")]
+    [InlineData("110", "TooHigh")]
+    [InlineData("", "Skipped")]
+    public void An_estimate_of_11_TB_is_graded_by_its_text(string text, string verdict)
     {
         var storage = _played.Stored.Round.Script.Numbers.Single(number => number.Of == "storage");
 
-        Assert.Equal(verdict, $"{GivenEstimate.Read(storage, text, result).Verdict}");
+        Assert.Equal(verdict, $"{GivenEstimate.Read(storage, text).Verdict}");
     }
 
     [Theory]

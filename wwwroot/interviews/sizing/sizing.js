@@ -1,17 +1,18 @@
 // Back-of-the-envelope estimates that compute themselves.
 
-import { results } from "./lines.js";
+import { calculate } from "./calculator.js";
 
 const pauseMs = 800; // in typing, before a result is read out
 const mismatch = "These units don't match.";
 
 // <sizing-sheet><textarea name="text"></textarea></sizing-sheet>: shows beside each line what it comes to. The text
 // stays the page's: its events bubble, and a page that sets it calls update(). Where the text is not to be changed, it
-// stands in a <p class="typed"> instead.
+// stands in a <p class="typed"> instead, which has its results in data-results.
 class SizingSheet extends HTMLElement {
   #lines = document.createElement("div"); // the same text in the same place, unseen, so that results find their lines
   #status = document.createElement("p");
   #results = [];
+  #calculated = ""; // the text that the results are for
   #said = "";
   #timer = 0;
   #left = new AbortController();
@@ -43,14 +44,6 @@ class SizingSheet extends HTMLElement {
     this.#left.abort();
   }
 
-  // The text, with its result after each line that has one.
-  get worked() {
-    const text = this.#text.value;
-    const all = results(text);
-    return text.split("\n").map((line, index) => all[index] && all[index] !== "?" ? `${line} = ${all[index]}` : line)
-      .join("\n");
-  }
-
   get #text() { return this.querySelector("textarea, .typed"); }
 
   // Enhanced navigation makes the page what the server sent, which is this element with nothing but its text.
@@ -68,7 +61,22 @@ class SizingSheet extends HTMLElement {
 
   update() {
     const text = this.#text?.value ?? this.#text?.textContent ?? "";
-    this.#results = results(text);
+    if (this.#text?.dataset.results) {
+      this.#show(text, JSON.parse(this.#text.dataset.results));
+      return;
+    }
+
+    // Until the server answers, the lines that haven't changed keep their results.
+    const earlier = this.#calculated.split("\n");
+    const kept = text.split("\n").map((line, index) =>
+      this.#results[line === earlier[index] ? index : earlier.indexOf(line)] ?? "");
+    this.#show(text, kept);
+    calculate(this, "sheet", { text }, (results) => this.#show(text, results ?? []));
+  }
+
+  #show(text, results) {
+    this.#calculated = text;
+    this.#results = results;
     this.#lines.replaceChildren(...text.split("\n").map((line, index) => this.#line(line, this.#results[index])));
     this.style.setProperty("--letters", Math.max(6, ...this.#results.map((result) => result?.length ?? 0)));
     this.#follow();

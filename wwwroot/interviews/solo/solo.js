@@ -1,9 +1,9 @@
 // @ts-check
 // What a solo mock adds to the quiz's screen: the calculator, the clock, the whiteboard's saving, and two dialogs.
 import { openVersions } from "../room/versions.js";
+import { calculate } from "../sizing/calculator.js";
 import { AnswerClock } from "./clock.js";
 import { listPointed, startSpokenStep } from "./defend.js";
-import { calculate, format } from "./estimate.js";
 
 /** @type {(selector: string, root?: ParentNode) => HTMLInputElement | null} */
 const find = (selector, root = document) => root.querySelector(selector);
@@ -11,13 +11,18 @@ const find = (selector, root = document) => root.querySelector(selector);
 /** @type {(selector: string) => HTMLInputElement[]} */
 const findAll = (selector) => /** @type {HTMLInputElement[]} */ ([...document.querySelectorAll(selector)]);
 
-/** Shows what an estimate comes to, and puts that into the form. @param {HTMLInputElement} input */
+/** Shows what an estimate comes to, unless it's a plain number. @param {HTMLInputElement} input */
 function showResult(input) {
   const field = /** @type {HTMLElement} */ (input.parentElement);
-  const value = calculate(input.value, field.dataset.unit ?? "");
-  const isPlain = /^[\d.,\s]*$/.test(input.value);
-  find("output", field)?.replaceChildren(value === null || isPlain ? "" : `= ${format(value)}`);
-  find("[name=calculated]", field)?.setAttribute("value", String(value ?? ""));
+  const output = find("output", field);
+  const text = input.value;
+  const body = { text, unit: field.dataset.unit, label: find("label", field)?.textContent ?? "" };
+  output?.replaceChildren();
+  if (!/^\d*(\.\d+)?$/.test(text)) {
+    calculate(input, "estimate", body, (result) => {
+      output?.replaceChildren(result && input.value === text ? `= ${result}` : "");
+    });
+  }
 }
 
 /** The board is saved as a hidden field, which a draft that wasn't sent can fill first. */

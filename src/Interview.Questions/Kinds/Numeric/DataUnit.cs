@@ -7,7 +7,7 @@ namespace Interview.Questions.Kinds.Numeric;
 /// <param name="Bits">1 for bits, 8 for bytes, or null if lowercase leaves it open, as in <c>gb</c>.</param>
 internal sealed partial record DataUnit(int Power, bool IsBinary, int? Bits)
 {
-    private const string Prefixes = " kmgtp";
+    private const string Prefixes = " kmgtpe";
 
     public static DataUnit? Parse(string word)
     {
@@ -41,7 +41,7 @@ internal sealed partial record DataUnit(int Power, bool IsBinary, int? Bits)
     }
 
     [GeneratedRegex(
-        "^((?<prefix>kilo|mega|giga|tera|peta|[kmgtp])(?<binary>i)?)?(?<unit>bytes?|bits?|b)$",
+        "^((?<prefix>kilo|mega|giga|tera|peta|exa|[kmgtpe])(?<binary>i)?)?(?<unit>bytes?|bits?|b)$",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
         Timeout.Infinite)]
     private static partial Regex UnitRegex();

@@ -17,7 +17,7 @@ internal static partial class NumberPhrase
     {
         var text = string.Concat(typed.Select(ToHalfWidth)).Trim().TrimEnd('.');
         text = LeftSideRegex().Replace(text, "");
-        text = PrefixRegex().Replace(text, "");
+        text = RemoveHedges(text);
         text = CurrencyRegex().Replace(text, "${amount} ${symbol} ${rest}");
         text = NumberWordRegex().Replace(text, match => ToDigits(match.Value));
         text = TensRegex().Replace(text, match => AddTens(match.Groups));
@@ -25,6 +25,9 @@ internal static partial class NumberPhrase
         text = PeriodThousandsRegex().Replace(text, ",");
         return AddDurations(text) ?? text;
     }
+
+    /// <summary>Removes leading words such as "about", which leave the value as it is.</summary>
+    public static string RemoveHedges(string text) => PrefixRegex().Replace(text, "");
 
     private static char ToHalfWidth(char character) =>
         character is >= '！' and <= '～' ? (char)(character - '！' + '!') : character;

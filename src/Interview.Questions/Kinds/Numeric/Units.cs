@@ -17,12 +17,18 @@ internal static class Units
         (3600, ["h", "hr", "hour"]),
         (86_400, ["d", "day"]));
 
+    /// <summary>A month is a twelfth of a year, so that 12 months make one.</summary>
+    private static readonly FrozenDictionary<string, decimal> CalendarPeriods = Table(
+        (7 * 86_400, ["week"]),
+        (365 * 86_400 / 12, ["mo", "month"]),
+        (365 * 86_400, ["yr", "year"]));
+
     private static readonly FrozenDictionary<string, decimal> Factors = Table(
         (Percent, ["%", "percent", "percentage"]),
         (100, ["hundred"]),
         (1e3m, ["k", "thousand"]),
-        (1e6m, ["m", "mn", "mio", "million"]),
-        (1e9m, ["b", "bn", "billion"]),
+        (1e6m, ["m", "mn", "mio", "mil", "million"]),
+        (1e9m, ["b", "bn", "bil", "billion"]),
         (1e12m, ["trillion"]));
 
     private static readonly FrozenDictionary<string, string> Symbols =
@@ -41,6 +47,9 @@ internal static class Units
     /// <summary>Returns the length of a time unit in seconds, or null for any other word.</summary>
     /// <remarks>The lookup ignores case, but a capital <c>M</c> means million, not minutes.</remarks>
     public static decimal? Seconds(string word) => word == "M" ? null : Find(Durations, word);
+
+    /// <summary>Also knows weeks, months, and years, which suit estimates. A question may define its own.</summary>
+    public static decimal? PeriodSeconds(string word) => Seconds(word) ?? Find(CalendarPeriods, word);
 
     /// <summary>Returns the multiplier for a word such as <c>million</c> or <c>%</c>, or null if unknown.</summary>
     public static decimal? Factor(string word) => Find(Factors, word);

@@ -34,6 +34,7 @@ internal static class RoomEndpoints
         routes.MapPost("/mock/sessions/{id:guid}/swap", SwapRoles);
         routes.MapGet("/mock/sessions/{id:guid}/changes", RoomChangeStream.Stream);
         routes.MapCodingRounds();
+        routes.MapCalculator();
     }
 
     /// <summary>The URL of an interview's room.</summary>

@@ -30,7 +30,6 @@ internal sealed class StepForm
         return new StepCommand(action, Version ?? "")
         {
             Texts = [.. Form["text"].Select(FormText.NormalizeLines)],
-            Calculated = [.. Form["calculated"].Select(FormText.NormalizeLines)],
             Options = [.. Form["option"].Select(FormText.ParseInt).OfType<int>()],
             Pointed = [.. Form["pointed"].OfType<string>()],
             Intent = Intent,

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Http.Json;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
 
@@ -44,6 +45,27 @@ public sealed class SoloStepTests(App app)
 
         Assert.Equal(3, page.QuerySelectorAll("[data-state=TooLow]").Length);
         Assert.Matches("= 231 a second.*= 69,444 a second.*= 800 GB", page.Read(".answer-panel"));
+    }
+
+    [Theory]
+    [InlineData("20M / day", "231")]
+    [InlineData("20M/86400", "231")]
+    [InlineData("no idea", "")]
+    public async Task An_estimate_is_graded_by_its_text_as_its_preview_reads_it(string text, string preview)
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var page = await _browser.SkipTo(await _browser.StartSolo("ride-matching"), "estimate-1");
+        var fields = page.QuerySelectorAll("estimate-field");
+        var rides = fields.Single(field => field.TextContent.Contains("Rides", StringComparison.Ordinal));
+        var texts = fields.Select(field => ("text", field == rides ? text : ""));
+
+        using var previewed = await _browser.PostAsJsonAsync(
+            "/mock/calculator/estimate", new { text, unit = rides.GetAttribute("data-unit") }, cancel);
+        page = await _browser.Step(page, "answer", [.. texts, .. fields.Select(_ => ("calculated", "231"))]);
+
+        Assert.Equal(preview, await previewed.Content.ReadFromJsonAsync<string>(cancel));
+        Assert.Equal(preview.Length > 0, page.QuerySelector("[data-state=InRange]") is not null);
+        Assert.Equal(preview.Length == 0, page.QuerySelector("[aria-invalid]") is not null);
     }
 
     [Fact]
