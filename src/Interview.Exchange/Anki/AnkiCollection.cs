@@ -159,8 +159,8 @@ internal static partial class AnkiCollection
         foreach (var typeRows in ReadRows(database, Fields).GroupBy(row => row[0], StringComparer.Ordinal))
         {
             var names = typeRows.Select(row => row[2]).ToImmutableArray();
-            var config = Protobuf.ReadFields(Convert.FromHexString(typeRows.First()[1]));
-            var isCloze = config.Any(field => field is { Name: Kind, Value: Cloze });
+            var config = Convert.FromHexString(typeRows.First()[1]);
+            var isCloze = Protobuf.ReadNumbers(config, Kind).Exists(kind => kind == Cloze);
             types.Add(typeRows.Key, new NoteType(names, isCloze, AnkiCards.Of([.. cards[typeRows.Key]])));
         }
 
@@ -171,11 +171,10 @@ internal static partial class AnkiCollection
     {
         const int Front = 1;
         const int Back = 2;
-        var fields = Protobuf.ReadFields(Convert.FromHexString(template));
+        var message = Convert.FromHexString(template);
         return (Text(Front), Text(Back));
 
-        string Text(int name) =>
-            Encoding.UTF8.GetString(fields.FirstOrDefault(field => field.Name == name)?.Bytes ?? []);
+        string Text(int field) => Encoding.UTF8.GetString(Protobuf.ReadBytes(message, field).FirstOrDefault() ?? []);
     }
 
     private static SqliteConnection Open(string file, SqliteOpenMode mode)

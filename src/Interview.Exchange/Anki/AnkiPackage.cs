@@ -97,10 +97,10 @@ internal sealed class AnkiPackage
         const int Entry = 1;
         const int Name = 1;
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (index, entry) in Protobuf.ReadFields(list).Where(field => field.Name == Entry).Index())
+        foreach (var (index, entry) in Protobuf.ReadBytes(list, Entry).Index())
         {
-            var name = Protobuf.ReadFields(entry.Bytes).FirstOrDefault(field => field.Name == Name);
-            names[Encoding.UTF8.GetString(name?.Bytes ?? [])] = $"{index}";
+            var name = Protobuf.ReadBytes(entry, Name).FirstOrDefault();
+            names[Encoding.UTF8.GetString(name ?? [])] = $"{index}";
         }
 
         return names;
