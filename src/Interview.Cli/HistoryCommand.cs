@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
-using System.Text;
+using Interview.Questions.Reading;
 using Interview.Simulation.Histories;
 
 namespace Interview.Cli;
@@ -23,9 +23,6 @@ internal sealed class HistoryCommand
 
     /// <summary>The characters that a truncated line keeps at its end.</summary>
     private const int TailLength = 50;
-
-    private static readonly UTF8Encoding StrictUtf8 =
-        new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     private readonly Argument<string> _file = new("FILE")
     {
@@ -66,7 +63,7 @@ internal sealed class HistoryCommand
         var console = arguments.InvocationConfiguration;
         try
         {
-            var history = HistoryFile.Read(ReadText(path), arguments.GetValue(_initial));
+            var history = HistoryFile.Read(TextFile.Decode(File.ReadAllBytes(path)), arguments.GetValue(_initial));
             if (history.Operations.IsEmpty)
             {
                 throw new FormatException("Line 1: there is no operation in the file.");
@@ -94,28 +91,6 @@ internal sealed class HistoryCommand
             console.Error.WriteLine(e is FormatException ? $"{path}: {e.Message}" : e.Message);
             return Unreadable;
         }
-    }
-
-    /// <summary>Reads a file as strict UTF-8. Lenient decoding could make different names look the same.</summary>
-    private static string ReadText(string path)
-    {
-        const string NotUtf8 = "this is not UTF-8. Save the file as UTF-8.";
-        string text;
-        try
-        {
-            text = File.ReadAllText(path, StrictUtf8);
-        }
-        catch (DecoderFallbackException e)
-        {
-            throw new FormatException(NotUtf8, e);
-        }
-
-        if (text.Contains('\0'))
-        {
-            throw new FormatException(NotUtf8);
-        }
-
-        return text;
     }
 
     private static void Write(TextWriter output, string path, HistoryFile history, ConsistencyResult result)

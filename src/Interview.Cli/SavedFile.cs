@@ -3,27 +3,20 @@ using Interview.Exchange.Limits;
 
 namespace Interview.Cli;
 
-/// <summary>Reads text files in the encodings that editors use.</summary>
+/// <summary>Reads a text file that a command names.</summary>
 internal static class SavedFile
 {
     /// <summary>Enough for any code or exercise, even in UTF-32, or for a table of about 14,000 questions.</summary>
     private const int MaxBytes = 1024 * 1024;
 
     /// <summary>Reads a file's text and normalizes its line endings to LF.</summary>
-    /// <param name="notes">Receives a notice if the encoding was guessed.</param>
     /// <param name="limit">The message for a file that's too large.</param>
     /// <exception cref="FormatException">It can't be read; the message names the file and the cause.</exception>
-    public static string Read(string path, TextWriter notes, string limit = "The limit for code is 20,480 characters.")
+    public static string Read(string path, string limit = "The limit for code is 20,480 characters.")
     {
         try
         {
-            var text =
-                SavedText.Read(ReadBytes(path, limit), (line, note) => notes.WriteLine($"{path}:{line}: {note}"));
-            if (text.Contains('\0', StringComparison.Ordinal))
-            {
-                throw new FormatException($"{path}: This isn't a text file.");
-            }
-
+            var text = SavedText.Read(ReadBytes(path, limit));
             return text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
         }
         catch (UnreadableException e)

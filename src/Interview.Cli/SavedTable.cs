@@ -10,9 +10,9 @@ internal static class SavedTable
 
     /// <summary>Reads the rows below the header. Skips empty rows, comments, and a closing code fence.</summary>
     /// <exception cref="FormatException">It can't be read; the message names the line and the cause.</exception>
-    public static List<TableRow> Read(string path, TextWriter notes, params string[] columns)
+    public static List<TableRow> Read(string path, params string[] columns)
     {
-        var lines = SavedFile.Read(path, notes, limit: "Split it.").Split('\n');
+        var lines = SavedFile.Read(path, limit: "Split it.").Split('\n');
         var (headerLine, separator, names) = FindHeader(path, lines, columns);
         var rows = new List<TableRow>();
         using var table = CsvCells.Open(string.Join('\n', lines[headerLine..]), separator, comment: '#');

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Text;
 using System.Text.RegularExpressions;
 using Interview.Exchange.Anki;
 using Interview.Exchange.Csv;
@@ -116,12 +115,12 @@ internal static partial class FormatDetector
         return lines.Count(line => line.Contains('\t', StringComparison.Ordinal)) * 2 > lines.Length;
     }
 
-    // All the syntax is ASCII, so the encoding doesn't matter yet.
-    private static string GetSample(byte[] bytes) => Encoding.UTF8
-        .GetString(bytes, 0, Math.Min(bytes.Length, SampleBytes))
-        .Replace("\0", "", StringComparison.Ordinal)
-        .TrimStart('\uFEFF', '\uFFFD')
-        .ReplaceLineEndings("\n");
+    // All the syntax is ASCII. The format's reader refuses what can't be decoded, unless it's XML in a code page.
+    private static string GetSample(byte[] bytes)
+    {
+        using var reader = new StreamReader(new MemoryStream(bytes, 0, Math.Min(bytes.Length, SampleBytes)));
+        return reader.ReadToEnd().Trim('\uFEFF', '\0').ReplaceLineEndings("\n");
+    }
 
     [GeneratedRegex(@"\A\s*<(\?xml|quiz|questestinterop|assessmentItem|qti-)", Options)]
     private static partial Regex XmlRegex();

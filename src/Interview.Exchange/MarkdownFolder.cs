@@ -76,7 +76,7 @@ public static class MarkdownFolder
     {
         try
         {
-            return LimitedReader.ReadText(bytes, new ImportCollector());
+            return LimitedReader.ReadText(bytes);
         }
         catch (UnreadableException e)
         {

@@ -106,7 +106,10 @@ public sealed class HistoryCommandTests : IDisposable
         _folder.Write("history.txt", Encoding.GetEncoding(encoding).GetBytes("A 0..1 write x café\n"));
 
         Assert.Equal(
-            new CliResult(2, "", "history.txt: this is not UTF-8. Save the file as UTF-8.\n"),
+            new CliResult(
+                2,
+                "",
+                "history.txt: This file isn't UTF-8 text. Save it with the UTF-8 encoding (in Excel, as CSV UTF-8).\n"),
             await Cli.Run(_folder.Path, "history", "history.txt"));
     }
 

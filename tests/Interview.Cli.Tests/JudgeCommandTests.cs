@@ -89,9 +89,7 @@ public sealed class JudgeCommandTests : IDisposable
     [Theory]
     [InlineData("utf-8", true)]
     [InlineData("utf-16", true)]
-    [InlineData("utf-16", false)]
     [InlineData("utf-16BE", true)]
-    [InlineData("iso-8859-1", false)]
     public void However_an_editor_saves_it_the_result_is_the_same(string name, bool isMarked)
     {
         const string Code = $"# Zoë's café\n{CodeSamples.Broken}";
@@ -102,14 +100,14 @@ public sealed class JudgeCommandTests : IDisposable
         var bytes = encoding.GetBytes(Code.ReplaceLineEndings("\r\n"));
         _folder.Write("mine.py", [.. isMarked ? encoding.GetPreamble() : [], .. bytes]);
 
-        Assert.Equal(clean, Run("counter", File) with { Error = "" });
+        Assert.Equal(clean, Run("counter", File));
     }
 
     [Theory]
     [InlineData("counter", "missing.py", "There is no such file.")]
     [InlineData("counter", "questions", "This is a folder.")]
     [InlineData("counter", "huge.py", "The file is larger than 1 MB.")]
-    [InlineData("counter", "mine.pyc", "This isn't a text file.")]
+    [InlineData("counter", "mine.pyc", "This file isn't UTF-8 text.")]
     [InlineData("countr", "mine.py", "There is no exercise \"countr\". Choose from: counter.")]
     [InlineData("mine.py", "counter", "Expected an exercise here")]
     [InlineData("overlap", "mine.py", "This question isn't a coding exercise")]

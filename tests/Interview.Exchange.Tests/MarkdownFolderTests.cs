@@ -39,7 +39,9 @@ public sealed class MarkdownFolderTests
 
         Assert.Empty(files);
         Assert.Equal(
-            "questions/a.md, line 2: This is not UTF-8. Save the file as UTF-8.", problem);
+            "questions/a.md, line 2: This file isn't UTF-8 text. "
+            + "Save it with the UTF-8 encoding (in Excel, as CSV UTF-8).",
+            problem);
     }
 
     [Fact]

@@ -5,6 +5,9 @@ namespace Interview.Exchange.Tests;
 /// <summary>Files as editors and spreadsheets save them, and as people type them.</summary>
 public sealed class SavedFileTests
 {
+    private const string NotUtf8 =
+        "This file isn't UTF-8 text. Save it with the UTF-8 encoding (in Excel, as CSV UTF-8).";
+
     private const string Table = """
         kind,title,text,right
         numeric,Café,How long is it?,
@@ -40,20 +43,26 @@ public sealed class SavedFileTests
             AssertSame(expected, Reading.Of(format, saved));
         }
 
-        AssertSame(expected, Reading.Of(format, Encoding.Unicode.GetBytes(text)));
         AssertSame(expected, Reading.Of(format, text.Replace("\n", "\r\n", StringComparison.Ordinal)));
         AssertSame(expected, Reading.Of(format, text.Replace('\n', '\r')));
     }
 
     [Theory, MemberData(nameof(Formats))]
-    public void A_file_of_Windows_is_read_and_a_line_says_what_to_check(string format)
+    public void A_file_whose_encoding_would_have_to_be_guessed_is_refused(string format)
     {
-        var import = Reading.Of(format, Encoding.Latin1.GetBytes(Samples[format]));
+        var text = Samples[format];
+        byte[][] files =
+        [
+            Encoding.Latin1.GetBytes(text),
+            [.. Encoding.UTF8.Preamble, .. Encoding.Latin1.GetBytes(text)],
+            [.. Encoding.UTF8.GetBytes(text), 0xC3], // Cut off within a character
+            Encoding.Unicode.GetBytes(text),
+            Encoding.BigEndianUnicode.GetBytes(text),
+            [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(text), 0x41], // An odd number of bytes
+            [.. Encoding.Unicode.Preamble, 0x00, 0xD8, .. Encoding.Unicode.GetBytes(text)], // Half a surrogate pair
+        ];
 
-        Assert.Equal(Reading.Question(format, Samples[format]), Assert.Single(import.Files).Text);
-        var note = Assert.Single(import.Notes);
-        Assert.StartsWith("The file is not UTF-8. It was read as windows-1252", note.What, StringComparison.Ordinal);
-        Assert.Contains("afé", note.What, StringComparison.Ordinal);
+        Assert.All(files, file => Assert.Equal(NotUtf8, Reading.Of(format, file).Problem?.What));
     }
 
     [Theory]
@@ -66,29 +75,32 @@ public sealed class SavedFileTests
     {
         byte[] saved = [.. "First? {T}\n\nCaf"u8, .. word, .. "? {T}\n"u8];
 
-        Assert.Equal(
-            new Note(3, "This is not UTF-8. Save the file as UTF-8."),
-            Reading.Of("gift", saved).Problem);
+        Assert.Equal(new Note(3, NotUtf8), Reading.Of("gift", saved).Problem);
     }
 
     [Theory]
     [InlineData("windows-1252", "é", new byte[] { 0xE9 })]
     [InlineData("windows-1251", "Как", new byte[] { 0xCA, 0xE0, 0xEA })]
-    [InlineData("iso-8859-1", "“é”", new byte[] { 0x93, 0xE9, 0x94 })]
-    [InlineData("gbk", "学习", new byte[] { 0xD1, 0xA7, 0xCF, 0xB0 })]
+    [InlineData("iso-8859-1", "é", new byte[] { 0xE9 })]
+    [InlineData("shift_jis", "これ", new byte[] { 0x82, 0xB1, 0x82, 0xEA })]
+    [InlineData("gbk", "中文", new byte[] { 0xD6, 0xD0, 0xCE, 0xC4 })]
     [InlineData("utf-16", "é", new byte[] { 0xC3, 0xA9 })]
-    [InlineData("windows-1252", "é", new byte[] { 0xC3, 0xA9 })]
     public void Xml_is_read_as_it_says_it_was_saved(string encoding, string word, byte[] bytes)
     {
-        var start = $"<?xml version='1.0' encoding='{encoding}'?>\n<quiz><question type='essay'>"
-            + "<questiontext><text>What is ";
-        byte[] saved =
-            [.. Encoding.ASCII.GetBytes(start), .. bytes, .. "?</text></questiontext></question></quiz>"u8];
-
-        var file = Assert.Single(Reading.Of("moodle", saved).Files);
+        var file = Assert.Single(ReadXml(encoding, bytes).Files);
 
         Assert.Contains($"What is {word}?", file.Text, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("windows-1252", new byte[] { 0xC3, 0xA9 })] // é in UTF-8
+    [InlineData("iso-8859-1", new byte[] { 0x93, 0xE9, 0x94 })] // “é” in windows-1252
+    [InlineData("us-ascii", new byte[] { 0xE9 })]
+    [InlineData("shift_jis", new byte[] { 0x82, 0x20 })]
+    public void Xml_that_was_not_saved_as_it_says_is_refused(string encoding, byte[] bytes) => Assert.StartsWith(
+        $"This file declares the encoding {encoding}, but has another one.",
+        ReadXml(encoding, bytes).Problem?.What,
+        StringComparison.Ordinal);
 
     [Theory]
     [InlineData("Kind;Title;Text;Right\nNumeric;Café;How long is it?;\n;;12,5;YES\n")]
@@ -136,6 +148,14 @@ public sealed class SavedFileTests
         "Who leads?\n\n- [ ] A client\n- [x] The leader\n",
         Reading.Question("aiken", "Who leads?\na) A client\nb) The leader\nAnswer: b\n"),
         StringComparison.Ordinal);
+
+    private static Import ReadXml(string encoding, byte[] word)
+    {
+        var start = $"<?xml version='1.0' encoding='{encoding}'?>\n<quiz><question type='essay'>"
+            + "<questiontext><text>What is ";
+        return Reading.Of(
+            "moodle", [.. Encoding.ASCII.GetBytes(start), .. word, .. "?</text></questiontext></question></quiz>"u8]);
+    }
 
     private static void AssertSame(string expected, Import import)
     {

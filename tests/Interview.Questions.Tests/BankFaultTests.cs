@@ -119,7 +119,7 @@ public sealed class BankFaultTests : IDisposable
     {
         _folder.Write("docs/old.md", [.. "one\ntwo "u8, 0xE9, .. "\n"u8]);
 
-        AssertFault(_folder.Load(), "docs/old.md", 2, "This is not UTF-8.");
+        AssertFault(_folder.Load(), "docs/old.md", 2, "This file isn't UTF-8 text.");
     }
 
     [Theory]

@@ -26,7 +26,7 @@ internal static class AskCommand
             var path = arguments.GetRequiredValue(file);
             try
             {
-                var results = SavedTable.Read(path, console.Error, "mock", "question", "expected")
+                var results = SavedTable.Read(path, "mock", "question", "expected")
                     .ConvertAll(row => Ask(bank, ToQuestion(row), path, console.Error));
                 if (options.WantsJson(arguments))
                 {

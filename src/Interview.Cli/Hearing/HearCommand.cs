@@ -25,7 +25,7 @@ internal static class HearCommand
             var path = arguments.GetRequiredValue(file);
             try
             {
-                var passages = LabeledPassage.ReadTable(bank, path, console.Error);
+                var passages = LabeledPassage.ReadTable(bank, path);
                 var results = model.ReadSettings(arguments) is { } settings
                     ? new ModelListener(settings, bank, console.Error).Review(passages).GetAwaiter().GetResult()
                     : passages.ConvertAll(passage => new DetectionResult(passage, IsHeard(bank, passage)));

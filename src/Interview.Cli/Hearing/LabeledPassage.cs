@@ -9,8 +9,8 @@ internal sealed record LabeledPassage(int Line, MockInterview Mock, RubricPoint 
 {
     /// <summary>Reads a table with the columns mock, point, said, and makes.</summary>
     /// <exception cref="FormatException">It can't be read; the message names the line and the cause.</exception>
-    public static List<LabeledPassage> ReadTable(QuestionBank bank, string path, TextWriter notes) =>
-        SavedTable.Read(path, notes, "mock", "point", "said", "makes")
+    public static List<LabeledPassage> ReadTable(QuestionBank bank, string path) =>
+        SavedTable.Read(path, "mock", "point", "said", "makes")
             .ConvertAll(row => Parse(bank, row, $"{path}:{row.Line}"));
 
     private static LabeledPassage Parse(QuestionBank bank, TableRow row, string location)

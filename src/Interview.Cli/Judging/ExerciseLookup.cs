@@ -7,22 +7,21 @@ namespace Interview.Cli.Judging;
 
 /// <summary>Finds an exercise by its name, its id, or the path of its file.</summary>
 /// <param name="banks">The content folders to look in, in order.</param>
-/// <param name="notes">Receives a notice if the encoding was guessed.</param>
-internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter notes)
+internal sealed class ExerciseLookup(IReadOnlyList<string> banks)
 {
     public static Option<string?> CreateContentOption() =>
         new("--content") { Description = "The content folder with the exercise.", HelpName = "DIR" };
 
     /// <summary>Creates a lookup for the given content folder, or else the default and shipped folders.</summary>
-    public static ExerciseLookup Create(string? content, Defaults defaults, TextWriter notes)
+    public static ExerciseLookup Create(string? content, Defaults defaults)
     {
         if (content is not null)
         {
-            return new ExerciseLookup([content], notes);
+            return new ExerciseLookup([content]);
         }
 
         string[] banks = defaults.Shipped is { } shipped ? [defaults.Content, shipped] : [defaults.Content];
-        return new ExerciseLookup(banks, notes);
+        return new ExerciseLookup(banks);
     }
 
     /// <summary>Returns the first exercise that matches a name, ID, or file path.</summary>
@@ -76,7 +75,7 @@ internal sealed class ExerciseLookup(IReadOnlyList<string> banks, TextWriter not
     {
         try
         {
-            return ExerciseFiles.Read(path, SavedFile.Read(path, notes));
+            return ExerciseFiles.Read(path, SavedFile.Read(path));
         }
         catch (UnreadableQuestionException e)
         {

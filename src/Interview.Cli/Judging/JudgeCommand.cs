@@ -101,10 +101,9 @@ internal sealed class JudgeCommand(Defaults defaults)
                 + "The options are --json and --content.");
         }
 
-        var notes = arguments.InvocationConfiguration.Error;
-        var lookup = ExerciseLookup.Create(arguments.GetValue(_content), defaults, notes);
+        var lookup = ExerciseLookup.Create(arguments.GetValue(_content), defaults);
         return second is null
-            ? (null, SavedFile.Read(first, notes))
-            : (lookup.Find(first), SavedFile.Read(second, notes));
+            ? (null, SavedFile.Read(first))
+            : (lookup.Find(first), SavedFile.Read(second));
     }
 }

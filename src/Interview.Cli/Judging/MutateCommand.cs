@@ -26,7 +26,7 @@ internal static class MutateCommand
         command.SetAction(arguments =>
         {
             var console = arguments.InvocationConfiguration;
-            var lookup = ExerciseLookup.Create(arguments.GetValue(content), defaults, console.Error);
+            var lookup = ExerciseLookup.Create(arguments.GetValue(content), defaults);
             try
             {
                 return arguments.GetRequiredValue(exercises).Max(name => Run(lookup.Find(name), console.Output));

@@ -47,7 +47,7 @@ internal sealed class AikenFormat : IExchangeFormat
     }
 
     public void Read(Stream input, ImportCollector collector) =>
-        new AikenReader(collector).Read(LimitedReader.ReadText(input, collector));
+        new AikenReader(collector).Read(LimitedReader.ReadText(input));
 
     /// <summary>The letter of an option.</summary>
     public static char Letter(int index) => (char)('A' + index);

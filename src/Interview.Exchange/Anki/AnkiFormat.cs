@@ -37,7 +37,7 @@ internal sealed class AnkiFormat(TimeProvider clock) : IExchangeFormat
         var isZip = bytes.AsSpan().StartsWith("PK"u8);
         if (!isZip)
         {
-            new AnkiText(collector).Read(LimitedReader.ReadText(bytes, collector));
+            new AnkiText(collector).Read(LimitedReader.ReadText(bytes));
             return;
         }
 

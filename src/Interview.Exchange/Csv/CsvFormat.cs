@@ -56,11 +56,11 @@ internal sealed class CsvFormat : IExchangeFormat
         var bytes = LimitedReader.Bytes(input);
         if (WorkbookReader.HasSignature(bytes))
         {
-            QuestionSheet.Read(TableReader.Read(bytes, collector.Note), collector);
+            QuestionSheet.Read(TableReader.Read(bytes), collector);
             return;
         }
 
-        var text = LimitedReader.ReadText(bytes, collector);
+        var text = LimitedReader.ReadText(bytes);
         if (CsvDialect.Detect(text) is { } dialect)
         {
             if (dialect.HasTitle)

@@ -29,5 +29,5 @@ internal sealed class GiftFormat : IExchangeFormat
         output.Write(Encoding.UTF8.GetBytes(string.Join('\n', items.Select(GiftWriter.Write))));
 
     public void Read(Stream input, ImportCollector collector) =>
-        new GiftReader(collector).Read(LimitedReader.ReadText(input, collector));
+        new GiftReader(collector).Read(LimitedReader.ReadText(input));
 }

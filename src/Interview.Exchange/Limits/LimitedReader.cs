@@ -36,14 +36,10 @@ internal static class LimitedReader
         new(bytes, 0, bytes.Length, writable: false, publiclyVisible: true);
 
     /// <summary>Decodes a file and normalizes its line endings to LF.</summary>
-    /// <param name="input">The file.</param>
-    /// <param name="collector">Receives a warning, with its line, if the encoding was guessed.</param>
-    public static string ReadText(Stream input, ImportCollector collector) => ReadText(Bytes(input), collector);
+    public static string ReadText(Stream input) => ReadText(Bytes(input));
 
     /// <summary>Decodes a file and normalizes its line endings to LF.</summary>
-    public static string ReadText(byte[] bytes, ImportCollector collector) => SavedText.Read(bytes, collector.Note)
-        .Replace("\0", "", StringComparison.Ordinal)
-        .ReplaceLineEndings("\n");
+    public static string ReadText(byte[] bytes) => SavedText.Read(bytes).ReplaceLineEndings("\n");
 
     /// <summary>The entries of a zip file by their names, in its order; those that are folders are left out.</summary>
     public static IReadOnlyList<(string Name, byte[] Bytes)> ReadEntries(Stream input)

@@ -1,40 +1,38 @@
-using System.Text;
-using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
 
 namespace Interview.Exchange.Limits;
 
 /// <summary>Reads untrusted XML. DTDs are ignored, so custom entities aren't expanded.</summary>
-internal static partial class SafeXml
+internal static class SafeXml
 {
     private const int MaxDepth = 100;
     private const int BytesPerNode = 256;
 
-    /// <summary>Parses a document with line information.</summary>
-    /// <param name="bytes">The file.</param>
-    /// <param name="guess">Receives a warning, with its line, if the encoding was guessed.</param>
-    /// <exception cref="UnreadableException">The XML is invalid or exceeds the limits.</exception>
-    public static XDocument Read(byte[] bytes, Action<int, string> guess)
+    private static readonly XmlReaderSettings Settings = new()
     {
-        using var reader = Open(bytes, guess, keptDepth: 0);
+        DtdProcessing = DtdProcessing.Ignore,
+        XmlResolver = null,
+        MaxCharactersInDocument = LimitedReader.MaxBytes,
+    };
+
+    /// <summary>Parses a document with line information.</summary>
+    /// <exception cref="UnreadableException">The XML is invalid or exceeds the limits.</exception>
+    public static XDocument Read(byte[] bytes)
+    {
+        using var reader = Open(bytes, keptDepth: 0);
         return XDocument.Load(reader, LoadOptions.SetLineInfo | LoadOptions.PreserveWhitespace);
     }
 
     /// <summary>Validates a file, and opens it for a caller that loads one element of some depth at a time.</summary>
-    public static XmlReader Open(byte[] bytes, Action<int, string> guess, int keptDepth)
+    public static XmlReader Open(byte[] bytes, int keptDepth)
     {
-        var text = DeclarationFirst(SavedText.Read(bytes, guess, CodePage(bytes)));
-        var settings = new XmlReaderSettings
-        {
-            DtdProcessing = DtdProcessing.Ignore,
-            XmlResolver = null,
-            MaxCharactersInDocument = LimitedReader.MaxBytes,
-        };
+        var open = PrepareReader(bytes);
         try
         {
-            CheckSize(text, settings, keptDepth);
-            return XmlReader.Create(new StringReader(text), settings);
+            using var firstPass = open();
+            CheckSize(firstPass, keptDepth);
+            return open();
         }
         catch (XmlException e)
         {
@@ -44,6 +42,25 @@ internal static partial class SafeXml
 
     /// <summary>The line of an element, from 1.</summary>
     public static int LineOf(XObject part) => Math.Max(1, ((IXmlLineInfo)part).LineNumber);
+
+    private static Func<XmlReader> PrepareReader(byte[] bytes)
+    {
+        // Unicode is read like any other text, because programs mislabel UTF-8 as "utf-16", and the reverse.
+        if (XmlCodePage.Find(bytes) is not { } codePage)
+        {
+            var text = DeclarationFirst(SavedText.Read(bytes));
+            return () => XmlReader.Create(new StringReader(text), Settings);
+        }
+
+        if (!XmlCodePage.Matches(bytes, codePage))
+        {
+            throw new UnreadableException(
+                $"This file declares the encoding {codePage.WebName}, but has another one. "
+                + "Save it as UTF-8, and write encoding=\"UTF-8\" in its first line.");
+        }
+
+        return () => XmlReader.Create(new MemoryStream(bytes), Settings);
+    }
 
     // Servers and editors add blank lines before the declaration. Move them after it to keep line numbers.
     private static string DeclarationFirst(string text)
@@ -64,26 +81,9 @@ internal static partial class SafeXml
         return string.Concat(text.AsSpan(start..end), text.AsSpan(..start), text.AsSpan(end));
     }
 
-    // Returns null for any Unicode encoding, because programs mislabel UTF-8 files as "utf-16".
-    private static Encoding? CodePage(byte[] bytes)
-    {
-        const int MaxLength = 200;
-        var start = Encoding.Latin1.GetString(bytes, 0, Math.Min(bytes.Length, MaxLength));
-        var name = DeclaredRegex().Match(start).Groups["name"].Value;
-        if (name.Length == 0)
-        {
-            return null;
-        }
-
-        // ISO-8859-1 is treated as windows-1252 (WHATWG, "Encoding").
-        return CodePagesEncodingProvider.Instance.GetEncoding(
-            name.Equals("iso-8859-1", StringComparison.OrdinalIgnoreCase) ? "windows-1252" : name);
-    }
-
     // Limit the depth, because the tree is read recursively.
-    private static void CheckSize(string text, XmlReaderSettings settings, int keptDepth)
+    private static void CheckSize(XmlReader reader, int keptDepth)
     {
-        using var reader = XmlReader.Create(new StringReader(text), settings);
         var nodes = 0;
         while (reader.Read())
         {
@@ -108,9 +108,4 @@ internal static partial class SafeXml
             }
         }
     }
-
-    [GeneratedRegex(
-        """^(\u00EF\u00BB\u00BF)?\s*<\?xml[^>]*encoding\s*=\s*["'](?<name>[A-Za-z0-9._-]+)""",
-        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
-    private static partial Regex DeclaredRegex();
 }

@@ -41,7 +41,7 @@ internal sealed class MoodleFormat : IExchangeFormat
     public void Read(Stream input, ImportCollector collector)
     {
         var bytes = LimitedReader.Bytes(input);
-        using var quiz = SafeXml.Open(bytes, collector.Note, keptDepth: 1);
+        using var quiz = SafeXml.Open(bytes, keptDepth: 1);
         quiz.MoveToContent();
 
         // QTI files have the same extension.

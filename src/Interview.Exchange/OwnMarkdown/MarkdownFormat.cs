@@ -39,7 +39,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         var isZip = bytes.AsSpan().StartsWith("PK"u8);
         if (!isZip)
         {
-            ReadDocument(LimitedReader.ReadText(bytes, collector), collector);
+            ReadDocument(LimitedReader.ReadText(bytes), collector);
             return;
         }
 
@@ -69,7 +69,7 @@ internal sealed partial class MarkdownFormat : IExchangeFormat
         string name, byte[] bytes, Func<string, string?> importPicture, ImportCollector collector)
     {
         // The file is kept whole, so Content is empty: the check for lost words has nothing to find.
-        var text = LimitedReader.ReadText(bytes, collector);
+        var text = LimitedReader.ReadText(bytes);
         var source = new SourceText(1, text) { Location = name, Content = "" };
         collector.Take(1, name, () => ReadQuestion(name, text, importPicture), [source]);
     }

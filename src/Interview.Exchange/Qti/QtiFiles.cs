@@ -12,7 +12,7 @@ internal sealed class QtiFiles(QtiPackage package, string manifest, ImportCollec
     /// <summary>Reads every resource in the manifest, and reports those that aren't questions.</summary>
     public void ReadAll()
     {
-        var resources = QtiManifest.Read(SafeXml.Read(package[manifest], collector.Note)).ToList();
+        var resources = QtiManifest.Read(SafeXml.Read(package[manifest])).ToList();
         foreach (var resource in resources.Where(resource => resource.HasQuestions))
         {
             var path = package.Locate(manifest, CanvasFiles.Whole(resource.Identifier))
@@ -42,7 +42,7 @@ internal sealed class QtiFiles(QtiPackage package, string manifest, ImportCollec
 
     private void ReadFile(string path, byte[] bytes, IEnumerable<string> tags)
     {
-        var root = SafeXml.Read(bytes, collector.Note).Root!;
+        var root = SafeXml.Read(bytes).Root!;
         var keep = package.Pictures(path, manifest);
         if (root.Name.LocalName == Qti1Quiz.Root)
         {

@@ -11,10 +11,8 @@ internal static class TableReader
     private const char DosEndOfFile = '\u001A';
 
     /// <summary>Reads a file: one table for text, or one for each worksheet. Omits empty tables.</summary>
-    /// <param name="bytes">The file.</param>
-    /// <param name="warn">Receives a line number and a message if the encoding had to be guessed.</param>
     /// <exception cref="UnreadableException">It's not a table, or it's too large.</exception>
-    public static IReadOnlyList<Table> Read(byte[] bytes, Action<int, string> warn)
+    public static IReadOnlyList<Table> Read(byte[] bytes)
     {
         if (bytes.Length > TableLimits.MaxBytes)
         {
@@ -27,7 +25,7 @@ internal static class TableReader
             return WorkbookReader.Read(bytes);
         }
 
-        var table = Parse(SavedText.Read(bytes, warn));
+        var table = Parse(SavedText.Read(bytes));
         return table.Rows.Count == 0 ? [] : [table];
     }
 

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.RegularExpressions;
 using Interview.Questions.Rendering;
 
@@ -12,9 +11,6 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
 {
     private const char ByteOrderMark = '\uFEFF';
     private const char NonbreakingSpace = '\u00A0';
-
-    private static readonly UTF8Encoding StrictUtf8 =
-        new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <summary>Whether the file has no errors so far, so that its text can be parsed.</summary>
     public bool IsReadable => Faults.IsEmpty;
@@ -35,7 +31,12 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
 
             var bytes = new byte[stream.Length];
             stream.ReadExactly(bytes);
-            return new BankFile(path, Decode(bytes, faults), faults);
+            return new BankFile(path, Normalize(TextFile.Decode(bytes)), faults);
+        }
+        catch (TextEncodingException e)
+        {
+            faults.Add(e.Line, TextEncodingException.Cause, TextEncodingException.Advice);
+            return new BankFile(path, "", faults);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -65,25 +66,4 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
     [GeneratedRegex(
         @"^[ \t]*[-#*+>][-#*+>\[\]xX \t\u00A0]*", RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex LineStartRegex();
-
-    private static string Decode(byte[] bytes, FaultList faults)
-    {
-        // UTF-16 without a BOM contains zero bytes, which the UTF-8 decoder would accept.
-        var invalidIndex = bytes.AsSpan().IndexOf((byte)0);
-        if (invalidIndex < 0)
-        {
-            try
-            {
-                return Normalize(StrictUtf8.GetString(bytes));
-            }
-            catch (DecoderFallbackException e)
-            {
-                invalidIndex = Math.Clamp(e.Index, 0, bytes.Length);
-            }
-        }
-
-        var line = 1 + bytes.AsSpan(0, invalidIndex).Count((byte)'\n');
-        faults.Add(line, "This is not UTF-8.", "Save the file as UTF-8.");
-        return "";
-    }
 }

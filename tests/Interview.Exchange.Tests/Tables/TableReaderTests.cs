@@ -34,7 +34,7 @@ public sealed class TableReaderTests
     {
         var bytes = Encoding.Latin1.GetBytes(string.Concat(Enumerable.Repeat(part, count)));
 
-        var error = Assert.Throws<UnreadableException>(() => TableReader.Read(bytes, (_, _) => { }));
+        var error = Assert.Throws<UnreadableException>(() => TableReader.Read(bytes));
 
         Assert.Contains(cause, error.Message, StringComparison.Ordinal);
     }

@@ -56,7 +56,7 @@ public sealed class WorkbookTests
     private static byte[] Load(string name) =>
         File.ReadAllBytes(Path.Combine(AppContext.BaseDirectory, "Tables", name));
 
-    private static IReadOnlyList<Table> Read(byte[] bytes) => TableReader.Read(bytes, (_, _) => { });
+    private static IReadOnlyList<Table> Read(byte[] bytes) => TableReader.Read(bytes);
 
     private static List<string> ListRows(Table table) =>
         [.. table.Rows.Select(row => $"{row.Number}:{string.Join('|', row.Cells)}")];

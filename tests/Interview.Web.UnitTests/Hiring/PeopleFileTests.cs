@@ -39,7 +39,6 @@ public sealed class PeopleFileTests
     [Theory]
     [InlineData("utf-8")]
     [InlineData("utf-16")]
-    [InlineData("iso-8859-1")]
     public async Task A_name_keeps_its_accents_however_the_file_was_saved(string name)
     {
         var encoding = Encoding.GetEncoding(name);
@@ -47,6 +46,15 @@ public sealed class PeopleFileTests
         var file = await Read([.. encoding.GetPreamble(), .. encoding.GetBytes("Name;Email\r\nÉva;eva@example.org")]);
 
         Assert.Equal("Éva", Assert.Single(Parse(file).People).Name);
+    }
+
+    [Fact]
+    public async Task A_file_in_a_code_page_is_refused_at_its_line()
+    {
+        var file = await Read(Encoding.Latin1.GetBytes("Name;Email\r\nÉva;eva@example.org"));
+
+        Assert.Empty(file.Sheets);
+        Assert.StartsWith("Line 2: This file isn't UTF-8 text. Save it", file.Note, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -49,7 +49,7 @@ internal sealed partial class AssessmentTemplates
         var sets = new List<AssessmentTemplate>();
         foreach (var file in files)
         {
-            var (set, problem) = Parse(Path.GetFileNameWithoutExtension(file), File.ReadAllLines(file), questions);
+            var (set, problem) = Read(file, questions);
             if (set is not null)
             {
                 sets.Add(set);
@@ -62,6 +62,19 @@ internal sealed partial class AssessmentTemplates
         }
 
         return [.. sets.OrderBy(set => set.Draft.Definition.Minutes).ThenBy(set => set.Slug, StringComparer.Ordinal)];
+    }
+
+    private static (AssessmentTemplate? Set, string? Problem) Read(string file, ImmutableArray<Question> questions)
+    {
+        try
+        {
+            var lines = TextFile.Decode(File.ReadAllBytes(file)).ReplaceLineEndings("\n").Split('\n');
+            return Parse(Path.GetFileNameWithoutExtension(file), lines, questions);
+        }
+        catch (TextEncodingException e)
+        {
+            return (null, e.Message);
+        }
     }
 
     private static (AssessmentTemplate? Set, string? Problem) Parse(

@@ -49,7 +49,7 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
     private static InviteeFile Read(byte[] bytes)
     {
         var notes = new List<string>();
-        var sheets = WorkbookReader.HasSignature(bytes) ? ReadWorkbook(bytes, notes) : ReadTextFile(bytes, notes);
+        var sheets = WorkbookReader.HasSignature(bytes) ? ReadWorkbook(bytes, notes) : ReadTextFile(bytes);
         sheets.RemoveAll(sheet => !sheet.Text.Contains('@', StringComparison.Ordinal));
         TableLimits.Check(sheets.Count, MaxSheets, "sheets");
         TableLimits.Check(sheets.Sum(sheet => sheet.Text.Length), MaxBytes, "characters");
@@ -61,11 +61,8 @@ internal sealed record InviteeFile(IReadOnlyList<(string Name, string Text)> She
         return new InviteeFile(sheets, string.Join(' ', notes));
     }
 
-    private static List<(string Name, string Text)> ReadTextFile(byte[] bytes, List<string> notes)
-    {
-        var text = SavedText.Read(bytes, (_, note) => notes.Add(note));
-        return [("", TableReader.Normalize(text).TrimEnd('\n'))];
-    }
+    private static List<(string Name, string Text)> ReadTextFile(byte[] bytes) =>
+        [("", TableReader.Normalize(SavedText.Read(bytes)).TrimEnd('\n'))];
 
     private static List<(string Name, string Text)> ReadWorkbook(byte[] bytes, List<string> notes)
     {

@@ -130,10 +130,10 @@ public abstract class TryPage<TResult> : DeferredComponent
             return;
         }
 
-        var text = await UploadedTextReader.Read(file, Context.RequestAborted);
+        var (text, problem) = await UploadedTextReader.Read(file, Context.RequestAborted);
         if (text is null)
         {
-            Problem = "We can't read that file as text. Save it as UTF-8.";
+            Problem = problem;
             return;
         }
 

@@ -4,23 +4,22 @@ using Interview.Exchange.Limits;
 
 namespace Interview.Web.Simulations.Playground;
 
-/// <summary>Reads an uploaded file in the encodings that editors and shells use.</summary>
+/// <summary>Reads an uploaded text file.</summary>
 internal static partial class UploadedTextReader
 {
-    /// <summary>Returns the file's content, or null if it isn't text.</summary>
-    public static async Task<string?> Read(IFormFile file, CancellationToken cancel)
+    /// <summary>Returns either the file's text or an error message.</summary>
+    public static async Task<(string? Text, string? Problem)> Read(IFormFile file, CancellationToken cancel)
     {
         var bytes = new byte[file.Length];
         await using var stream = file.OpenReadStream();
         await stream.ReadExactlyAsync(bytes, cancel);
         try
         {
-            var text = SavedText.Read(bytes, guess: (_, _) => { });
-            return text.Contains('\0') ? null : text;
+            return (SavedText.Read(bytes), null);
         }
-        catch (UnreadableException)
+        catch (UnreadableException e)
         {
-            return null;
+            return (null, e.Message);
         }
     }
 

@@ -37,8 +37,7 @@ public sealed class CodeTryPageTests(App app)
     [InlineData("utf-8", false, "\n")]
     [InlineData("utf-8", true, "\r\n")]
     [InlineData("utf-16", true, "\r\n")]
-    [InlineData("utf-16BE", false, "\r")]
-    [InlineData("iso-8859-1", false, "\r\n")]
+    [InlineData("utf-16BE", true, "\r")]
     public async Task A_file_is_read_as_editors_save_it(string name, bool isMarked, string lineEnd)
     {
         var encoding = Encoding.GetEncoding(name);
@@ -52,7 +51,7 @@ public sealed class CodeTryPageTests(App app)
 
     [Theory]
     [InlineData(0, "That file is empty.")]
-    [InlineData(1_000, "We can't read that file as text.")]
+    [InlineData(1_000, "This file isn't UTF-8 text.")]
     [InlineData(100_000, "That file is too large.")]
     public async Task A_file_that_is_no_code_leaves_the_editor_as_it_was(int bytes, string problem)
     {

@@ -3,7 +3,7 @@ using Interview.Web.Simulations.Playground;
 
 namespace Interview.Web.Library.Code.Playground;
 
-/// <summary>Reads a file of code in the encodings in which editors save it.</summary>
+/// <summary>Reads an uploaded file of code.</summary>
 internal static class UploadedCode
 {
     /// <summary>UTF-32 uses four bytes per character.</summary>
@@ -22,8 +22,6 @@ internal static class UploadedCode
             return (null, "That file is too large. We read up to 20,480 characters.");
         }
 
-        return await UploadedTextReader.Read(file, cancel) is { } code
-            ? (code, null)
-            : (null, "We can't read that file as text. Choose a .py file, saved as UTF-8.");
+        return await UploadedTextReader.Read(file, cancel);
     }
 }

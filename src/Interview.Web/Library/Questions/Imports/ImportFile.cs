@@ -31,7 +31,7 @@ internal sealed record ImportFile(string Name, byte[] Bytes, Guid? Team)
 
         try
         {
-            return LimitedReader.ReadText(Bytes, new ImportCollector());
+            return LimitedReader.ReadText(Bytes);
         }
         catch (UnreadableException)
         {
