@@ -3,6 +3,7 @@
 
 /** The pause in typing before a request is sent. */
 const pauseMs = 120;
+const tokenName = "__RequestVerificationToken";
 
 /** @type {WeakMap<Element, AbortController>} */
 const requests = new WeakMap();
@@ -10,22 +11,20 @@ const requests = new WeakMap();
 /**
  * Shows the server's result for a field, unless the field asks again first.
  * @template Result
- * @param {Element} field
+ * @param {Element} field An element within a form, whose token is sent.
  * @param {"estimate" | "sheet"} kind
- * @param {{ text: string, unit?: string, label?: string }} body
+ * @param {Record<string, string>} fields
  * @param {(result: Result | null) => void} show Receives null if the request fails.
  */
-export function calculate(field, kind, body, show) {
+export function calculate(field, kind, fields, show) {
   const request = new AbortController();
   requests.get(field)?.abort();
   requests.set(field, request);
   setTimeout(async () => {
-    const result = await fetch(`/mock/calculator/${kind}`, {
-      method: "POST",
-      headers: { "Content-Type": "application/json" },
-      body: JSON.stringify(body),
-      signal: request.signal,
-    }).then((response) => response.ok ? response.json() : null).catch(() => null);
+    const token = field.closest("form")?.querySelector(`[name=${tokenName}]`)?.getAttribute("value") ?? "";
+    const body = new URLSearchParams({ ...fields, [tokenName]: token });
+    const result = await fetch(`/mock/calculator/${kind}`, { method: "POST", body, signal: request.signal })
+      .then((response) => response.ok ? response.json() : null).catch(() => null);
     if (!request.signal.aborted) {
       show(result);
     }

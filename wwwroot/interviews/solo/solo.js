@@ -16,10 +16,10 @@ function showResult(input) {
   const field = /** @type {HTMLElement} */ (input.parentElement);
   const output = find("output", field);
   const text = input.value;
-  const body = { text, unit: field.dataset.unit, label: find("label", field)?.textContent ?? "" };
+  const fields = { text, unit: field.dataset.unit ?? "", label: find("label", field)?.textContent ?? "" };
   output?.replaceChildren();
   if (!/^\d*(\.\d+)?$/.test(text)) {
-    calculate(input, "estimate", body, (result) => {
+    calculate(input, "estimate", fields, (result) => {
       output?.replaceChildren(result && input.value === text ? `= ${result}` : "");
     });
   }

@@ -53,14 +53,16 @@ public sealed class SoloStepTests(App app)
     [InlineData("no idea", "")]
     public async Task An_estimate_is_graded_by_its_text_as_its_preview_reads_it(string text, string preview)
     {
+        const string Token = "__RequestVerificationToken";
         var cancel = TestContext.Current.CancellationToken;
         var page = await _browser.SkipTo(await _browser.StartSolo("ride-matching"), "estimate-1");
         var fields = page.QuerySelectorAll("estimate-field");
         var rides = fields.Single(field => field.TextContent.Contains("Rides", StringComparison.Ordinal));
         var texts = fields.Select(field => ("text", field == rides ? text : ""));
+        var token = (Token, page.QuerySelector($"[name={Token}]")!.GetAttribute("value")!);
 
-        using var previewed = await _browser.PostAsJsonAsync(
-            "/mock/calculator/estimate", new { text, unit = rides.GetAttribute("data-unit") }, cancel);
+        using var previewed = await _browser.Post(
+            "/mock/calculator/estimate", token, ("text", text), ("unit", rides.GetAttribute("data-unit")!));
         page = await _browser.Step(page, "answer", [.. texts, .. fields.Select(_ => ("calculated", "231"))]);
 
         Assert.Equal(preview, await previewed.Content.ReadFromJsonAsync<string>(cancel));
