@@ -20,7 +20,7 @@ namespace Interview.Questions;
 /// but the file is kept. If <c>topics.yaml</c> or <c>sources.yaml</c> has errors, questions that refer to missing
 /// entries are also kept, so one typo can't empty the bank.
 /// </remarks>
-public sealed partial class QuestionBank : IQuestionSource
+public sealed class QuestionBank : IQuestionSource
 {
     private readonly BankContent _content;
     private readonly FrozenDictionary<string, Topic> _topics;

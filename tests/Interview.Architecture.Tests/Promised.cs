@@ -35,7 +35,7 @@ internal static class Promised
         Assert.True(
             gone.Length == 0,
             $"{list} promises this, and it no longer works:\n  {string.Join("\n  ", gone)}\n"
-            + "People, links and scripts use it. Change by adding: an old way stays and calls the new one.\n"
+            + "Break it only where users gain, with the upgrade step in the changelog: see src/docs/releases.md.\n"
             + $"A release adds what is new to the list: run the tests with {Variable}=1.");
     }
 

@@ -11,13 +11,13 @@ public sealed class ReleaseNoteTests
         export GIT_CONFIG_GLOBAL=/dev/null
         git init --quiet . && git config user.name Test && git config user.email test@example.org
         commit() { git add --all && git commit --quiet "$@"; }
-        mkdir -p src/Library src/Interview.Data/Migrations/Sqlite tests/Web/Promises && cp -r "$0/.ci" .
+        mkdir -p src/Interview.Data/Migrations/Sqlite tests/Web/Promises && cp -r "$0/.ci" .
         echo '<Version>1.1.0</Version>' > src/Directory.Build.props
-        printf '#nullable enable\nKept\nGone\n' > src/Library/PublicAPI.Unshipped.txt
+        printf 'kept\ngone\n' > tests/Web/Promises/commands.txt
         echo 'Site:Old' > tests/Web/Promises/settings.txt
         commit -m Begin && git tag v1.0.0
 
-        printf 'Kept\nAdded\n' > src/Library/PublicAPI.Shipped.txt && : > src/Library/PublicAPI.Unshipped.txt
+        printf 'added\nkept\n' > tests/Web/Promises/commands.txt
         echo 'Site:New' >> tests/Web/Promises/settings.txt
         commit -m 'Add a setting'
         touch src/Interview.Data/Migrations/Sqlite/20270101000000_Nodes.Designer.cs
@@ -48,8 +48,8 @@ public sealed class ReleaseNoteTests
                 "## Security fixes", "- Check the token",
                 "## Upgrades of the database", "- Nodes",
                 "## New settings", "- `Site:New`",
-                "## Changed or removed public members", "- `Gone`",
-                "## New public members", "- `Added`",
+                "## Changed or removed commands", "- `gone`",
+                "## New commands", "- `added`",
                 "## Commits", "- Add a setting", "- Check the token",
             ],
             notes.Split('\n', StringSplitOptions.RemoveEmptyEntries));

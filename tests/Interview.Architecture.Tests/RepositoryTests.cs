@@ -40,7 +40,8 @@ public class RepositoryTests
     [Fact]
     public void The_top_level_holds_what_a_newcomer_expects()
     {
-        var expected = new[] { "Dockerfile", "Interview.sln", "README.md", "content", "src", "tests", "wwwroot" };
+        string[] expected =
+            ["Dockerfile", "Interview.sln", "README.md", "content", "global.json", "src", "tests", "wwwroot"];
 
         var found = Directory.EnumerateFileSystemEntries(Repository.Root)
             .Select(entry => Path.GetFileName(entry)!)

@@ -5,7 +5,6 @@
 /**
  * @typedef {object} BlazorEvents
  * @property {(name: string, options: object) => void} registerCustomEventType
- * @property {boolean} [hasAnswerSubmit]
  */
 
 /** How long the main button ignores presses after Check, so that a double press doesn't skip the feedback. */
@@ -485,10 +484,6 @@ if (!customElements.get("question-screen")) {
   customElements.define("modal-opener", ModalOpener);
 }
 
-// In practice, the server learns the selection only from this event. It has its own guard, because a tab that was open
-// during an upgrade has already run an earlier release's script.
+// In practice, the server learns the selection only from this event.
 const blazor = /** @type {{ Blazor?: BlazorEvents }} */ (window).Blazor;
-if (blazor && !blazor.hasAnswerSubmit) {
-  blazor.hasAnswerSubmit = true;
-  blazor.registerCustomEventType("answersubmit", { browserEventName: "submit", createEventArgs: readSelection });
-}
+blazor?.registerCustomEventType("answersubmit", { browserEventName: "submit", createEventArgs: readSelection });

@@ -370,11 +370,8 @@ class PendingSave extends HTMLElement {
   }
 }
 
-// A tab that was open during an upgrade has already run an earlier release's script.
-if (!customElements.get("pending-save")) {
-  customElements.define("pending-save", PendingSave);
-  new ResizeObserver(placeNotice).observe(notice, { box: "border-box" });
-  window.addEventListener("click", ignoreRepeatedPress, true);
-  trackForms();
-  trackBusyButtons();
-}
+customElements.define("pending-save", PendingSave);
+new ResizeObserver(placeNotice).observe(notice, { box: "border-box" });
+window.addEventListener("click", ignoreRepeatedPress, true);
+trackForms();
+trackBusyButtons();

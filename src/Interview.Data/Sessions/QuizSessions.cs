@@ -34,7 +34,7 @@ public sealed class QuizSessions
     {
         var questions = new QuestionSnapshots(bank);
         _transactions = transactions;
-        _starter = new SessionStarter(transactions, questions, time);
+        _starter = new SessionStarter(transactions, time);
         _reader = new SessionReader(contexts, questions, time);
         _recorder = new AnswerRecorder(transactions, questions, heartbeat, time);
         _code = code;
@@ -47,10 +47,6 @@ public sealed class QuizSessions
     public Task<Guid> Start(
         Guid user, Quiz quiz, QuizMode mode, bool asksConfidence, CancellationToken cancel = default) =>
         _starter.Start(user, quiz, mode, asksConfidence, cancel);
-
-    /// <summary>Starts a session that retries a finished session's missed questions, and returns its ID.</summary>
-    public Task<SessionCommandResult<Guid?>> StartRetry(Guid user, Guid session, CancellationToken cancel = default) =>
-        _starter.StartRetry(user, session, cancel);
 
     /// <summary>Returns a learner's session, or null if they have no session with that ID.</summary>
     public async Task<Session?> Find(Guid user, Guid session, CancellationToken cancel = default)

@@ -12,9 +12,6 @@ public enum SessionOutcome
     /// <summary>The session was submitted or its time has expired.</summary>
     Closed,
 
-    /// <summary>The session hasn't ended yet.</summary>
-    StillRunning,
-
     /// <summary>The session's mode doesn't allow this. For example, exams have no hints.</summary>
     WrongMode,
 

@@ -28,11 +28,11 @@ internal sealed record LinkTargets(
     /// <summary>The fixed routes, which don't depend on content files.</summary>
     private static readonly FrozenSet<string> Pages = FrozenSet.Create(
         StringComparer.Ordinal,
-        "/", "/questions", "/questions/import", "/questions/export", "/scenarios", "/history", "/docs", "/guides",
-        "/designs", "/mock", "/quizzes", "/quiz/exam", "/plans", "/plans/interview", "/glossary", "/sources",
+        "/", "/questions", "/questions/import", "/questions/export", "/scenarios", "/docs", "/guides",
+        "/designs", "/mock", "/quiz/exam", "/plans", "/plans/interview", "/glossary", "/sources",
         "/practice", "/progress", "/settings", "/bookmarks", "/search", "/try", "/try/history", "/try/log",
         "/try/programs", "/teams", "/api", "/api/v1/openapi.json", "/api/v1/openapi-3.0.json", "/lookup",
-        "/interview-day", "/code", "/try/code", "/mock/code", "/sandbox", "/embed", "/partners", "/partners/now");
+        "/interview-day", "/code", "/try/code", "/sandbox", "/embed", "/partners", "/partners/now");
 
     /// <summary>Reports a broken link or an image without alt text.</summary>
     public void Check(LinkUse link, FaultList faults)
@@ -129,7 +129,7 @@ internal sealed record LinkTargets(
 
         if (StripPrefix(path, "/docs/") is { } document)
         {
-            return Docs.Contains(document) || MovedDocs.Find(document) is not null;
+            return Docs.Contains(document);
         }
 
         if (StripPrefix(path, "/plans/") is { } plan)

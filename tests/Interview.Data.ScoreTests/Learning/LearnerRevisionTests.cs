@@ -32,7 +32,6 @@ public abstract class LearnerRevisionTests(Database database)
             () => database.Sessions.MoveTo(user, learner.Session, 1, Cancel),
             () => database.Sessions.Flag(user, learner.Session, 1, flagged: true, Cancel),
             learner.Finishes,
-            () => database.Sessions.StartRetry(user, learner.Session, Cancel),
             () => database.Cards.Answer(user, SelfGraded.Ask("revision/one"), "1", null, Cancel));
     }
 

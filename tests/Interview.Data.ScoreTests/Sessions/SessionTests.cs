@@ -56,7 +56,6 @@ public abstract class SessionTests(Database database)
         Assert.Null(await sessions.FindRunning(other, "four", Learner.Cancel));
         Assert.Null((await owner.GetSession()).FinishedAt);
         await owner.Finishes();
-        Assert.Equal(new(SessionOutcome.NotFound), await sessions.StartRetry(other, owner.Session, Learner.Cancel));
     }
 
     [Fact]

@@ -78,7 +78,6 @@ public sealed partial class QueryPlanTests : IAsyncDisposable, IObserver<KeyValu
         await database.Sessions.FindLatestRunning(learner.User, Learner.Cancel);
         await learner.Finishes();
         await learner.Finishes();
-        await database.Sessions.StartRetry(learner.User, learner.Session, Learner.Cancel);
         database.Bank.Remove((await learner.GetSession()).Items[1].Question.Id);
         await learner.GetSession();
         await database.Sessions.FindLatestRunning(learner.User, Learner.Cancel);

@@ -24,7 +24,7 @@ public sealed class UpgradeTests(Chromium chromium, UpgradeTests.UpgradedApp app
 
         await Page.GotoAsync($"/quiz/replication/{shown.Exam.Session}/result");
         await Expect(Page.Locator(".result-head")).ToContainTextAsync(shown.Exam.Score);
-        await Page.GotoAsync("/history");
+        await Page.GotoAsync("/progress");
         await Expect(Page.Locator($".score-row[href*='{shown.Exam.Session}']")).ToContainTextAsync(shown.Exam.Score);
     }
 

@@ -13,7 +13,7 @@ public sealed class ProgressTests(Chromium chromium, AppProcess app) : BrowserTe
         var quiz = await QuizPage.Start(Page);
         await quiz.Check(0);
         var address = Page.Url;
-        await Page.GotoAsync("/history");
+        await Page.GotoAsync("/progress");
 
         await Page.Locator(".totals a").PressAsync("Enter");
 

@@ -40,7 +40,7 @@ public sealed class ProviderCompatibilityTests : IAsyncDisposable
     public async Task Denied_access_is_explained_and_logged(string provider)
     {
         var browser = StartNode().CreateClient();
-        var callback = (await Authorize(browser, $"{provider}?returnUrl=/history")).AbsoluteUri.Replace(
+        var callback = (await Authorize(browser, $"{provider}?returnUrl=/progress")).AbsoluteUri.Replace(
             $"code={IdentityProvider.Code}",
             "error=access_denied&error_description=Not+assigned",
             StringComparison.Ordinal);

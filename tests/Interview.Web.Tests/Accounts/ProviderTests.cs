@@ -50,7 +50,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
     {
         var email = await app.CreateClient().Register();
         (app.Provider.Email, app.Provider.IsVerified) = (email.ToUpperInvariant(), true);
-        using var asked = await app.SignInWith(_browser, "Company?returnUrl=/history", NewPerson());
+        using var asked = await app.SignInWith(_browser, "Company?returnUrl=/progress", NewPerson());
         app.Provider.Email = null;
         var signIn = (await asked.Page()).QuerySelector("main a.primary")!.GetAttribute("href")!;
         Assert.False(await RequiringApp.IsSignedIn(_browser));
@@ -60,7 +60,7 @@ public sealed class ProviderTests(ProviderTests.ConnectedApp app) : IClassFixtur
 
         var other = app.CreateClient();
         using var back = await app.SignInWith(other, "Company", app.Provider.Person);
-        Assert.Equal("/history", connected.Target());
+        Assert.Equal("/progress", connected.Target());
         Assert.Equal(email, (await other.Page("/account")).QuerySelector("main .line small")!.TextContent.Trim());
     }
 

@@ -102,12 +102,12 @@ public sealed class RequiredFactorTests(RequiringApp app) : IClassFixture<Requir
         foreach (var code in new[] { phone.Code, recovery[0] })
         {
             var other = app.CreateClient();
-            using var password = await other.SignIn(email, then: "/history");
+            using var password = await other.SignIn(email, then: "/progress");
             Assert.Equal("/account/code?returnUrl=%2Fhistory", password.Target());
             Assert.False(await RequiringApp.IsSignedIn(other));
             using var signedIn = await other.Submit(password.Target()!, "main form", ("code", code));
 
-            Assert.Equal("/history", signedIn.Target());
+            Assert.Equal("/progress", signedIn.Target());
             Assert.True(await RequiringApp.IsSignedIn(other));
         }
     }

@@ -13,13 +13,13 @@ public sealed class RequiredPasskeyTests(RequiringApp app) : IClassFixture<Requi
     {
         await RequiringApp.Registers(_browser);
 
-        using var added = await _device.Fills(_browser, $"{RequiringApp.Setup}?returnUrl=/history", "create");
-        Assert.Equal("/history", added.Target());
+        using var added = await _device.Fills(_browser, $"{RequiringApp.Setup}?returnUrl=/progress", "create");
+        Assert.Equal("/progress", added.Target());
         Assert.True(await RequiringApp.IsSignedIn(_browser));
 
         var other = app.CreateClient();
-        using var signedIn = await _device.Fills(other, "/account/sign-in?returnUrl=/history", "get");
-        Assert.Equal("/history", signedIn.Target());
+        using var signedIn = await _device.Fills(other, "/account/sign-in?returnUrl=/progress", "get");
+        Assert.Equal("/progress", signedIn.Target());
         Assert.True(await RequiringApp.IsSignedIn(other));
     }
 

@@ -111,7 +111,7 @@ public sealed class SignInTests(App app) : IClassFixture<App>
     }
 
     [Theory]
-    [InlineData("/history?page=2", "/history?page=2")]
+    [InlineData("/progress?page=2", "/progress?page=2")]
     [InlineData("https://elsewhere.example/", "/account")]
     [InlineData("//elsewhere.example/", "/account")]
     [InlineData("/\\elsewhere.example/", "/account")]

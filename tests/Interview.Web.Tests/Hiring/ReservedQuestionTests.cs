@@ -157,7 +157,6 @@ public sealed partial class ReservedQuestionTests(AppWithClock app) : IClassFixt
 
         Assert.Equal(AnswerOutcome.Saved, result.Outcome);
         Assert.Empty(await Get<AnswerLog>().ListForUser(user, Cancel));
-        Assert.Equal(new(SessionOutcome.NoQuestionsLeft), await sessions.StartRetry(user, session, Cancel));
     }
 
     private static string[] ListLikelyUrls(Question question) =>

@@ -72,7 +72,7 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
     }
 
     [Fact]
-    public async Task A_member_who_tries_a_set_gets_the_verdict_and_no_practice_of_it()
+    public async Task A_member_who_tries_a_set_gets_the_verdict()
     {
         var owner = await Member.Register(app);
         var team = await owner.CreatesTeam();
@@ -85,7 +85,6 @@ public sealed class TeamExerciseTests(ExerciseApp app) : IClassFixture<ExerciseA
 
         Has(await owner.Browser.Page($"{run}/result"), "0 of 1");
         Has(await owner.Browser.Page($"{run}/review"), "Stuck", "self.guard.acquire()");
-        Assert.Equal(new(SessionOutcome.NoQuestionsLeft), await sessions.StartRetry(owner.Id, IdOf(run), Cancel));
     }
 
     private static Guid IdOf(string address) => Guid.Parse(address.Split('/')[^1]);

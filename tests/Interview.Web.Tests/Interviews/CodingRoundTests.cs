@@ -91,18 +91,6 @@ public sealed class CodingRoundTests(ExerciseApp app) : IClassFixture<ExerciseAp
     }
 
     [Theory]
-    [InlineData("/mock/code", "/code")]
-    [InlineData("/mock/code?exercise=counter", "/code/counter")]
-    [InlineData("/mock/code?exercise=no-such-thing", "/code")]
-    public async Task The_old_setup_page_redirects_to_where_a_timed_exercise_starts(string address, string target)
-    {
-        using var answer = await _candidate.GetAsync(
-            new Uri(address, UriKind.Relative), TestContext.Current.CancellationToken);
-
-        Assert.Equal(target, answer.Headers.Location!.AbsolutePath);
-    }
-
-    [Theory]
     [InlineData("say", " ", "Write your code first.")]
     [InlineData("say", CodeSamples.Broken, "That's the code of your last attempt. Change it first.")]
     [InlineData("next", CodeSamples.Holds, "This timed exercise doesn't accept any more attempts.")]

@@ -14,7 +14,6 @@ public sealed class FailureTests(App app)
 
     [Theory]
     [InlineData("/quiz/distributed-systems-30/start")]
-    [InlineData("/quiz/distributed-systems-30/0199f4bb-0000-7000-8000-000000000000/wrong-ones")]
     [InlineData("/questions/replication/quorum-overlap")]
     public async Task A_form_that_is_not_ours_is_refused_with_a_page_that_says_what_to_do(string address)
     {
@@ -35,15 +34,15 @@ public sealed class FailureTests(App app)
         Assert.Contains("4 MB", (await answer.Page()).QuerySelector("main")!.TextContent, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("/quiz/no-such-quiz/start", "form.ways")]
-    [InlineData("/quiz/distributed-systems-30/0199f4bb-0000-7000-8000-000000000000/wrong-ones", "form.ways")]
-    public async Task A_form_about_something_that_is_not_there_finds_no_page(string address, string form)
+    [Fact]
+    public async Task A_form_about_something_that_is_not_there_finds_no_page()
     {
-        var token = (await _browser.Page("/quiz/distributed-systems-30")).QuerySelector($"{form} input[type=hidden]")!;
+        var token = (await _browser.Page("/quiz/distributed-systems-30")).QuerySelector(".ways [type=hidden]")!;
 
         using var answer = await _browser.Post(
-            address, (token.GetAttribute("name")!, token.GetAttribute("value")!), ("mode", "practice"));
+            "/quiz/no-such-quiz/start",
+            (token.GetAttribute("name")!, token.GetAttribute("value")!),
+            ("mode", "practice"));
 
         Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
         Assert.Contains(

@@ -76,7 +76,6 @@ public sealed class ListTests(App app)
     }
 
     [Theory]
-    [InlineData("/questions?kind=single-choice&sort=-question")]
     [InlineData("/coverage/replication?show=unproved&sort=-question")]
     public async Task The_next_page_goes_on_in_the_same_order_and_a_filter_starts_again(string address)
     {
@@ -93,17 +92,17 @@ public sealed class ListTests(App app)
     }
 
     [Fact]
-    public async Task The_form_sends_what_was_typed_and_chosen_with_the_chips_and_the_order()
+    public async Task The_form_sends_what_was_typed_and_chosen_with_the_chips()
     {
         var page = await _browser.Page(
-            "/questions?q=read&topic=replication/quorum&level=2&status=new&sort=-kind&page=2");
+            "/questions?q=read&topic=replication/quorum&level=2&status=new&page=2");
 
         var form = Assert.IsType<IHtmlFormElement>(page.QuerySelector("main form[method=get]"), exactMatch: false);
 
         Assert.Equal("/questions", form.GetAttribute("action"));
         Assert.NotNull(form.QuerySelector("[type=submit]"));
         Assert.Equal(
-            ["q=read", "topic=replication/quorum", "status=new", "level=2", "kept=", "sort=-kind"],
+            ["q=read", "topic=replication/quorum", "status=new", "level=2", "kept="],
             form.QuerySelectorAll("[name]").Select(field =>
                 $"{field.GetAttribute("name")}={(field.QuerySelector("[selected]") ?? field).GetAttribute("value")}"));
     }

@@ -81,18 +81,6 @@ public sealed class PracticeTests(SmallApp app) : IClassFixture<SmallApp>
     }
 
     [Theory]
-    [InlineData("/history", ""), InlineData("/practice/last", "")]
-    [InlineData("/history", "?quiz=a%26b&mode=exam&sort=-score&page=2")]
-    public async Task Earlier_addresses_lead_to_the_scores_with_their_filters(string path, string query)
-    {
-        using var response = await app.CreateClient().GetAsync(
-            new Uri(path + query, UriKind.Relative), TestContext.Current.CancellationToken);
-
-        var target = response.Headers.Location!.OriginalString;
-        Assert.EndsWith($"/progress{query}#scores", target, StringComparison.Ordinal);
-    }
-
-    [Theory]
     [InlineData("", "Best 10")]
     [InlineData("?length=2&module=replication&module=nowhere&wish=Cram", "Cram 2 replication")]
     [InlineData("?wish=OnlyDue", "OnlyDue 10")]

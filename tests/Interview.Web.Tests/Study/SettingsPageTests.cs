@@ -44,21 +44,15 @@ public sealed partial class SettingsPageTests(App app) : IClassFixture<App>
         Assert.All(start.QuerySelectorAll("input[name=certainty]"), box => Assert.True(box.HasAttribute("checked")));
     }
 
-    [Theory]
-    [InlineData(false, 1)]
-    [InlineData(true, 0)]
-    public async Task Confidence_is_asked_as_the_settings_say_where_the_start_does_not_ask(bool hasSwitch, long asks)
+    [Fact]
+    public async Task A_quiz_asks_for_confidence_as_the_settings_say()
     {
-        const string Quiz = "/quiz/distributed-systems-30";
         await Save(("certainty", "on"));
-        var token = (await _browser.Page(Quiz)).QuerySelector("[name=__RequestVerificationToken]")!;
 
-        using var start = await (hasSwitch
-            ? _browser.Submit(Quiz, "form.ways", ("asked", "certainty"))
-            : _browser.Post($"{Quiz}/start", (token.GetAttribute("name")!, token.GetAttribute("value")!)));
+        using var start = await _browser.Submit("/quiz/distributed-systems-30", "form.ways");
 
         var session = start.Headers.Location!.OriginalString.Split('/')[^1].ToUpperInvariant();
-        Assert.Equal(asks, await app.Query(
+        Assert.Equal(1L, await app.Query(
             "SELECT asks_certainty FROM sessions WHERE upper(id) = $id", ("$id", session)));
     }
 

@@ -1,5 +1,4 @@
 using Interview.Data.Partners;
-using Interview.Web.Shared;
 
 namespace Interview.Web.Interviews.Partners;
 
@@ -30,12 +29,4 @@ internal static class MatchRefusals
     /// <summary>Adds a refusal's reason to the URL of the page that explains it.</summary>
     public static string AddToUrl(string url, MatchOutcome outcome) =>
         outcome is MatchOutcome.Succeeded or MatchOutcome.NotFound ? url : $"{url}?refused={outcome}";
-
-    /// <summary>Reads the <c>refused</c> parameter of a redirect, including the codes of earlier releases.</summary>
-    public static MatchOutcome? Parse(string? code) => code switch
-    {
-        "time" => MatchOutcome.TimeUnavailable,
-        "link" => MatchOutcome.InvalidLink,
-        _ => FormText.ParseEnum<MatchOutcome>(code),
-    };
 }

@@ -104,7 +104,7 @@ public sealed partial class PracticeCard(PracticeCards cards, VisitorAccounts vi
 
         RestoreHintsAndTries();
 
-        // A page from an earlier release can ask for a retry that's no longer allowed.
+        // The form lists its own tries, so it can claim more than are allowed.
         if (_item.IsSettled)
         {
             _draft = Card.InputValue;

@@ -77,7 +77,6 @@ public sealed record QuestionList(
     {
         var found = find(query);
         var allRows = Sort(found.Entries.Select(CreateRow), query, bank);
-        allRows = [.. LegacyQuestionSort.Apply(allRows, query.Sort)];
         var rowsMatchingStatus = allRows.FindAll(MatchesStatusFilter);
         var rowsMatchingBookmark = allRows.FindAll(MatchesBookmarkFilter);
         var rows = rowsMatchingStatus.Where(MatchesBookmarkFilter).ToImmutableArray();

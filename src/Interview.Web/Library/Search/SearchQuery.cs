@@ -36,9 +36,6 @@ public sealed record SearchQuery
 
     public int Page { get; init; } = 1;
 
-    /// <summary>The column that a saved URL orders the list of questions by, or null.</summary>
-    public string? Sort { get; init; }
-
     /// <summary>A message for each invalid URL parameter.</summary>
     public ImmutableArray<string> Notices { get; init; } = [];
 
@@ -75,7 +72,6 @@ public sealed record SearchQuery
             Level = ParseOption("level", "level", Enumerable.Range(1, 5).Cast<int?>()),
             Status = ParseOption("status", "status", ListValues<QuestionStatus>(), item => ToQueryValue(item!.Value)),
             Kept = ParseOption("kept", "list", BookmarkList.ListFilters(only), BookmarkList.ToQueryValue),
-            Sort = only == SearchCategory.Questions ? GetValue(ListUrl.Sort) : null,
             Page = Pager.ParsePage(GetValue("page")),
             Notices = notices.ToImmutable(),
         };
@@ -180,7 +176,6 @@ public sealed record SearchQuery
             ["level"] = Level?.ToString(CultureInfo.InvariantCulture),
             ["status"] = Status is { } status ? ToQueryValue(status) : null,
             ["kept"] = Kept == BookmarkFilter.All ? null : BookmarkList.ToQueryValue(Kept),
-            [ListUrl.Sort] = Sort,
             ["page"] = page > 1 ? page.ToString(CultureInfo.InvariantCulture) : null,
         };
         return QueryHelpers.AddQueryString(Path, values);

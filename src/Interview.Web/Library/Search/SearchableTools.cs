@@ -9,7 +9,7 @@ internal static class SearchableTools
     [
         Create("Exam", "/quiz/exam", "New questions for your interview, timed.", "take an exam", "practice test"),
         Create("Practice", "/practice", "Questions by subject, and your reviews.", "flashcards"),
-        Create("Quizzes", "/quizzes", "A quiz on each topic.", "quiz"),
+        Create("Quizzes", "/practice#quizzes", "A quiz on each topic.", "quiz"),
         Create("Study plan", "/plans", "A daily plan up to your interview.", "make a plan"),
         Create("Progress", "/progress", "All of your scores, and your shaky topics.", "scores", "history"),
         Create("Interview day", "/interview-day", "A last review before your interview.", "cheat sheet"),

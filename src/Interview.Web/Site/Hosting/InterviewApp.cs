@@ -89,7 +89,6 @@ internal static class InterviewApp
 
         app.UseApiProblems();
         app.UseVisitorLocale();
-        app.UseMiddleware<MovedAssetsMiddleware>();
         app.UseRouting();
         app.UseMiddleware<OutageMiddleware>();
         app.UseMiddleware<VersionedAssetMiddleware>();

@@ -11,7 +11,6 @@ internal static class TodayEndpoints
 {
     public static void MapToday(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/today", () => TypedResults.LocalRedirect("/"));
         routes.MapPost("/today/open", Open);
         routes.MapPost("/today/next", Advance);
         routes.MapPost("/today/less", ReduceTime);

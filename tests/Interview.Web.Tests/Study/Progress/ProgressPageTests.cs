@@ -93,12 +93,9 @@ public sealed class ProgressPageTests(AppWithClock app) : PlanTest(app)
     [InlineData("", "Exam Quiz Questions")]
     [InlineData("kind=questions", "Questions")]
     [InlineData("quiz=exam", "Exam")]
-    [InlineData("mode=adaptive", "Questions")]
-    [InlineData("mode=exam&sort=-score", "Quiz Exam")]
-    [InlineData("sort=-started&page=99", "Questions Exam Quiz")]
     [InlineData("before=0001-01-01", "")]
-    [InlineData("before=soon&kind=any&sort=-&page=-1", "Exam Quiz Questions")]
-    public async Task The_address_filters_and_sorts_the_rows(string query, string kinds)
+    [InlineData("before=soon&kind=any", "Exam Quiz Questions")]
+    public async Task The_address_filters_the_rows(string query, string kinds)
     {
         var student = await Start(10);
         await Browser.Answer(RetriesQuestion, ("help", "reveal"));

@@ -48,7 +48,7 @@ public sealed class QuizStartTests(App app)
     }
 
     [Fact]
-    public async Task The_old_list_leads_to_practice_which_continues_a_quiz_and_scores_none()
+    public async Task Practice_continues_a_quiz_and_scores_none()
     {
         var browser = app.CreateClient();
         const string Question = "replication/quorum-overlap";
@@ -58,10 +58,8 @@ public sealed class QuizStartTests(App app)
         await browser.Answer(Question, ("answer", right));
         var session = await browser.StartQuiz();
 
-        using var old = await browser.GetAsync(new Uri("/quizzes", UriKind.Relative), Cancel);
         var page = await browser.Page("/practice");
 
-        Assert.EndsWith("/practice#quizzes", old.Headers.Location!.OriginalString, StringComparison.Ordinal);
         Assert.Equal("30 min", page.Read($"a[href='{Quiz}'] span"));
         Assert.Equal(session, page.QuerySelector(".continue a")!.GetAttribute("href"));
     }

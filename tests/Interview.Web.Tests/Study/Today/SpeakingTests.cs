@@ -11,16 +11,6 @@ namespace Interview.Web.Tests.Study.Today;
 public sealed class SpeakingTests(AppWithClock app) : PlanTest(app)
 {
     [Fact]
-    public void The_public_API_converts_every_guide_to_a_question()
-    {
-        var bank = App.Services.GetRequiredService<QuestionBank>();
-
-        Assert.DoesNotContain(
-            bank.Guides.Select(guide => guide.Topic),
-            topic => bank.GuideAsQuestion(topic) is not OpenQuestion { Rubric.Length: >= 3 });
-    }
-
-    [Fact]
     public async Task A_point_quotes_its_passage_as_text()
     {
         const string Page = "/speak/guide/replication/lag";
