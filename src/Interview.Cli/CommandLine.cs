@@ -18,7 +18,6 @@ internal static class CommandLine
         CoverageCommand.Create(defaults),
         ExportCommand.Create(defaults),
         ImportCommand.Create(),
-        RebuildCommand.Create(defaults),
         new DatabaseCommands(defaults).CreateBackup(),
         new DatabaseCommands(defaults).CreateRestore(),
         new DatabaseCommands(defaults).CreateMove(),

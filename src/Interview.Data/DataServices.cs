@@ -129,7 +129,6 @@ public static class DataServices
         .AddService<AnswerLog>()
         .AddService<FirstRuns>()
         .AddService<KnownSkills>()
-        .AddService<QuestionRatings>()
         .AddService<SavedSettings>()
         .AddService<FormDrafts>()
         .AddService<SavedItemStore>()

@@ -10,7 +10,7 @@ public sealed class DeletionLogTests
         // These move rows, or replace them with newer ones.
         "AccountMerges.cs", "Corrections.cs", "DatabaseMove.cs", "DecisionMessageWriter.cs", "DocumentVersions.cs",
         "GradeStore.cs", "InvitationStore.cs", "LearnerMerge.cs", "MatchRounds.cs", "MemberMerge.cs",
-        "PlanMerge.cs", "QuestionRatings.cs", "QuizSessions.cs", "SessionCode.cs",
+        "PlanMerge.cs", "QuizSessions.cs", "SessionCode.cs",
         "TypedAnswers.cs", "CandidateIdentity.cs", "LiveInterviewControls.cs",
         "Scorecards.cs",
 

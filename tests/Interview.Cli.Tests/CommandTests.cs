@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Interview.Data;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Cli.Tests;
 
@@ -18,50 +20,26 @@ public sealed class CommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Rebuild_says_how_many_ratings_changed()
-    {
-        var result = await Cli.Run(
-            _folder.Path, "rebuild", "--content", _folder.Path, "--database", $"Data Source={_folder.Path}/new.db");
-
-        Assert.Equal(new CliResult(0, "Ratings that changed: 0.\n", ""), result);
-    }
-
-    [Fact]
-    public async Task Rebuild_says_in_a_line_what_is_wrong_with_a_database()
-    {
-        _folder.Write("no.db", "This is no database, however long one looks at it, and whoever opens it.");
-
-        var result = await Cli.Run(
-            _folder.Path, "rebuild", "--content", _folder.Path, "--database", $"Data Source={_folder.Path}/no.db");
-
-        Assert.Equal((1, ""), (result.ExitCode, result.Output));
-        var line = Assert.Single(result.Error.TrimEnd().Split('\n'));
-        Assert.Contains("isn't a SQLite database", line, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task A_backup_is_a_whole_database_and_replaces_no_file()
     {
         var copy = Path.Combine(_folder.Path, "copy.db");
         string[] backup = ["backup", copy, "--database", $"Data Source={_folder.Path}/new.db"];
-        await Cli.Run(
-            _folder.Path, "rebuild", "--content", _folder.Path, "--database", $"Data Source={_folder.Path}/new.db");
+        await CreateDatabase();
 
         var made = await Cli.Run(_folder.Path, backup);
         var again = await Cli.Run(_folder.Path, backup);
-        var opened = await Cli.Run(
-            _folder.Path, "rebuild", "--content", _folder.Path, "--database", $"Data Source={copy}");
+        var restored = await Cli.Run(_folder.Path, "restore", copy, "--database", $"Data Source={copy}.other");
 
         Assert.Equal(new CliResult(0, $"Backup saved to {copy}.\n", ""), made);
         Assert.Equal(new CliResult(1, "", $"'{copy}' already exists: choose another name.\n"), again);
-        Assert.Equal(new CliResult(0, "Ratings that changed: 0.\n", ""), opened);
+        Assert.StartsWith("Backup restored.", restored.Output, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_restored_backup_says_what_it_holds()
     {
         string[] database = ["--database", $"Data Source={_folder.Path}/new.db"];
-        await Cli.Run(_folder.Path, ["rebuild", "--content", _folder.Path, .. database]);
+        await CreateDatabase();
         await Cli.Run(_folder.Path, ["backup", "copy.db", .. database]);
 
         var restored = await Cli.Run(_folder.Path, ["restore", "copy.db", .. database]);
@@ -171,4 +149,12 @@ public sealed class CommandTests : IDisposable
         "tags: [quorum]",
         $"check: {{ scenario: quorum, with: {{ n: 3, w: 2, r: 2 }}, expect: {{ {expect} }} }}",
         StringComparison.Ordinal);
+
+    private async Task CreateDatabase()
+    {
+        await using var services = new ServiceCollection()
+            .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={_folder.Path}/new.db;Pooling=False"))
+            .BuildServiceProvider();
+        await services.PrepareInterviewDatabase(TestContext.Current.CancellationToken);
+    }
 }

@@ -25,15 +25,15 @@ public sealed class DatabaseCommandTests(EmptyMachine machine)
     [Fact]
     public async Task What_one_command_writes_to_the_database_of_the_settings_another_one_copies()
     {
-        const string Connection = "Data Source=ratings.db";
+        const string Connection = "Data Source=accounts.db";
 
-        var rebuilt = await machine.InterviewWith(Variable, Connection, "rebuild");
-        var copied = await machine.InterviewWith(Variable, Connection, "backup", "ratings-copy.db");
+        var added = await machine.InterviewWith(Variable, Connection, "add-user", "ada@example.org");
+        var copied = await machine.InterviewWith(Variable, Connection, "backup", "accounts-copy.db");
 
-        Assert.Equal((0, "Ratings that changed: 0.\n"), (rebuilt.ExitCode, rebuilt.Output));
-        Assert.True(File.Exists(Path.Combine(machine.WorkFolder, "ratings.db")));
+        Assert.Equal(0, added.ExitCode);
+        Assert.True(File.Exists(Path.Combine(machine.WorkFolder, "accounts.db")));
         Assert.Equal(
-            new Ended(0, $"Backup saved to {Path.Combine(machine.WorkFolder, "ratings-copy.db")}.\n", ""), copied);
+            new Ended(0, $"Backup saved to {Path.Combine(machine.WorkFolder, "accounts-copy.db")}.\n", ""), copied);
     }
 
     [Fact]

@@ -42,8 +42,6 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
 
     public DbSet<UserActRow> UserActs => Set<UserActRow>();
 
-    public DbSet<QuestionRatingRow> QuestionRatings => Set<QuestionRatingRow>();
-
     public DbSet<OrganizationRow> Organizations => Set<OrganizationRow>();
 
     public DbSet<MemberRow> Members => Set<MemberRow>();
@@ -214,7 +212,7 @@ internal abstract class InterviewDb(DbContextOptions options) : DbContext(option
         modelBuilder.Entity<AppliedUpgradeRow>().HasKey(upgrade => upgrade.Step);
         modelBuilder.Entity<AppliedUpgradeRow>().Property(upgrade => upgrade.Step).ValueGeneratedNever();
 
-        modelBuilder.Entity<QuestionRatingRow>().HasKey(rating => rating.QuestionId);
+        modelBuilder.Entity<QuestionRatingRow>().ToTable("QuestionRatings").HasKey(rating => rating.QuestionId);
         ConfigureKeys(modelBuilder.Entity<SessionRow>());
         ConfigureKeys(modelBuilder.Entity<SessionItemRow>());
         ConfigureKeys(modelBuilder.Entity<AttemptRow>());

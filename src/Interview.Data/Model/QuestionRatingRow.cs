@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>A question's difficulty rating, derived from attempts.</summary>
+/// <summary>Unused. Release 1.3.0 reads and writes it, so the table stays until that one is gone.</summary>
 internal sealed class QuestionRatingRow
 {
     public required string QuestionId { get; init; }

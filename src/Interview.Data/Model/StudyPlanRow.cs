@@ -20,6 +20,7 @@ internal sealed class StudyPlanRow
 
     public required Weekdays Week { get; init; }
 
+    /// <summary>The last day of a plan with fixed days. Only the learner's download has it.</summary>
     public DateOnly? Until { get; init; }
 
     /// <summary>The daily study minutes in an interview plan, or null if the learner hasn't chosen.</summary>

@@ -123,7 +123,7 @@ public sealed class FollowedPlans
     internal static FollowedPlan ToFollowedPlan(StudyPlanRow plan) => new(
         plan.Id,
         plan.Plan,
-        new StudyDates(plan.First, plan.Week, plan.Until),
+        new StudyDates(plan.First, plan.Week),
         plan.TimeZone,
         plan.Ticks)
     {

@@ -7,15 +7,6 @@ public abstract record Reason
     {
     }
 
-    /// <summary>The question was just missed, and is repeated while it's fresh.</summary>
-    /// <param name="At">When it was answered.</param>
-    public sealed record Missed(DateTimeOffset At) : Reason;
-
-    /// <summary>The question is due for review.</summary>
-    /// <param name="LastAt">When it was answered last.</param>
-    /// <param name="Retrievability">The chance that the learner still knows the answer, from 0 to 1.</param>
-    public sealed record Due(DateTimeOffset LastAt, double Retrievability) : Reason;
-
     /// <summary>The question belongs to the learner's weakest topic.</summary>
     /// <param name="Topic">The topic's slug.</param>
     /// <param name="Known">The share of the topic that the learner knows, from 0 to 1.</param>

@@ -7,13 +7,12 @@ namespace Interview.Practice.Learning;
 /// <param name="LastAt">When it was answered last.</param>
 /// <param name="LastScore">What the last answer was worth, from 0 to 1.</param>
 /// <param name="Memory">The state of its reviews; null if it was only crammed.</param>
-public sealed partial record SkillRecord(int Answers, DateTimeOffset LastAt, double LastScore, MemoryState? Memory)
+public sealed record SkillRecord(int Answers, DateTimeOffset LastAt, double LastScore, MemoryState? Memory)
 {
-    /// <summary>How early a review may be taken, so that studying a bit earlier the next day still counts.</summary>
-    public static readonly TimeSpan Early = TimeSpan.FromHours(12);
-
     /// <summary>The minimum score that counts as correct, where the question's kind isn't known.</summary>
     internal const double DefaultMinCorrectScore = 0.8;
+
+    private static readonly TimeSpan HalfDay = TimeSpan.FromHours(12);
 
     /// <summary>Whether the last answer was correct: see <see cref="PastAnswer.WasKnown"/>.</summary>
     public bool WasRemembered => (FirstTryScore ?? LastScore) >= MinCorrectScore;
@@ -57,8 +56,8 @@ public sealed partial record SkillRecord(int Answers, DateTimeOffset LastAt, dou
         var score = answer.WasKnown ? 1 : 0;
         var recall = SpacedRepetition.RecallOf(score, answer.Certainty, tries: 1);
 
-        // DueFrom subtracts Early, so adding it here makes the next review available at the start of a day.
-        var reviewedAt = answer.DayBegan is { } dayBegan ? dayBegan + Early : answer.At;
+        // All of a day's answers count as given in its middle, so reviews are whole days apart.
+        var reviewedAt = answer.DayBegan is { } dayBegan ? dayBegan + HalfDay : answer.At;
         return schedule.ReviewByDays(before, recall, reviewedAt);
     }
 }

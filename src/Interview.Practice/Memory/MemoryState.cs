@@ -4,17 +4,15 @@ namespace Interview.Practice.Memory;
 /// <param name="Stability">The days until the recall probability falls to 90%, from 0.001 to 36,500.</param>
 /// <param name="Difficulty">The difficulty, from 1 to 10. Higher values gain less stability per review.</param>
 /// <param name="Phase">Whether the item is in learning, review, or relearning.</param>
-/// <param name="Step">The index of the learning step, 0 or 1; 0 in the other phases.</param>
 /// <param name="LastReviewAt">When it was reviewed.</param>
 /// <param name="DueAt">When to review it next.</param>
 /// <exception cref="ArgumentOutOfRangeException">
-/// Stability, difficulty or step is outside its range, or the phase unknown.
+/// The stability or the difficulty is outside its range, or the phase is unknown.
 /// </exception>
 public sealed record MemoryState(
     double Stability,
     double Difficulty,
     LearningPhase Phase,
-    int Step,
     DateTimeOffset LastReviewAt,
     DateTimeOffset DueAt)
 {
@@ -28,13 +26,6 @@ public sealed record MemoryState(
 
     /// <summary>Whether the item is in learning, review, or relearning.</summary>
     public LearningPhase Phase { get; } = Require(Phase, Enum.IsDefined(Phase), nameof(Phase), "Must be from 1 to 3.");
-
-    /// <summary>The index of the learning step, 0 or 1; 0 in the other phases.</summary>
-    public int Step { get; } = Require(
-        Step, IsValidStep(Step, Phase), nameof(Step), "Must be 0, or 1 while it is being learned.");
-
-    private static bool IsValidStep(int step, LearningPhase phase) =>
-        step == 0 || (step == 1 && phase == LearningPhase.Learning);
 
     private static T Require<T>(T value, bool isValid, string name, string message)
     {

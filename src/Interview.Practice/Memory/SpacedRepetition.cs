@@ -2,10 +2,10 @@ namespace Interview.Practice.Memory;
 
 /// <summary>Schedules each review for when the recall probability falls to the desired retention.</summary>
 /// <remarks>
-/// FSRS-6, the algorithm of Anki; phases and learning steps as in py-fsrs. The state after a review follows from the
-/// state before it, so any history can be folded again with other parameters.
+/// FSRS-6, the algorithm of Anki, without its learning steps. The state after a review follows from the state before
+/// it, so any history can be folded again with other parameters.
 /// </remarks>
-public sealed partial class SpacedRepetition
+public sealed class SpacedRepetition
 {
     /// <summary>The minimum desired retention.</summary>
     public const double LeastRetention = 0.70;
@@ -53,15 +53,9 @@ public sealed partial class SpacedRepetition
         return Recall.Good;
     }
 
-    /// <summary>Returns the recall probability, from 0 to 1, based on the whole days elapsed.</summary>
-    /// <param name="state">The state after the last review.</param>
-    /// <param name="at">The time to evaluate. Before the last review, the probability is 1.</param>
-    public double Retrievability(MemoryState state, DateTimeOffset at) =>
-        _model.Retrievability(WholeDays(state, at), state.Stability);
-
     /// <summary>
-    /// Applies a review without learning steps. A miss is due tomorrow, and a correct first answer in two days at the
-    /// earliest. A same-day repeat counts only if it's the first miss.
+    /// Applies a review. A miss is due tomorrow, and a correct first answer in two days at the earliest. A same-day
+    /// repeat counts only if it's the first miss.
     /// </summary>
     internal MemoryState ReviewByDays(MemoryState? before, Recall recall, DateTimeOffset at)
     {
@@ -78,12 +72,12 @@ public sealed partial class SpacedRepetition
         {
             var isStillNew = before is null || before.Phase == LearningPhase.Learning;
             var phase = isStillNew ? LearningPhase.Learning : LearningPhase.Relearning;
-            return new MemoryState(stability, difficulty, phase, Step: 0, at, at.AddDays(1));
+            return new MemoryState(stability, difficulty, phase, at, at.AddDays(1));
         }
 
         var minDays = before is null ? 2 : 1;
         var intervalDays = Math.Max(minDays, GetIntervalDays(stability));
-        return new MemoryState(stability, difficulty, LearningPhase.Review, Step: 0, at, at.AddDays(intervalDays));
+        return new MemoryState(stability, difficulty, LearningPhase.Review, at, at.AddDays(intervalDays));
     }
 
     private (double Stability, double Difficulty) Next(MemoryState? before, Recall recall, int days)
@@ -97,8 +91,6 @@ public sealed partial class SpacedRepetition
         var difficulty = _model.NextDifficulty(before.Difficulty, recall);
         return (stability, difficulty);
     }
-
-    private static int WholeDays(MemoryState state, DateTimeOffset at) => Math.Max(0, (at - state.LastReviewAt).Days);
 
     private static int RoundedDays(MemoryState state, DateTimeOffset at) =>
         Math.Max(0, (int)((at - state.LastReviewAt).TotalDays + 0.5));

@@ -5,15 +5,12 @@ namespace Interview.Practice.Planning;
 /// <summary>Maps the days of a study plan to consecutive dates on the learner's chosen weekdays.</summary>
 /// <param name="First">The earliest start date.</param>
 /// <param name="Week">The weekdays to study on; at least one.</param>
-/// <param name="Until">
-/// The deadline, met by putting two plan days on one date if needed, or null to let the end slip.
-/// </param>
-public sealed partial record StudyDates(DateOnly First, Weekdays Week, DateOnly? Until = null)
+public sealed record StudyDates(DateOnly First, Weekdays Week)
 {
     /// <summary>The weekdays to study on.</summary>
     public Weekdays Week { get; } = RequireWeekday(Week, nameof(Week));
 
-    /// <summary>Returns the original dates, before any day is completed or missed.</summary>
+    /// <summary>Returns the date of each of the plan's days.</summary>
     /// <param name="days">How many days the plan has.</param>
     public ImmutableArray<DateOnly> Planned(int days) => [.. StudyDays(First).Take(days)];
 

@@ -151,12 +151,16 @@ public abstract class AnswerProjectionTests(Database database)
     private async Task AssertRecordMatches(Guid user, IReadOnlyList<PastAnswer> replay)
     {
         var (settings, days) = await database.Settings.Load(user, Cancel);
-        var expected = new LearnerRecord(
-            [.. replay.Select(answer => answer with { DayBegan = days.GetDayStart(answer.At, TimeZoneInfo.Utc) })],
-            new SpacedRepetition(FsrsParameters.Default, settings.DesiredRetention),
-            await database.Ratings.Read(Cancel));
+        var schedule = new SpacedRepetition(FsrsParameters.Default, settings.DesiredRetention);
+        var expected = new Dictionary<string, SkillRecord>(StringComparer.Ordinal);
+        foreach (var answer in replay)
+        {
+            var dated = answer with { DayBegan = days.GetDayStart(answer.At, TimeZoneInfo.Utc) };
+            expected[answer.Question] = SkillRecord.After(expected.GetValueOrDefault(answer.Question), dated, schedule);
+        }
+
         var actual = await database.Services.GetRequiredService<Learners>().Read(user, Cancel);
-        Assert.Equal(expected.Skills, actual.Answers.Skills);
+        Assert.Equal(expected, actual.Answers.Skills);
         Assert.Equal(replay.Count, actual.Answers.Count);
     }
 

@@ -92,8 +92,6 @@ public abstract class Database : IAsyncLifetime
 
     public FirstRuns FirstRuns => Services.GetRequiredService<FirstRuns>();
 
-    public QuestionRatings Ratings => Services.GetRequiredService<QuestionRatings>();
-
     public SignIns SignIns => Services.GetRequiredService<SignIns>();
 
     public LearnerData Data => Services.GetRequiredService<LearnerData>();

@@ -1,5 +1,4 @@
 using Interview.Data;
-using Interview.Data.Learning;
 using Interview.Data.Operating;
 using Interview.Data.Partners;
 using Interview.Data.Tests.Partners;
@@ -32,7 +31,7 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         await App.Stop();
         await UseServices();
 
-        Assert.Empty(App.Database.EmptyTables());
+        Assert.Equal(["question_ratings"], App.Database.EmptyTables()); // unused, and yet to be dropped
         if (Environment.GetEnvironmentVariable("DATA_FORMAT") is { Length: > 0 } format)
         {
             var file = Path.Combine(Repository.Formats, format);
@@ -87,7 +86,6 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
             .AddSingleton(new PartnerOptions(PartnerScope.Everyone))
             .AddInterviewData(new(DatabaseProvider.Sqlite, $"Data Source={App.Database.File}"))
             .BuildServiceProvider();
-        await services.GetRequiredService<QuestionRatings>().Rebuild(TestContext.Current.CancellationToken);
         await new Company(services).UseAll();
         var partners = new QuickMatch(services);
         await partners.PlayRound(await partners.Account(), await partners.Account());
