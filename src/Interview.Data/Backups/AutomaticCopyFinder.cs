@@ -68,7 +68,7 @@ internal sealed partial class AutomaticCopyFinder(DatabaseOptions options, IDbCo
             return AutomaticCopy.ParseTime(suffix[SqliteSwap.PreviousFileInfix.Length..]);
         }
 
-        return await LegacyRestoreCopies.FindTime(db, file, suffix, cancel);
+        return await UnlabeledRestoreCopies.FindTime(db, file, suffix, cancel);
     }
 
     private static DateTimeOffset GetWriteTime(FileInfo file) => new(file.LastWriteTimeUtc);

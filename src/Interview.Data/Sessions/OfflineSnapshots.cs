@@ -46,7 +46,7 @@ public sealed class OfflineSnapshots
 
         await using var db = await _contexts.CreateDbContextAsync();
         var stored = await db.Contents.SingleOrDefaultAsync(row => row.Hash == hash && row.QuestionId == current.Id);
-        var source = stored?.Source ?? LegacyOfflineQuestions.FindSource(current.Id);
+        var source = stored?.Source ?? ArchivedQuestions.FindSource(current.Id);
         if (source is null || QuestionReader.ComputeHash(source) != hash)
         {
             return null;

@@ -4,8 +4,11 @@ using System.Text.Json;
 namespace Interview.Data.Sessions;
 
 /// <summary>The questions that a device could save offline under data format 4, which didn't keep them.</summary>
-/// <remarks><c>format-4-questions.json.gz</c> has their texts by question ID, and never changes.</remarks>
-internal static class LegacyOfflineQuestions
+/// <remarks>
+/// A device may still hold unsent answers to them, which no upgrade can reach. <c>format-4-questions.json.gz</c> has
+/// their texts by question ID, and never changes.
+/// </remarks>
+internal static class ArchivedQuestions
 {
     private static readonly Lazy<Dictionary<string, string>> Sources = new(ReadSources);
 
@@ -13,7 +16,7 @@ internal static class LegacyOfflineQuestions
 
     private static Dictionary<string, string> ReadSources()
     {
-        using var resource = typeof(LegacyOfflineQuestions).Assembly.GetManifestResourceStream("format-4-questions")!;
+        using var resource = typeof(ArchivedQuestions).Assembly.GetManifestResourceStream("format-4-questions")!;
         using var json = new GZipStream(resource, CompressionMode.Decompress);
         return JsonSerializer.Deserialize<Dictionary<string, string>>(json)!;
     }

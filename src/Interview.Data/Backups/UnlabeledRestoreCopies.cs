@@ -9,7 +9,7 @@ namespace Interview.Data.Backups;
 /// Operators give their own copies the same names, such as <c>interview.db.20270131-120000</c>, so the name proves
 /// nothing. Restores before data format 5 weren't logged, and their files are never recognized.
 /// </remarks>
-internal static class LegacyRestoreCopies
+internal static class UnlabeledRestoreCopies
 {
     // https://sqlite.org/fileformat.html#file_format_version_numbers
     private const int WriteVersionOffset = 18;
