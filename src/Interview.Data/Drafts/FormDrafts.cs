@@ -15,9 +15,6 @@ public sealed class FormDrafts
     /// <remarks>The largest form is a scorecard with the longest notes on each of 100 questions.</remarks>
     public const int MaxTextLength = 6_000_000;
 
-    /// <summary>A reserved name prefix: drafts that have it become ten-minute interviews at startup.</summary>
-    public const string InterviewPrefix = "interview:";
-
     private const int MaxDrafts = 2_000;
     private const int MaxTotalLength = 10_000_000;
 

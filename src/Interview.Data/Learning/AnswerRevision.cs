@@ -6,8 +6,7 @@ namespace Interview.Data.Learning;
 /// <summary>Identifies the state of a learner's old answers. A checkpoint is valid while this stays the same.</summary>
 /// <param name="UserCreatedAt">Tells a deleted learner from a new one with the same ID.</param>
 /// <param name="Id">The value that <see cref="Update"/> last wrote.</param>
-/// <param name="Attempts">The number of attempts, counted only while an older node doesn't track revisions.</param>
-internal sealed record AnswerRevision(DateTimeOffset UserCreatedAt, Guid? Id, int? Attempts)
+internal sealed record AnswerRevision(DateTimeOffset UserCreatedAt, Guid? Id)
 {
     /// <summary>The minimum age of a checkpointed answer, even if node clocks differ by a day.</summary>
     public static readonly TimeSpan MinAge = TimeSpan.FromDays(1);
@@ -21,7 +20,7 @@ internal sealed record AnswerRevision(DateTimeOffset UserCreatedAt, Guid? Id, in
         Guid? revision = Guid.NewGuid();
         db.MarkLearnerChanged(user);
 
-        // Repairs at startup have no transaction runner to change the learner's revision for them.
+        // An upgrade step has no transaction runner to change the learner's revision for it.
         return db.Users.Where(row => row.Id == user).ExecuteUpdateAsync(rows => rows
             .SetProperty(row => row.AnswerRevision, revision)
             .SetProperty(row => row.Revision, revision));

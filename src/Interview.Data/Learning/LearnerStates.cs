@@ -28,13 +28,7 @@ public sealed class LearnerStates
                 NextDeadline = db.Sessions
                     .Where(session => session.UserId == user && session.FinishedAt == null && session.Deadline > now)
                     .Min(session => session.Deadline),
-                HasOlderNode = db.Nodes.Any(node => !node.TracksLearnerRevisions),
-                AnswerRevision = new AnswerRevision(
-                    row.CreatedAt,
-                    row.AnswerRevision,
-                    db.Nodes.Any(node => !node.TracksAnswerRevisions)
-                        ? db.Attempts.Count(attempt => attempt.UserId == user)
-                        : null),
+                AnswerRevision = new AnswerRevision(row.CreatedAt, row.AnswerRevision),
                 LastAnswerAt = db.Attempts.Where(attempt => attempt.UserId == user)
                     .Max(attempt => (DateTimeOffset?)attempt.At),
                 HasSavedItems = db.KeptItems.Any(item => item.UserId == user),
@@ -43,8 +37,6 @@ public sealed class LearnerStates
                 HasMatches = db.MatchSeats.Any(seat => seat.UserId == user),
                 IsTeamMember = db.Members.Any(member => member.UserId == user),
             }).FirstOrDefault());
-
-    private long _generation;
 
     internal LearnerStates(IQueryRunner queries, TimeProvider time)
     {
@@ -56,15 +48,8 @@ public sealed class LearnerStates
     public async Task<LearnerState> Get(Guid user)
     {
         var now = _time.GetNow();
-        var generation = Interlocked.Read(ref _generation);
         var row = await _queries.Run(db => _find(db, user, now));
-        if (row is { HasOlderNode: true })
-        {
-            // Negating it gives this read a value of its own, so nothing that's cached under it is used again.
-            generation = -InvalidateRevisions();
-        }
-
-        var revision = new LearnerRevision(user, row?.Revision, row?.NextDeadline, generation);
+        var revision = new LearnerRevision(user, row?.Revision, row?.NextDeadline);
         if (row is null)
         {
             return new LearnerState(user, LearnerSettings.Default, LearnerDays.Unknown, Plan: null, revision);
@@ -86,9 +71,6 @@ public sealed class LearnerStates
         };
     }
 
-    /// <summary>Makes every revision on this node differ from those read so far. Returns the new generation.</summary>
-    internal long InvalidateRevisions() => Interlocked.Increment(ref _generation);
-
     private sealed class StateRow
     {
         public required SettingsRow? Settings { get; init; }
@@ -98,8 +80,6 @@ public sealed class LearnerStates
         public required Guid? Revision { get; init; }
 
         public required DateTimeOffset? NextDeadline { get; init; }
-
-        public required bool HasOlderNode { get; init; }
 
         public required AnswerRevision AnswerRevision { get; init; }
 

@@ -16,6 +16,6 @@ internal sealed record ContentRow
     /// <summary>The <see cref="RevisedSource"/> from before the question's latest edit began.</summary>
     public string? PreviousRevisedSource { get; init; }
 
-    /// <summary>The answer parser's version: 0 until an earlier release's answers are rechecked, then 1.</summary>
+    /// <summary>0 until an upgrade step has rechecked the answers to it, and 1 otherwise.</summary>
     public required int ReaderVersion { get; init; }
 }

@@ -18,6 +18,6 @@ internal sealed class DecisionRow
 
     public required DateTimeOffset At { get; init; }
 
-    /// <summary>False if an earlier release stored it, until startup checks whether it's about an interview.</summary>
+    /// <summary>False until an upgrade step has checked whether it's about an interview.</summary>
     public bool IsRoundKnown { get; init; }
 }

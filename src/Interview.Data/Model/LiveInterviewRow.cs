@@ -33,7 +33,7 @@ internal sealed class LiveInterviewRow
 
     public bool ShowsBoard { get; init; }
 
-    /// <summary>The member who set it up. Null until an interview from data format 5 has been given a panel.</summary>
+    /// <summary>The member who set it up. Null until an upgrade step has given the interview a panel.</summary>
     public Guid? CreatedBy { get; init; }
 
     public DateTimeOffset? EndedAt { get; init; }
@@ -46,7 +46,7 @@ internal sealed class LiveInterviewRow
     /// <summary>The decision on this interview. The candidate's row has the decision on their test.</summary>
     public Decision Decision { get; init; }
 
-    /// <summary>Whether the decision is from data format 6 or earlier, when an interview couldn't send it.</summary>
+    /// <summary>Whether an upgrade step copied a decision from the record. Only those steps read it.</summary>
     public bool HasLegacyDecision { get; init; }
 
     /// <summary>The decision last sent to the candidate, which may differ from the current one.</summary>

@@ -15,9 +15,9 @@ internal sealed class NodeRow
     /// <summary>The node's metrics, as JSON so that different versions can read them during an upgrade.</summary>
     public required string Figures { get; init; }
 
-    /// <summary>Whether it updates <c>UserRow.AnswerRevision</c>. Up to data format 3, nodes don't.</summary>
+    /// <summary>Unused. Release 1.3.0 reads it, so the column stays until that one is gone.</summary>
     public bool TracksAnswerRevisions { get; init; } = true;
 
-    /// <summary>Whether it updates <c>UserRow.Revision</c>. Up to data format 6, nodes don't.</summary>
+    /// <summary>Unused. Release 1.3.0 reads it, so the column stays until that one is gone.</summary>
     public bool TracksLearnerRevisions { get; init; } = true;
 }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Interview.Data.Accounts;
 using Interview.Data.Backups;
 using Interview.Data.Emails;
-using Interview.Data.Learning;
 using Interview.Data.Model;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -23,20 +22,17 @@ public sealed class SiteStates
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly SignIns _signIns;
-    private readonly LearnerStates _learners;
     private readonly TimeProvider _time;
 
     internal SiteStates(
         ITransactionRunner transactions,
         IDbContextFactory<InterviewDb> contexts,
         SignIns signIns,
-        LearnerStates learners,
         TimeProvider time)
     {
         _transactions = transactions;
         _contexts = contexts;
         _signIns = signIns;
-        _learners = learners;
         _time = time;
     }
 
@@ -50,12 +46,6 @@ public sealed class SiteStates
         var oldest = now - NodeRetention;
         var lateCutoff = after - WebhookIsLateAfter;
         var nodes = await db.Nodes.Where(row => row.SeenAt > oldest).OrderBy(row => row.Name).ToListAsync(cancel);
-        if (nodes.Exists(row => !row.TracksLearnerRevisions))
-        {
-            // The older node may be gone again before any learner's page on this node notices it.
-            _learners.InvalidateRevisions();
-        }
-
         return new SiteState
         {
             ClockAhead = EstimateClockAhead(before, after, databaseTime: now),

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Interview.Data.Drafts;
 using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Microsoft.EntityFrameworkCore;
@@ -11,7 +10,7 @@ internal sealed class Step02ShortInterviewDrafts : IUpgradeStep
 {
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {
-        var drafts = db.Drafts.Where(row => EF.Functions.Like(row.Name, FormDrafts.InterviewPrefix + "%"));
+        var drafts = db.Drafts.Where(row => EF.Functions.Like(row.Name, "interview:%"));
         foreach (var user in await drafts.Select(row => row.UserId).Distinct().ToListAsync(cancel))
         {
             await using var transaction = await db.Database.BeginTransactionAsync(cancel);

@@ -45,6 +45,10 @@ internal sealed class Step04InterviewDecisions : IUpgradeStep
 
             await transaction.CommitAsync(cancel);
         }
+
+        // This includes the decisions that releases 1.2.0 and 1.3.0 copied.
+        await db.LiveInterviews.Where(row => row.HasLegacyDecision)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DismissedDecision, row => row.Decision), cancel);
     }
 
     private static async Task AssignForTeam(TeamContext work, IEnumerable<Stored> decisions)

@@ -62,33 +62,6 @@ public abstract class AnswerProjectionTests(Database database)
         Assert.Equal(4, _applied);
     }
 
-    [Fact]
-    public async Task It_notices_what_a_node_of_the_last_release_changes()
-    {
-        using var projection = CreateProjection();
-        await using var db = database.Context();
-        db.Nodes.Add(new NodeRow
-        {
-            Id = Guid.NewGuid(),
-            Name = "old",
-            SeenAt = database.Clock.Now,
-            Figures = "{}",
-            TracksAnswerRevisions = false,
-        });
-        await db.SaveChangesAsync(Cancel);
-        var learner = await Learner.StartPractice(database);
-        await learner.Answers(0, "1");
-        database.Clock.Advance(TimeSpan.FromDays(3));
-        await Read(projection, learner.User);
-
-        var attempt = await db.Attempts.SingleAsync(row => row.UserId == learner.User, Cancel);
-        await AttemptLog.Add(db, attempt with { Id = Guid.NewGuid(), SessionId = null, Place = null });
-        var answers = await Read(projection, learner.User);
-        await db.Nodes.ExecuteDeleteAsync(Cancel);
-
-        Assert.Equal(2, answers.Length);
-    }
-
     private async Task<Learner> Change(Learner learner, Random random)
     {
         var question = SelfGraded.Ask($"projected/q{random.Next(4)}");

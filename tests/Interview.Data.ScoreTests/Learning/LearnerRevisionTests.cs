@@ -118,63 +118,6 @@ public abstract class LearnerRevisionTests(Database database)
         Assert.Contains(nameof(InterviewDb.MarkLearnerChanged), error.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task An_older_nodes_answers_count_while_it_runs_and_right_after_it_leaves()
-    {
-        var learner = await Learner.StartPractice(database);
-        await learner.Answers(0, "1");
-        Assert.Equal(1, await CountSkills(learner.User));
-
-        await using var older = await StartOlderNode();
-        await AddAnswer(older, learner.User, "older/one");
-        Assert.Equal(2, await CountSkills(learner.User));
-        await AddAnswer(older, learner.User, "older/two");
-        Assert.Equal(3, await CountSkills(learner.User));
-
-        await AddAnswer(older, learner.User, "older/three");
-        await older.Nodes.ExecuteDeleteAsync(Cancel);
-        Assert.Equal(4, await CountSkills(learner.User));
-    }
-
-    [Fact]
-    public async Task An_older_nodes_answer_counts_even_if_only_the_site_monitor_saw_that_node()
-    {
-        var learner = await Learner.StartPractice(database);
-        await learner.Answers(0, "1");
-        Assert.Equal(1, await CountSkills(learner.User));
-
-        await using var older = await StartOlderNode();
-        await database.Services.GetRequiredService<SiteStates>().Read(Cancel);
-        await AddAnswer(older, learner.User, "older/one");
-        await older.Nodes.ExecuteDeleteAsync(Cancel);
-
-        Assert.Equal(2, await CountSkills(learner.User));
-    }
-
-    private static async Task AddAnswer(InterviewDb db, Guid user, string question)
-    {
-        var attempt = await db.Attempts.FirstAsync(row => row.UserId == user, Cancel);
-        await AttemptLog.Add(
-            db, attempt with { Id = Guid.NewGuid(), SessionId = null, Place = null, QuestionId = question });
-    }
-
-    /// <summary>Lists a node with the columns of data format 6. The context's writes change no revision.</summary>
-    private async Task<InterviewDb> StartOlderNode()
-    {
-        var db = database.Context();
-        var now = await db.GetServerTime(Cancel) ?? database.Clock.Now;
-        await db.Database.ExecuteSqlAsync(
-            $"""
-            INSERT INTO nodes (id, name, seen_at, figures, tracks_answer_revisions)
-            VALUES ({Guid.NewGuid()}, 'older', {db.ToColumnValue(now)}, '', TRUE)
-            """,
-            Cancel);
-        return db;
-    }
-
-    private async Task<int> CountSkills(Guid user) =>
-        (await database.Skills.GetForUser(await database.States.Get(user), Cancel)).Count;
-
     private async Task AssertEachChanges(Guid user, params Func<Task>[] writes)
     {
         foreach (var (index, write) in writes.Index())

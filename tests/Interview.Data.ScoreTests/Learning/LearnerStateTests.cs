@@ -17,7 +17,7 @@ public abstract class LearnerStateTests(Database database)
 
         foreach (var user in new[] { await database.Visitors.Create(Learner.Cancel), Guid.NewGuid() })
         {
-            var revision = new LearnerRevision(user, Id: null, NextDeadline: null, Generation: 0);
+            var revision = new LearnerRevision(user, Id: null, NextDeadline: null);
             var expected = new LearnerState(user, LearnerSettings.Default, LearnerDays.Unknown, null, revision);
             Assert.Equal(expected, await database.States.Get(user));
         }

@@ -83,8 +83,7 @@ public sealed class InterviewDecisions
         {
             await LiveInterviewControls.Query(work, interview).ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Decision, decision)
-                .SetProperty(row => row.DismissedDecision, (Decision?)null)
-                .SetProperty(row => row.HasLegacyDecision, false));
+                .SetProperty(row => row.DismissedDecision, (Decision?)null));
             work.Db.InterviewDecisions.Add(new InterviewDecisionRow
             {
                 InterviewId = interview.Id,

@@ -98,5 +98,5 @@ internal sealed class DecisionStatusReader(TeamContext work, WrittenAnswers writ
             new RoundSource(set.Id, set.Title, null),
             row.Decision,
             ToSent(row.SentDecision, row.DecisionMessage, row.DecisionSentAt, row.DecisionEmailState),
-            (row.DismissedDecision != null && row.DismissedDecision == row.Decision) || row.HasLegacyDecision);
+            row.DismissedDecision != null && row.DismissedDecision == row.Decision);
 }

@@ -18,7 +18,7 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="RemovedAccounts">Covers account merges, which move grades and estimates.</param>
 /// <param name="PassingScore">The typed passing score, from a row that was read before the counts.</param>
 internal sealed record CohortVersion(
-    (int SetVersion, bool HasOneReviewer, string Corrections, int UnrepairedQuestions) Rules,
+    (int SetVersion, bool HasOneReviewer, string Corrections) Rules,
     Watermark AuditEntries,
     Watermark AttemptEnds,
     int AnonymousCopies,
@@ -42,14 +42,12 @@ internal sealed record CohortVersion(
         // A deleted candidate's anonymous copy is dated at the assessment's opening.
         var copies = sessions.Where(row => row.FinishedAt == assessment.Terms.OpensAt);
 
-        // Reader version 0 marks the questions whose answers from an earlier release haven't been rechecked.
-        var unrepaired = await db.Set<ContentRow>().CountAsync(row => row.ReaderVersion == 0, cancel);
         var accounts = contributors.Count == 0
             ? []
             : await db.Accounts.Select(row => row.Id).Where(id => contributors.Contains(id)).ToListAsync(cancel);
         var corrections = await LoadCorrections(db, assessment.Id, cancel);
         return new CohortVersion(
-            (assessment.GetCurrentVersion(), assessment.HasOneReviewer, corrections, unrepaired),
+            (assessment.GetCurrentVersion(), assessment.HasOneReviewer, corrections),
             await Watermark.Load(entries.Select(row => (DateTimeOffset?)row.At), previous?.AuditEntries, cancel),
             await Watermark.Load(ends, previous?.AttemptEnds, cancel),
             await copies.CountAsync(cancel),

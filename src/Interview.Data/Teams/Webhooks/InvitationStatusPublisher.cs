@@ -6,37 +6,24 @@ using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Teams.Webhooks;
 
-/// <summary>Publishes the status changes that no command published: passed deadlines and older nodes' writes.</summary>
+/// <summary>Publishes the status changes that no command causes, such as a passed deadline.</summary>
 internal sealed class InvitationStatusPublisher(
     ITransactionRunner transactions,
     IDbContextFactory<InterviewDb> contexts,
     TimeProvider time,
     ILogger<InvitationStatusPublisher> log)
 {
-    /// <summary>
-    /// How often to check every invitation. Only an older node changes a closed invitation without publishing it.
-    /// </summary>
-    private static readonly TimeSpan FullScanInterval = TimeSpan.FromHours(1);
-
-    private DateTimeOffset _nextFullScan;
-
     public async Task PublishChanges(CancellationToken cancel)
     {
         var now = time.GetNow();
-        var isFullScan = now >= _nextFullScan;
         await using var db = await contexts.CreateDbContextAsync(cancel);
-        var changed = await InvitationRecord.Query(db, isFullScan ? db.Candidates : QueryActive(db, now), now)
+        var changed = await InvitationRecord.Query(db, QueryActive(db, now), now)
             .Where(invitation => invitation.Status != invitation.Row.PublishedStatus)
             .Select(invitation => invitation.Row.Id)
             .ToListAsync(cancel);
         foreach (var id in changed)
         {
             await WorkItem.Run(log, id, () => transactions.Run(work => Publish(work, id), cancel), cancel);
-        }
-
-        if (isFullScan)
-        {
-            _nextFullScan = now + FullScanInterval;
         }
     }
 

@@ -79,8 +79,7 @@ internal static class DraftEndpoints
             return await subjects.IsUserDeleted(owner) ? DraftChange.Deleted : TypedResults.NotFound();
         }
 
-        var isInterviewDraft = name.StartsWith(FormDrafts.InterviewPrefix, StringComparison.OrdinalIgnoreCase);
-        if (name.Any(char.IsControl) || isInterviewDraft)
+        if (name.Any(char.IsControl))
         {
             return TypedResults.NotFound();
         }
