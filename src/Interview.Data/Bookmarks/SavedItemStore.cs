@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Deletions;
 using Interview.Data.Learning;
 using Interview.Data.Model;
+using Interview.Data.Plans;
 using Interview.Data.Reading;
 using Interview.Data.Writing;
 using Microsoft.EntityFrameworkCore;
@@ -24,7 +25,6 @@ public sealed class SavedItemStore : IDisposable
     private readonly ITransactionRunner _transactions;
     private readonly IDbContextFactory<InterviewDb> _contexts;
     private readonly IQueryRunner _queries;
-    private readonly LearnerStates _states;
     private readonly TimeProvider _time;
 
     private readonly Func<InterviewDb, Guid, string, Task<SavedItem?>> _findQuery = EF.CompileAsyncQuery(
@@ -43,13 +43,11 @@ public sealed class SavedItemStore : IDisposable
         ITransactionRunner transactions,
         IDbContextFactory<InterviewDb> contexts,
         IQueryRunner queries,
-        LearnerStates states,
         TimeProvider time)
     {
         _transactions = transactions;
         _contexts = contexts;
         _queries = queries;
-        _states = states;
         _time = time;
     }
 
@@ -62,8 +60,7 @@ public sealed class SavedItemStore : IDisposable
             return [];
         }
 
-        var state = await _states.Get(user.Value);
-        return AddPlanReadMarks(await ListStored(user.Value, cancel), state);
+        return await ListStored(user.Value, cancel);
     }
 
     /// <summary>Lists the items of a learner whose state is already loaded. They're cached by revision.</summary>
@@ -71,7 +68,7 @@ public sealed class SavedItemStore : IDisposable
     {
         if (!state.HasSavedItems)
         {
-            return AddPlanReadMarks([], state);
+            return [];
         }
 
         if (!_cache.TryGetValue(state.Revision, out ImmutableArray<SavedItem> stored))
@@ -84,7 +81,7 @@ public sealed class SavedItemStore : IDisposable
             });
         }
 
-        return AddPlanReadMarks(stored, state);
+        return stored;
     }
 
     /// <summary>Returns the last change time of each item that has a stored read mark.</summary>
@@ -135,7 +132,7 @@ public sealed class SavedItemStore : IDisposable
                 var deleted = await Change(db, user, items, rows => rows.SetProperty(row => row.IsRead, isRead));
                 if (!isRead)
                 {
-                    await PlanReadMarks.Remove(db, user, items);
+                    await FollowedPlans.RemoveReadings(db, user, items);
                 }
 
                 return deleted;
@@ -213,21 +210,6 @@ public sealed class SavedItemStore : IDisposable
         }
 
         return $"{accountNote}\n\n{visitorNote}";
-    }
-
-    private static ImmutableArray<SavedItem> AddPlanReadMarks(ImmutableArray<SavedItem> stored, LearnerState state)
-    {
-        var ticks = state.Plan?.Ticks.Keys ?? [];
-        var readInPlan = ticks.Select(PlanReadMarks.FindItem).OfType<string>().ToHashSet(StringComparer.Ordinal);
-        if (readInPlan.Count == 0)
-        {
-            return stored;
-        }
-
-        var marked = stored.Select(saved => readInPlan.Contains(saved.Item) ? saved with { IsRead = true } : saved);
-        var fromPlan = readInPlan.Select(
-            item => new SavedItem(item, IsBookmarked: false, IsRead: true, HasNote: false));
-        return [.. marked.Concat(fromPlan).DistinctBy(saved => saved.Item, StringComparer.Ordinal)];
     }
 
     private async Task<ImmutableArray<SavedItem>> ListStored(Guid user, CancellationToken cancel) =>

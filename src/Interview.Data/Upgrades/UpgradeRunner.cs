@@ -19,6 +19,7 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
         (5, typeof(Step05SwappedAnswers)),
         (6, typeof(Step06TrackerDecisions)),
         (7, typeof(Step07TrackerGroups)),
+        (8, typeof(Step08PlanEntries)),
     ];
 
     public async Task RunPending(InterviewDb db, CancellationToken cancel)

@@ -89,8 +89,31 @@ public abstract class DataFormatTests
 
         Assert.Equal(shown.Settings, await database.Settings.Get(owner, Cancel));
         Assert.Equal((shown.Plan.Slug, shown.Plan.Dates), (plan!.Plan, plan.Dates));
-        Assert.Equal(shown.Plan.Ticks, plan.Ticks.Keys);
+        Assert.Subset(ListSubjects(plan.Ticks.Keys), ListSubjects(shown.Plan.Ticks));
         Assert.Equal(owner, await database.Calendars.FindOwner(shown.Plan.CalendarKey, Cancel));
+
+        static HashSet<string> ListSubjects(IEnumerable<string> entries) =>
+            entries.Select(entry => entry.Split(' ')[^1]).ToHashSet(StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public async Task What_was_checked_off_in_a_plan_gets_its_date_and_its_read_marks()
+    {
+        await using var database = await Open(new("3"));
+        var (_, owner) = await Owner(database, "3");
+
+        var plan = await database.Plans.FindLatest(owner, Cancel);
+
+        // The bank is empty, so the day's topics are unknown.
+        string[] expected =
+        [
+            "Closed 2026-12-28 replication/why", "Ran 2026-12-28 quorum", "Read 2026-12-28 replication/why",
+            "day Partitioning", $"round {plan!.Dates.First:O} Design",
+        ];
+        Assert.Equal(expected, plan.Ticks.Keys.Order(StringComparer.Ordinal));
+        var read = await database.Kept.GetReadTimes(owner, Cancel);
+        Assert.Equal(plan.Ticks["Ran 2026-12-28 quorum"], read["scenario/quorum"]);
+        Assert.Contains("guide/replication/why", read);
     }
 
     [Theory, MemberData(nameof(DataFormat.Sample), MemberType = typeof(DataFormat))]

@@ -48,21 +48,6 @@ public sealed class HomeTests(App app) : IClassFixture<App>
     }
 
     [Fact]
-    public async Task The_forms_of_the_last_release_still_open_the_day_and_tick_topics()
-    {
-        using var made = await Start(Date(14));
-        var token = (await _browser.Page("/")).QuerySelector("[name=__RequestVerificationToken]")!;
-        var signed = (token.GetAttribute("name")!, token.GetAttribute("value")!);
-        const string Tick = "topic replication/lag";
-
-        using var asked = await _browser.Post($"{Plan}/answer", signed);
-        using var ticked = await _browser.Post($"{Plan}/tick", signed, ("tick", Tick), ("done", "yes"));
-
-        Assert.StartsWith("/guides/", asked.Headers.Location!.OriginalString, StringComparison.Ordinal);
-        Assert.Equal(1L, await app.Query($"SELECT count(*) FROM study_plans WHERE ticks LIKE '%{Tick}%'"));
-    }
-
-    [Fact]
     public async Task Another_date_keeps_what_is_done()
     {
         using var made = await Start(Date(14));

@@ -58,15 +58,6 @@ internal sealed class InterviewPlanEndpoints(
             [FromForm] string? _,
             InterviewPlanEndpoints actions,
             HttpContext context) => context.RunWithDay(actions.Stop));
-        routes.MapPost($"{Url}/answer", ([FromForm] string? _, DayNavigator navigator, HttpContext context) =>
-            context.RunWithDay(async day => await navigator.Open(day, day.List[Activity.NewTopics])));
-        routes.MapPost($"{Url}/tick", (
-            [FromForm] FormValue[] tick,
-            [FromForm] string? done,
-            InterviewPlanEndpoints actions,
-            HttpContext context) =>
-            context.RunWithDay(day => actions.SetTopicsDone(day, tick, done == "yes")));
-        routes.MapGet($"/quiz/{QuizSlug}", () => TypedResults.LocalRedirect(Url));
     }
 
     /// <summary>Explains what's allowed, given the problem's name from the URL.</summary>
@@ -207,15 +198,6 @@ internal sealed class InterviewPlanEndpoints(
             await plans.SetCompleted(day.User, PlanLog.FormatEntry(PlanLog.DayOff, date), isOff);
         }
 
-        return Url;
-    }
-
-    /// <summary>Marks topics as done or not done, using the names from the form of data format 2.</summary>
-    private async Task<string?> SetTopicsDone(DailyPlan day, FormValue[] postedEntries, bool isDone)
-    {
-        var entries = day.Syllabus.Topics.Select(topic => PlanLog.TopicDone + topic.Slug)
-            .Intersect(postedEntries.Select(formValue => formValue.Text), StringComparer.Ordinal).ToList();
-        await plans.UpdateCompleted(day.User, isDone ? entries : [], entries.Contains);
         return Url;
     }
 }

@@ -136,13 +136,13 @@ internal sealed class DayReader(
             IsDesignRound = planLog.Round == RoundKind.Design,
         };
 
-    private IEnumerable<StudyAction> ListActivities(
+    private static IEnumerable<StudyAction> ListActivities(
         PlanLog planLog,
         ImmutableArray<TimedDesign> timed,
         ImmutableArray<MockSummary> rounds,
         Func<DateTimeOffset, DateOnly> dayOf) =>
     [
-        .. planLog.ListActivities(bank, dayOf),
+        .. planLog.ListActivities(),
         .. timed.Select(design => new StudyAction(design.Day, StudyActionKind.Timed, design.Mock.Slug)),
         .. rounds.Where(summary => summary.Role == MockRole.Interviewer)
             .Select(summary => new StudyAction(dayOf(summary.CreatedAt), StudyActionKind.ReadDesign, summary.Mock)),

@@ -37,9 +37,6 @@ internal sealed class PlanLog(FollowedPlan? plan)
     /// <summary>One of the date's items was started. The arguments are its key and its session's URL.</summary>
     public const string ItemStarted = "began";
 
-    /// <summary>How data format 2 names a topic that was marked as done; it has no date.</summary>
-    public const string TopicDone = "topic ";
-
     private readonly ILookup<string, (DateOnly Date, string[] Words)> _entries = (
         from entry in plan?.Ticks.Keys ?? []
         let words = entry.Split(' ')
@@ -51,9 +48,9 @@ internal sealed class PlanLog(FollowedPlan? plan)
     /// <summary>When the learner made the plan. Null if they only started an item of the default list.</summary>
     public DateTimeOffset? MadeAt => plan?.Minutes is null ? null : plan.StartedAt;
 
-    /// <summary>The coming round. Up to data format 6, the default list stored none, and taught design.</summary>
+    /// <summary>The coming round.</summary>
     public RoundKind Round => _entries[RoundChosen].Select(entry => Enum.Parse<RoundKind>(entry.Words[0]))
-        .FirstOrDefault(plan is { Minutes: null } ? RoundKind.Design : DefaultRound);
+        .FirstOrDefault(DefaultRound);
 
     /// <summary>The log entries that have the given verb.</summary>
     public IEnumerable<(DateOnly Date, string[] Words)> this[string verb] => _entries[verb];
@@ -75,9 +72,6 @@ internal sealed class PlanLog(FollowedPlan? plan)
             : null;
 
     public IEnumerable<DateOnly> ListDates(string verb) => _entries[verb].Select(entry => entry.Date);
-
-    public IEnumerable<StudyAction> ListActivities(QuestionBank bank, Func<DateTimeOffset, DateOnly> dayOf) =>
-        ListActivities().Concat(LegacyPlanLog.ListActivities(plan, bank, dayOf));
 
     public IEnumerable<StudyAction> ListActivities() => Enum.GetValues<StudyActionKind>()
         .SelectMany(

@@ -1,4 +1,5 @@
 using System.Net;
+using Interview.Data;
 using Interview.Data.Plans;
 using Interview.Practice.Planning;
 using Interview.Questions;
@@ -83,6 +84,8 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
         await plans.Follow(user, "one-week", new StudyDates(App.Today, Weekdays.All), null, "UTC", Cancel);
         await plans.UpdateCompleted(
             user, ["read replication/quorum", "day Partitioning", "do Replication"], _ => false, Cancel);
+        await App.Query("DELETE FROM applied_upgrades WHERE step = 8");
+        await App.Services.PrepareInterviewDatabase(Cancel);
         App.Pass(1);
 
         var home = await Home();

@@ -1,3 +1,4 @@
+using Interview.Data;
 using Interview.Data.Plans;
 using Interview.Mocks.Designs;
 using Interview.Practice.Planning;
@@ -240,13 +241,15 @@ public sealed class TodayTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task A_plan_of_the_last_release_goes_on_with_the_topics_that_were_ticked()
+    public async Task A_plan_of_format_2_goes_on_with_the_topics_that_were_ticked()
     {
         var student = await Start(10);
         var plans = App.Services.GetRequiredService<FollowedPlans>();
         var cancel = TestContext.Current.CancellationToken;
         await plans.Follow(student.User, "interview", new StudyDates(App.Today, Weekdays.All), null, "UTC", cancel);
         await plans.SetCompleted(student.User, "topic technique/answer-shape", isDone: true, cancel);
+        await App.Query("DELETE FROM applied_upgrades WHERE step = 8");
+        await App.Services.PrepareInterviewDatabase(cancel);
         App.Pass(1);
 
         var plan = await Browser.Page(Plan);
