@@ -15,7 +15,7 @@ public sealed class DeletionLogTests
         "Scorecards.cs",
 
         // These convert the rows of earlier releases.
-        "Step01NumericAnswers.cs", "Step02ShortInterviewDrafts.cs",
+        "Format8Test.cs", "Step01NumericAnswers.cs", "Step02ShortInterviewDrafts.cs",
 
         // This undoes an import, which is an edit like any other that a restore takes back.
         "ItemImports.cs",

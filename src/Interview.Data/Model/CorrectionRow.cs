@@ -13,6 +13,6 @@ internal sealed class CorrectionRow
     /// <summary>The hash of the question text used for grading, from the latest correction.</summary>
     public required string CorrectedHash { get; init; }
 
-    /// <summary>The correction history as JSON, or null if an earlier release made the only correction.</summary>
+    /// <summary>The correction history as JSON. An upgrade step fills it in where it's null.</summary>
     public required string? Entries { get; init; }
 }

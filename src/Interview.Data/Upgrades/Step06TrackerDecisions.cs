@@ -3,12 +3,13 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Webhooks;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Upgrades;
 
 /// <summary>Sends tracking systems the decisions on interviews that format 7 kept from them.</summary>
 /// <remarks>It looks back only as far as deliveries are kept, since they show whether a system has been told.</remarks>
-internal sealed class Step06TrackerDecisions(TimeProvider time) : IUpgradeStep
+internal sealed class Step06TrackerDecisions(TimeProvider time, ILogger<Step06TrackerDecisions> log) : IUpgradeStep
 {
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {
@@ -16,7 +17,8 @@ internal sealed class Step06TrackerDecisions(TimeProvider time) : IUpgradeStep
             .Select(row => row.OrganizationId).Distinct().ToListAsync(cancel);
         foreach (var team in teams)
         {
-            await Publish(new TeamContext(db, Guid.Empty, team, TeamRole.Owner, time.GetNow()), cancel);
+            var work = new TeamContext(db, Guid.Empty, team, TeamRole.Owner, time.GetNow());
+            await Conversion.Run(db, log, team, () => Publish(work, cancel), cancel);
         }
     }
 

@@ -20,6 +20,7 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
         (6, typeof(Step06TrackerDecisions)),
         (7, typeof(Step07TrackerGroups)),
         (8, typeof(Step08PlanEntries)),
+        (9, typeof(Step09Corrections)),
     ];
 
     public async Task RunPending(InterviewDb db, CancellationToken cancel)

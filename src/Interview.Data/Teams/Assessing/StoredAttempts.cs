@@ -51,6 +51,16 @@ internal sealed record StoredAttempts(
         return new KeyHistory(original, [.. updates], GetCorrections(original.ContentHash));
     }
 
+    /// <summary>Returns an answer with the score that it was saved with.</summary>
+    public ScoredAnswer ReadAnswer(SavedAnswer answer, bool needsVariant)
+    {
+        var asked = Texts[answer.ContentHash];
+        return new ScoredAnswer(
+            needsVariant ? asked.Draw(unchecked((ulong)answer.Seed)) : asked,
+            answer.Response == AttemptRow.GaveUp ? null : answer.Response,
+            answer.Score ?? 0);
+    }
+
     /// <summary>Grades the attempts.</summary>
     /// <param name="drawsVariants">
     /// Whether to generate each candidate's variant, which is slow and not needed for scores.
@@ -109,15 +119,6 @@ internal sealed record StoredAttempts(
         asked is OpenQuestion && !TextComparison.HasVariant(history.Latest, asked)
             ? history.Latest.DrawLike(asked)
             : null;
-
-    private ScoredAnswer ReadAnswer(SavedAnswer answer, bool needsVariant)
-    {
-        var asked = Texts[answer.ContentHash];
-        return new ScoredAnswer(
-            needsVariant ? asked.Draw(unchecked((ulong)answer.Seed)) : asked,
-            answer.Response == AttemptRow.GaveUp ? null : answer.Response,
-            answer.Score ?? 0);
-    }
 
     private AttemptItem BuildItem(
         SavedAnswer answer, KeyHistory history, SetSection section, SetSlot? slot, long tookMs, bool drawsVariant)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Interview.Questions;
 
 namespace Interview.Data.Teams.Reports;
@@ -13,7 +14,7 @@ internal sealed record AnswerScoring(ScoredAnswer Result, Correction? Correction
     /// <summary>Whether the team has agreed to <see cref="Reread"/>.</summary>
     public bool AcceptsReread { get; init; }
 
-    /// <summary>Whether an earlier release may have given a wrong score, which the team can review.</summary>
+    /// <summary>Whether the score may be wrong, which the team can review.</summary>
     public bool IsMisscored { get; init; }
 
     /// <summary>The text that scores the answer, with the key that its author wrote.</summary>
@@ -29,6 +30,10 @@ internal sealed record AnswerScoring(ScoredAnswer Result, Correction? Correction
 /// <param name="Score">The score, from 0 to 1.</param>
 internal sealed record ScoredAnswer(Question Question, string? Response, double Score)
 {
+    /// <summary>Identifies equal answers without holding their text. It's stored, so it must never change.</summary>
+    public string GetFingerprint(string? reread) => LinkKey.Hash(string.Create(
+        CultureInfo.InvariantCulture, $"{Question.ContentHash} {Question.Seed} {Score} {Response}\n{reread}"));
+
     /// <summary>Scores the answer by another text's key, or returns null if it doesn't fit that text.</summary>
     /// <param name="pairs">The new index of each reworded part. Parts with equal texts need none.</param>
     public ScoredAnswer? Rescore(Question text, IReadOnlyDictionary<int, int> pairs)

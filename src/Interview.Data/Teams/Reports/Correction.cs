@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 
@@ -19,7 +18,7 @@ public sealed record Correction
     /// <summary>The corrected question.</summary>
     public Question Text { get; }
 
-    /// <summary>The reason for the correction; empty if it's from an earlier release that didn't ask.</summary>
+    /// <summary>The reason for the correction, which can be empty.</summary>
     public string Reason => Entry.Reason;
 
     /// <summary>Whether the question is excluded from scoring.</summary>
@@ -51,11 +50,10 @@ public sealed record Correction
     /// <summary>Creates a correction that reaches only the answers to this text's wording.</summary>
     /// <param name="key">The indexes of the correct options, or null for the text's own key.</param>
     internal static Correction Create(Question text, IEnumerable<int>? key) =>
-        new(text, CreateEmptyEntry(text) with { Key = key?.Order().ToList(), Confirmed = [] });
+        new(text, CreateEmptyEntry(text) with { Key = key?.Order().ToList() });
 
     internal static Correction CreateExclusion(Question text) =>
         new(text, CreateEmptyEntry(text) with { IsLeftOut = true });
 
-    private static CorrectionEntry CreateEmptyEntry(Question text) =>
-        new(text.ContentHash, ImmutableDictionary<int, int>.Empty, Reason: "", Guid.Empty);
+    private static CorrectionEntry CreateEmptyEntry(Question text) => new(text.ContentHash, Reason: "", Guid.Empty);
 }

@@ -7,24 +7,27 @@ namespace Interview.Data.Teams.Reports;
 
 /// <summary>A correction as it's stored.</summary>
 /// <param name="CorrectedHash">The hash of the question text used for grading.</param>
-/// <param name="Same">
-/// For <see cref="Format8Scoring"/>, maps the original's parts to this text's. Null if a release matched all parts by
-/// position.
-/// </param>
 /// <param name="DecisionId">
 /// The ID shared by the <see cref="DecisionRow"/> entries for the decisions that it reopened.
 /// </param>
-internal sealed record CorrectionEntry(
-    string CorrectedHash, IReadOnlyDictionary<int, int>? Same, string Reason, Guid DecisionId)
+internal sealed record CorrectionEntry(string CorrectedHash, string Reason, Guid DecisionId)
 {
     /// <summary>
     /// The other wordings that a member confirmed for this key: by the hash of one of their texts, the new index of
-    /// each reworded part. Null up to format 8.
+    /// each reworded part.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public ImmutableDictionary<string, Dictionary<int, int>>? Confirmed { get; init; }
+    public IReadOnlyDictionary<string, Dictionary<int, int>>? Confirmed { get; init; }
 
-    /// <summary>Whether the team reviewed the scores of format 8 or earlier, which ends them.</summary>
+    /// <summary>Like <see cref="Confirmed"/>, but no one was asked, so these count only until a review.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyDictionary<string, Dictionary<int, int>>? Assumed { get; init; }
+
+    /// <summary>Scores that may be wrong, by their answer's fingerprint. They stand until a review.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyDictionary<string, double>? DoubtfulScores { get; init; }
+
+    /// <summary>Whether the team reviewed the question's scores.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsReview { get; init; }
 
@@ -41,9 +44,8 @@ internal sealed record CorrectionEntry(
     public IReadOnlyList<int>? Key { get; init; }
 
     /// <summary>Returns a question's entries, oldest first.</summary>
-    public static ImmutableArray<CorrectionEntry> Deserialize(CorrectionRow row) => row.Entries is { } json
-        ? JsonSerializer.Deserialize<ImmutableArray<CorrectionEntry>>(json)
-        : [new CorrectionEntry(row.CorrectedHash, Same: null, Reason: "", Guid.Empty)];
+    public static ImmutableArray<CorrectionEntry> Deserialize(CorrectionRow row) =>
+        JsonSerializer.Deserialize<ImmutableArray<CorrectionEntry>>(row.Entries!);
 
     public static string Serialize(IEnumerable<CorrectionEntry> entries) => JsonSerializer.Serialize(entries);
 }

@@ -9,7 +9,7 @@ namespace Interview.Data.Teams.Reports;
 
 /// <summary>Every text and key that a question has had in one test. It decides which key scores an answer.</summary>
 /// <remarks>
-/// A key scores only the answers to its own wording, and to the wordings that a member confirmed for that very key.
+/// A key scores only the answers to its own wording, and to the wordings that it lists.
 /// Each answer is compared with the key directly, so no series of small edits can carry a key to another question.
 /// </remarks>
 /// <param name="Updates">The texts that updates introduced, oldest first.</param>
@@ -32,6 +32,8 @@ internal sealed record KeyHistory(
     /// <summary>The latest correction other than an exclusion, or null.</summary>
     public Correction? LastRescoring => Corrections.LastOrDefault(correction => !correction.IsLeftOut);
 
+    private bool IsReviewed => Corrections.Any(correction => correction.Entry.IsReview);
+
     /// <summary>Adds a correction. An exclusion has to stay last to stay in effect.</summary>
     public KeyHistory With(Correction correction) =>
         this with { Corrections = Corrections.Insert(Corrections.Count(other => !other.IsLeftOut), correction) };
@@ -46,26 +48,32 @@ internal sealed record KeyHistory(
             return new AnswerScoring(asked, Correction: null) { Reread = reread, IsMisscored = reread is not null };
         }
 
-        var first = FindFirstOfWording(asked.Question);
-        var isFormat8 = Format8Scoring.Covers(this, first);
         var answer = reread is null ? asked : asked with { Response = reread };
         foreach (var correction in Corrections.Reverse().Where(correction => !correction.IsLeftOut))
         {
-            var isLeftToFormat8 = isFormat8 && correction.Entry.Confirmed is null;
-            if (!isLeftToFormat8
-                && FindPairs(asked.Question, correction) is { } pairs
-                && answer.Rescore(correction.Key, pairs) is { } result)
+            var pairs = FindPairs(asked.Question, correction);
+            var result = pairs is null ? null : answer.Rescore(correction.Key, pairs);
+            if (FindDoubtfulScore(asked, reread, correction) is { } score)
+            {
+                return new AnswerScoring((result ?? asked) with { Score = score }, correction)
+                {
+                    Reread = reread,
+                    AcceptsReread = score.Equals(result?.Score),
+                    IsMisscored = true,
+                };
+            }
+
+            if (result is not null)
             {
                 return new AnswerScoring(result, correction) { Reread = reread, AcceptsReread = true };
             }
         }
 
-        // All answers to one wording share a key, even if the correction that brought their own was undone.
-        var isFirst = first.ContentHash == asked.Question.ContentHash;
-        var uncorrected = isFirst ? asked : asked.Rescore(first, NoPairs) ?? asked;
-        return isFormat8
-            ? Format8Scoring.Score(this, uncorrected, reread)
-            : new AnswerScoring(uncorrected, Correction: null) { Reread = reread };
+        return new AnswerScoring(ScoreByFirstOfWording(asked), Correction: null)
+        {
+            Reread = reread,
+            IsMisscored = reread is not null && !IsReviewed,
+        };
     }
 
     /// <summary>Finds the key that scores the answers to a text.</summary>
@@ -102,7 +110,13 @@ internal sealed record KeyHistory(
             return NoPairs;
         }
 
-        foreach (var (hash, pairs) in correction.Entry.Confirmed ?? [])
+        var assumed = IsReviewed ? null : correction.Entry.Assumed;
+        if ((correction.Entry.Confirmed ?? assumed) is not { } wordings)
+        {
+            return null;
+        }
+
+        foreach (var (hash, pairs) in wordings)
         {
             var confirmed = Texts.FirstOrDefault(text => text.ContentHash == hash);
             if (confirmed is not null && TextComparison.HasVariant(confirmed, asked))
@@ -117,13 +131,25 @@ internal sealed record KeyHistory(
         return null;
     }
 
-    private Question FindFirstOfWording(Question asked)
+    private double? FindDoubtfulScore(ScoredAnswer asked, string? reread, Correction correction)
     {
-        if (Format8Scoring.Covers(this, asked))
+        if (correction.Entry.DoubtfulScores is not { } scores || IsReviewed)
+        {
+            return null;
+        }
+
+        return scores.TryGetValue(asked.GetFingerprint(reread), out var score) ? score : null;
+    }
+
+    /// <summary>Answers to one wording share a key, even if the correction that brought theirs was undone.</summary>
+    private ScoredAnswer ScoreByFirstOfWording(ScoredAnswer asked)
+    {
+        var first = Texts.FirstOrDefault(text => TextComparison.HasVariant(text, asked.Question));
+        if (first is null || first.ContentHash == asked.Question.ContentHash)
         {
             return asked;
         }
 
-        return Texts.FirstOrDefault(text => TextComparison.HasVariant(text, asked)) ?? asked;
+        return asked.Rescore(first, NoPairs) ?? asked;
     }
 }

@@ -91,7 +91,7 @@ internal static class ComparableUpdate
     private static StoredAttempts AddText(StoredAttempts stored, QuestionEdit edit)
     {
         var original = stored.Map.GetOriginalHash(edit.Before.ContentHash);
-        var text = new UpdatedText(edit.After.Id, edit.After.ContentHash, original) { IsVerified = true };
+        var text = new UpdatedText(edit.After.Id, edit.After.ContentHash, original);
         var texts = new Dictionary<string, Question>(stored.Texts, StringComparer.Ordinal)
         {
             [edit.Before.ContentHash] = edit.Before,

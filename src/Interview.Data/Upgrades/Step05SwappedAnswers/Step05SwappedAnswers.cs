@@ -3,13 +3,13 @@ using Interview.Data.Model;
 using Interview.Data.Sessions;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Teams.Webhooks;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Upgrades;
 
@@ -18,7 +18,8 @@ namespace Interview.Data.Upgrades;
 /// decisions that they led to.
 /// </summary>
 /// <remarks>The answers themselves never changed, so only the stored pairs have to.</remarks>
-internal sealed class Step05SwappedAnswers(QuestionSnapshots snapshots, TimeProvider time) : IUpgradeStep
+internal sealed class Step05SwappedAnswers(
+    QuestionSnapshots snapshots, TimeProvider time, ILogger<Step05SwappedAnswers> log) : IUpgradeStep
 {
     private const string UpdateReason = "The question was edited.";
 
@@ -31,27 +32,56 @@ internal sealed class Step05SwappedAnswers(QuestionSnapshots snapshots, TimeProv
     /// <summary>Checks each test once, in a transaction of its own.</summary>
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {
-        var updated = await db.Assessments.Where(row => row.VersionMap != null).ToListAsync(cancel);
-        foreach (var test in updated.Where(row => VersionMap.Of(row).Texts.Any(text => !text.IsVerified)))
+        var tests = await db.Assessments.Where(row => row.VersionMap != null)
+            .Select(row => new { row.Id, row.OrganizationId })
+            .ToListAsync(cancel);
+        foreach (var test in tests)
         {
-            await using var transaction = await db.Database.BeginTransactionAsync(cancel);
             var work = new TeamContext(db, Guid.Empty, test.OrganizationId, TeamRole.Owner, time.GetNow());
-            await work.Lock();
-            var current = await work.QueryAssessment(test.Id).SingleAsync(cancel);
-            await Repair(work, current, cancel);
-            await transaction.CommitAsync(cancel);
-            db.ChangeTracker.Clear();
+            await Conversion.Run(db, log, test.Id, () => Repair(work, test.Id, cancel), cancel);
         }
     }
 
+    /// <summary>Repeats a question's updates in order, each from the text before it.</summary>
+    private static Format8Question RepairQuestion(Format8Question question)
+    {
+        var original = question.Original;
+        var updates = new List<(Format8Text Entry, Question Text)>();
+        var corrections = question.Corrections;
+        var previous = original;
+        ImmutableArray<int> storedPlaces = [.. QuestionPart.Extract(original).Select(part => part.Index)];
+        var repairedPlaces = storedPlaces;
+        foreach (var (entry, text) in question.Updates)
+        {
+            ImmutableArray<int> moves = [.. storedPlaces.Zip(entry.Places).Order().Select(pair => pair.Second)];
+            if (!entry.IsVerified)
+            {
+                moves = GuessedPairs.UndoSwaps(previous, text, moves);
+            }
+
+            var repaired = entry with { Places = [.. repairedPlaces.Select(place => moves[place])], IsVerified = true };
+            if (!entry.IsVerified)
+            {
+                corrections = [.. corrections.Select(other => RepairCorrection(other, original, entry, repaired))];
+            }
+
+            updates.Add((repaired, text));
+            previous = text;
+            storedPlaces = entry.Places;
+            repairedPlaces = repaired.Places;
+        }
+
+        return question with { Updates = [.. updates], Corrections = corrections };
+    }
+
     /// <summary>Gives the correction that an update made its repaired pairs, or says that they're uncertain.</summary>
-    private static Correction RepairCorrection(
-        Correction correction, Question original, UpdatedText stored, UpdatedText repaired)
+    private static Format8Correction RepairCorrection(
+        Format8Correction correction, Question original, Format8Text stored, Format8Text repaired)
     {
         var entry = correction.Entry;
-        var isFromUpdate = entry is { Reason: UpdateReason, Same: not null }
+        var isFromUpdate = correction is { Entry.Reason: UpdateReason, Same: not null }
             && entry.CorrectedHash == stored.Hash
-            && entry.Same.OrderBy(pair => pair.Key).Select(pair => pair.Value).SequenceEqual(stored.Places);
+            && correction.Same.OrderBy(pair => pair.Key).Select(pair => pair.Value).SequenceEqual(stored.Places);
         if (!isFromUpdate)
         {
             return correction;
@@ -60,7 +90,8 @@ internal sealed class Step05SwappedAnswers(QuestionSnapshots snapshots, TimeProv
         if (!repaired.Places.SequenceEqual(stored.Places))
         {
             var pairs = repaired.Places.Index().ToDictionary(pair => pair.Index, pair => pair.Item);
-            entry = entry with { Same = pairs, Reason = RepairedReason };
+            correction = correction with { Same = pairs };
+            entry = entry with { Reason = RepairedReason };
         }
 
         if (GuessedPairs.AffectScores(original, correction.Text, repaired.Places))
@@ -71,23 +102,12 @@ internal sealed class Step05SwappedAnswers(QuestionSnapshots snapshots, TimeProv
         return correction with { Entry = entry };
     }
 
-    private async Task Repair(TeamContext work, AssessmentRow test, CancellationToken cancel)
+    private static async Task ReopenDecisions(
+        TeamContext work, Format8Test before, Format8Test after, CancellationToken cancel)
     {
-        var attempts = new GradedAttempts(snapshots, new QuestionRevisions(snapshots));
-        var finished = GradedAttempts.QueryFinishedIds(work.Db, test.Id, work.Now);
-        var before = await attempts.LoadStored(work.Db, test, finished, only: null, cancel);
-        var after = before;
-        foreach (var item in before.Set.Items.Where(item => before.Map.FindLatest(item.ContentHash) is not null))
-        {
-            after = await RepairQuestion(work.Db, after, await attempts.LoadQuestion(work.Db, item, cancel), cancel);
-            await Corrections.ReplaceCorrections(
-                work, test.Id, item.Question, item.ContentHash, after.GetCorrections(item.ContentHash));
-        }
-
-        await SetUpdateWriter.SaveTest(work, test with { VersionMap = after.Map.Serialize() });
-        await work.Db.SaveChangesAsync(cancel);
+        var test = before.Stored.Assessment;
         var estimates = await StoredEstimates.Load(work.Db, test.Id, cancel);
-        var changes = ComparableUpdate.Compare(before, after, estimates).Changes;
+        var changes = ComparableUpdate.Compare(before.Convert(), after.Convert(), estimates).Changes;
         if (changes.IsEmpty)
         {
             return;
@@ -104,40 +124,30 @@ internal sealed class Step05SwappedAnswers(QuestionSnapshots snapshots, TimeProv
         await work.WriteAuditEntry(TeamAction.UpdatedTest, test.Id, details);
     }
 
-    /// <summary>Repeats a question's updates in order, each from the text before it.</summary>
-    private async Task<StoredAttempts> RepairQuestion(
-        InterviewDb db, StoredAttempts stored, Question original, CancellationToken cancel)
+    private async Task Repair(TeamContext work, Guid id, CancellationToken cancel)
     {
-        var texts = stored.Map.Texts;
-        var corrections = stored.GetCorrections(original.ContentHash);
-        var previous = original;
-        ImmutableArray<int> storedPlaces = [.. QuestionPart.Extract(original).Select(part => part.Index)];
-        var repairedPlaces = storedPlaces;
-        foreach (var (index, text) in texts.Index().Where(entry => entry.Item.OriginalHash == original.ContentHash))
+        await work.Lock();
+        var test = await work.QueryAssessment(id).SingleAsync(cancel);
+        if (Format8Map.Of(test).Texts.All(text => text.IsVerified))
         {
-            var question = await snapshots.Load(db, text.Question, text.Hash, cancel);
-            ImmutableArray<int> moves = [.. storedPlaces.Zip(text.Places).Order().Select(pair => pair.Second)];
-            if (!text.IsVerified)
-            {
-                moves = GuessedPairs.UndoSwaps(previous, question, moves);
-            }
-
-            var repaired = text with { Places = [.. repairedPlaces.Select(place => moves[place])], IsVerified = true };
-            if (!text.IsVerified)
-            {
-                corrections = [.. corrections.Select(other => RepairCorrection(other, original, text, repaired))];
-            }
-
-            texts = texts.SetItem(index, repaired);
-            previous = question;
-            storedPlaces = text.Places;
-            repairedPlaces = repaired.Places;
+            return;
         }
 
-        return stored with
+        var finished = GradedAttempts.QueryFinishedIds(work.Db, id, work.Now);
+        var before = await Format8Test.Load(work.Db, snapshots, test, finished, cancel);
+        var after = before with { Questions = [.. before.Questions.Select(RepairQuestion)] };
+        var map = before.Map;
+        foreach (var (stored, repaired) in before.Questions.Zip(after.Questions))
         {
-            Map = stored.Map with { Texts = texts },
-            Corrections = stored.Corrections.SetItem(original.ContentHash, corrections),
-        };
+            await after.SaveCorrections(work.Db, repaired, cancel);
+            foreach (var (storedUpdate, repairedUpdate) in stored.Updates.Zip(repaired.Updates))
+            {
+                map = map with { Texts = map.Texts.Replace(storedUpdate.Entry, repairedUpdate.Entry) };
+            }
+        }
+
+        await SetUpdateWriter.SaveTest(work, test with { VersionMap = map.Serialize() });
+        await work.Db.SaveChangesAsync(cancel);
+        await ReopenDecisions(work, before, after, cancel);
     }
 }

@@ -4,6 +4,7 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
 using Interview.Data.Tests.Startup;
+using Interview.Data.Upgrades;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -186,6 +187,7 @@ public abstract class CorrectionTests(Database database)
         await using var db = database.Context();
         await db.Corrections.Where(row => row.AssessmentId == round.Assessment)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Entries, (string?)null), Learner.Cancel);
+        await database.RunUpgradeStep<Step09Corrections>();
 
         Assert.Equal(("0 Open", 1), (await round.Overview(), (await round.Report()).Misscored));
         Assert.Equal(TeamOutcome.Succeeded, await round.Applies(request));

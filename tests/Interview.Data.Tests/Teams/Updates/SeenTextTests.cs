@@ -3,6 +3,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Upgrades;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Tests.Teams.Updates;
@@ -382,13 +383,48 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
         var corrected = (await test.Edit("How long?", "kind: numeric\nanswer: 2 s")).ContentHash;
         var request = new CorrectionRequest(original, corrected);
         await Apply(test, await test.Team.Confirms(test.Id, request));
-        await StoreCorrection(test, original, new(corrected, new Dictionary<int, int>(), "Why", Guid.Empty));
+        await StoreCorrection(test, original, new(corrected, "Why", Guid.Empty));
         Assert.Equal("1/2", await test.GetScores());
         Assert.Equal(1, (await FindReport(test)).Misscored);
 
         await Apply(test, await test.Team.Confirms(test.Id, request));
 
         Assert.Equal("2/2", await test.GetScores());
+    }
+
+    [Fact]
+    public async Task A_correction_of_format_8_goes_on_scoring_later_answers_to_the_original_wording()
+    {
+        var test = await OpenTest.Create(fixture.Database, "kind: numeric\nanswer: 20", "How mny?");
+        var original = (await test.GetItems(await test.Take("20", "0")))[0].ContentHash;
+        var corrected = (await test.Edit("How many?", "kind: numeric\nanswer: 30")).ContentHash;
+        await Apply(test, await test.Team.Confirms(test.Id, new CorrectionRequest(original, corrected)));
+        await StoreCorrection(test, original, new(corrected, "Why", Guid.Empty));
+
+        await test.Take("30", "0");
+
+        Assert.Equal(("1/2, 2/2", 0), (await test.GetScores(), (await FindReport(test)).Misscored));
+    }
+
+    [Fact]
+    public async Task A_rewording_whose_key_was_undone_in_format_8_keeps_the_original_key_until_it_is_reviewed()
+    {
+        var test = await OpenTest.Create(fixture.Database, "kind: numeric\nanswer: 20", "How mny?");
+        var original = (await test.GetItems(await test.Take("20", "0")))[0].ContentHash;
+        var edited = (await test.Edit("How many?", "kind: numeric\nanswer: 30")).ContentHash;
+        await test.Update();
+        await test.Take("30", "0");
+        await using var db = fixture.Database.Context();
+        var query = db.Assessments.Where(row => row.Id == test.Id);
+        var map = Format8Map.Of(await query.SingleAsync(Cancel));
+        map = map with { Texts = [map.Texts[0] with { GradingHash = edited }] };
+        await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.VersionMap, map.Serialize()), Cancel);
+
+        await fixture.Database.RunUpgradeStep<Step09Corrections>();
+
+        Assert.Equal(("2/2, 1/2", 1), (await test.GetScores(), (await FindReport(test)).Misscored));
+        Assert.Equal(TeamOutcome.Succeeded, await Apply(test, new CorrectionRequest(original, original)));
+        Assert.Equal(("2/2, 2/2", 0), (await test.GetScores(), (await FindReport(test)).Misscored));
     }
 
     [Fact]
@@ -414,10 +450,10 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
     {
         await using var db = fixture.Database.Context();
         var query = db.Assessments.Where(row => row.Id == test.Id);
-        var map = VersionMap.Of(await query.SingleAsync(Cancel));
+        var map = Format8Map.Of(await query.SingleAsync(Cancel));
         map = map with { Texts = [map.Texts[0] with { GradingHash = original, Places = [0, 1] }] };
         await query.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.VersionMap, map.Serialize()), Cancel);
-        var entry = new CorrectionEntry(original, new Dictionary<int, int>(), "Why", Guid.Empty) { Key = [0, 1] };
+        var entry = new CorrectionEntry(original, "Why", Guid.Empty) { Key = [0, 1] };
         await StoreCorrection(test, original, entry);
         Assert.Equal("2/2, 2/2", await test.GetScores());
     }
@@ -432,9 +468,10 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
             ContentHash = original,
             QuestionId = test.First.Question,
             CorrectedHash = entry.CorrectedHash,
-            Entries = CorrectionEntry.Serialize([entry]),
+            Entries = CorrectionEntry.Serialize([entry]).Replace("[{", """[{"Same":{},""", StringComparison.Ordinal),
         });
         await db.SaveChangesAsync(Cancel);
+        await fixture.Database.RunUpgradeStep<Step09Corrections>();
     }
 
     private Task<OpenTest> Create() => OpenTest.Create(fixture.Database, body: Survives + LogIsCorrect);

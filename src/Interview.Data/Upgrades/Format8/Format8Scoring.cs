@@ -1,19 +1,20 @@
 using System.Collections.Immutable;
-using Interview.Data.Teams.Updates;
+using Interview.Data.Teams.Reports;
 using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Numeric;
 
-namespace Interview.Data.Teams.Reports;
+namespace Interview.Data.Upgrades;
 
 /// <summary>
-/// Keeps the scores that updates and corrections gave up to format 8. They reached every wording of a question, through
+/// Scores an answer as updates and corrections did up to format 8. They reached every wording of a question, through
 /// its original text, so any that changed the score of another wording is flagged for the team to review.
 /// </summary>
 /// <param name="Saved">The variant that was asked, the response, and the score that it got then.</param>
 /// <param name="Reread">The corrected parse of a response that an earlier release misread; otherwise, null.</param>
-/// <param name="Corrections">Those corrections, oldest first, without exclusions.</param>
-internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, ImmutableArray<Correction> Corrections)
+/// <param name="Corrections">The corrections, oldest first, without exclusions.</param>
+internal sealed record Format8Scoring(
+    ScoredAnswer Saved, string? Reread, ImmutableArray<Format8Correction> Corrections)
 {
     /// <summary>
     /// If the candidate saw an updated text, their answer to it, and each original part's index in that text.
@@ -36,19 +37,20 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
                 return Reread is not null;
             }
 
-            var wasScoredByPosition = latest.Entry.Same is null;
+            var wasScoredByPosition = latest.Same is null;
             if (!wasScoredByPosition)
             {
                 return false;
             }
 
             // Apply the same text again, but match its options by their wording.
-            var rescored = this with { Corrections = Corrections.Add(Correction.Create(latest.Text, key: null)) };
+            var rescored = this with { Corrections = Corrections.Add(latest with { Same = [] }) };
             return !rescored.AfterTextCorrections.Score.Equals(AfterTextCorrections.Score);
         }
     }
 
-    private ImmutableArray<Correction> TextCorrections => Corrections.RemoveAll(correction => !correction.ChangesText);
+    private ImmutableArray<Format8Correction> TextCorrections =>
+        Corrections.RemoveAll(correction => !correction.ChangesText);
 
     private ScoredAnswer AfterTextCorrections
     {
@@ -61,7 +63,7 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
             }
 
             var latest = textCorrections[^1];
-            var wasScoredByPosition = latest.Entry.Same is null;
+            var wasScoredByPosition = latest.Same is null;
             return wasScoredByPosition
                 ? ScoreByPosition(latest.Text.Draw(Saved.Question.Seed))
                 : ApplyCorrections(textCorrections);
@@ -71,46 +73,36 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
     private ScoredAnswer AfterRereading =>
         Reread is null ? Saved : Saved with { Response = Reread, Score = Saved.Question.Mark(Reread).Score };
 
-    /// <summary>Determines whether a text is from format 8 or earlier, and its scores aren't reviewed.</summary>
-    public static bool Covers(KeyHistory history, Question text) =>
-        (text.ContentHash == history.Original.ContentHash || FindUpdate(history, text) is not null)
-        && !history.Corrections.Any(correction => correction.Entry.IsReview);
-
-    /// <summary>Scores an answer to a text that this class covers.</summary>
-    public static AnswerScoring Score(KeyHistory history, ScoredAnswer asked, string? reread)
+    /// <summary>Returns an answer's score, and whether the team has to review it.</summary>
+    public static (double Score, bool IsMisscored) Score(Format8Question question, ScoredAnswer asked, string? reread)
     {
-        var corrections = history.Corrections.RemoveAll(other => other.IsLeftOut || other.Entry.Confirmed is not null);
+        var corrections = question.Corrections.RemoveAll(correction => correction.Entry.IsLeftOut);
         var scoring = new Format8Scoring(asked, reread, corrections);
-        if (FindUpdate(history, asked.Question) is { } text)
+        if (FindUpdate(question, asked.Question) is { } text)
         {
-            var saved = MapToOriginal(asked, text, history.Original);
+            var saved = MapToOriginal(asked, text, question.Original);
             scoring = scoring with { Saved = saved, Updated = (asked, text.Places) };
         }
 
-        var result = new AnswerScoring(scoring.Result, corrections.LastOrDefault());
+        var result = scoring.Result;
+        var scoringText = corrections.LastOrDefault()?.Text ?? result.Question;
 
         // Without an update, a member saw both texts and the changes before they applied a correction.
-        var hasOtherWordingsScore = !result.Result.Score.Equals(asked.Score)
-            && history.Updates.Any(update => update.Entry.GradingHash is not null)
-            && !TextComparison.HasVariant(result.Text, asked.Question);
-        var isUnconverted = FindReplacedUnit(asked.Question, result.Text) is not null
-            && asked.Rescore(result.Text, ImmutableDictionary<int, int>.Empty) is { } converted
-            && !converted.Score.Equals(result.Result.Score);
-        return result with
-        {
-            Reread = reread,
-            AcceptsReread = scoring.TextCorrections is [.., { Entry.Same: not null }],
-            IsMisscored = hasOtherWordingsScore || isUnconverted || scoring.IsMisread,
-        };
+        var hasOtherWordingsScore = !result.Score.Equals(asked.Score)
+            && !question.Updates.IsEmpty
+            && !TextComparison.HasVariant(scoringText, asked.Question);
+        var isUnconverted = FindReplacedUnit(asked.Question, scoringText) is not null
+            && asked.Rescore(scoringText, ImmutableDictionary<int, int>.Empty) is { } converted
+            && !converted.Score.Equals(result.Score);
+        return (result.Score, hasOtherWordingsScore || isUnconverted || scoring.IsMisread);
     }
 
-    private static UpdatedText? FindUpdate(KeyHistory history, Question text) => history.Updates
+    private static Format8Text? FindUpdate(Format8Question question, Question text) => question.Updates
         .Select(update => update.Entry)
-        .LastOrDefault(entry =>
-            entry.GradingHash is not null && entry.Hash == text.ContentHash && entry.Hash != entry.OriginalHash);
+        .LastOrDefault(entry => entry.Hash == text.ContentHash && entry.Hash != entry.OriginalHash);
 
     /// <summary>Maps an answer to the original text, so that the same corrections score it.</summary>
-    private static ScoredAnswer MapToOriginal(ScoredAnswer answer, UpdatedText text, Question original)
+    private static ScoredAnswer MapToOriginal(ScoredAnswer answer, Format8Text text, Question original)
     {
         var originalIndexes = text.Places.Index().ToDictionary(pair => pair.Item, pair => pair.Index);
         var response = answer.Response is null ? null : RepeatUnit(answer.Response, answer.Question, original);
@@ -144,10 +136,10 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
         return answer with { Score = correct.Contains(chosen) ? 1 : 0 };
     }
 
-    private ScoredAnswer ApplyCorrections(ImmutableArray<Correction> corrections)
+    private ScoredAnswer ApplyCorrections(ImmutableArray<Format8Correction> corrections)
     {
         var answer = AfterRereading;
-        foreach (var correction in corrections.Where(correction => correction.Entry.Same is not null))
+        foreach (var correction in corrections.Where(correction => correction.Same is not null))
         {
             answer = ApplyCorrection(answer, correction);
         }
@@ -156,7 +148,7 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
     }
 
     /// <summary>Rescores an answer against corrected text. An answer that can't be mapped is left unchanged.</summary>
-    private ScoredAnswer ApplyCorrection(ScoredAnswer before, Correction correction)
+    private ScoredAnswer ApplyCorrection(ScoredAnswer before, Format8Correction correction)
     {
         var asked = Updated?.Answer ?? Saved;
         if (correction.Text.DrawLike(asked.Question) is not { } variant)
@@ -170,7 +162,7 @@ internal sealed record Format8Scoring(ScoredAnswer Saved, string? Reread, Immuta
             return before with { Question = variant };
         }
 
-        var pairs = correction.Entry.Same!;
+        var pairs = correction.Same!;
         if (Updated is { Places: var places })
         {
             pairs = pairs.Where(pair => pair.Key < places.Length)

@@ -1,0 +1,48 @@
+using Interview.Data.Model;
+using Interview.Data.Sessions;
+using Interview.Data.Teams;
+using Interview.Data.Teams.Assessing;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
+
+namespace Interview.Data.Upgrades;
+
+/// <summary>Rewrites the corrections of formats up to 8, so that today's rules give every answer its score.</summary>
+/// <remarks>
+/// Those corrections reached every wording of a question, so each one now lists them as assumed. Every answer is then
+/// scored both ways. A score that differs, or that came from another wording's key, is stored as doubtful, and stands
+/// until the team reviews it.
+/// </remarks>
+internal sealed class Step09Corrections(QuestionSnapshots snapshots, ILogger<Step09Corrections> log) : IUpgradeStep
+{
+    public async Task Run(InterviewDb db, CancellationToken cancel)
+    {
+        var tests = await db.Assessments
+            .Where(row => row.VersionMap != null || db.Corrections.Any(correction => correction.AssessmentId == row.Id))
+            .Select(row => new { row.Id, row.OrganizationId })
+            .ToListAsync(cancel);
+        foreach (var test in tests)
+        {
+            var work = new TeamContext(db, Guid.Empty, test.OrganizationId, TeamRole.Owner, Now: default);
+            await Conversion.Run(db, log, test.Id, () => Convert(work, test.Id, cancel), cancel);
+        }
+    }
+
+    private async Task Convert(TeamContext work, Guid id, CancellationToken cancel)
+    {
+        await work.Lock();
+        var row = await work.QueryAssessment(id).SingleAsync(cancel);
+
+        // Attempts that are still running have answers, too.
+        var sessions = GradedAttempts.QuerySessions(work.Db, id).Select(session => session.Id);
+        var test = await Format8Test.Load(work.Db, snapshots, row, sessions, cancel);
+        foreach (var question in test.Questions)
+        {
+            var converted = question.Convert();
+            if (converted != question)
+            {
+                await test.SaveCorrections(work.Db, converted, cancel);
+            }
+        }
+    }
+}
