@@ -13,6 +13,13 @@ if (args is [_, _, "restore", var backup, var step])
     return;
 }
 
+if (args is [_, _, "upgrade", var content, var now, var writes])
+{
+    var culture = CultureInfo.InvariantCulture;
+    await KilledUpgrade.Run(database, content, DateTimeOffset.Parse(now, culture), int.Parse(writes, culture));
+    return;
+}
+
 // Answers as fast as it can and prints "session index try" of every answer that is acknowledged, until it is killed.
 const int Learners = 32;
 

@@ -1,4 +1,5 @@
 using Interview.Data.Tests.Databases;
+using Interview.Questions;
 
 namespace Interview.Data.Tests.Formats;
 
@@ -7,23 +8,33 @@ internal static class Upgrade
 {
     public static async Task<Database> OnSqlite(DataFormat format)
     {
-        var database = new SqliteDatabase { Questions = DataFormat.NoQuestions() };
-        Directory.CreateDirectory(Path.GetDirectoryName(database.File)!);
-        File.Copy(format.File, database.File);
+        var database = CopyToSqlite(format, DataFormat.NoQuestions());
         await database.InitializeAsync();
         return database;
     }
 
-    /// <summary>Copies the file's rows into a database with the tables of that format, then upgrades it.</summary>
     public static async Task<Database> OnPostgreSql(DataFormat format, OwnServer server)
     {
-        var database = new PostgreSqlDatabase(server) { Questions = DataFormat.NoQuestions() };
-        await using (var services = await database.Start())
-        {
-            await PostgreSqlCopy.Fill(services, format.File);
-        }
-
+        var database = await CopyToPostgreSql(format, DataFormat.NoQuestions(), server);
         await database.InitializeAsync();
+        return database;
+    }
+
+    /// <summary>Copies the file, without upgrading it.</summary>
+    public static Database CopyToSqlite(DataFormat format, IQuestionSource questions)
+    {
+        var database = new SqliteDatabase { Questions = questions };
+        Directory.CreateDirectory(Path.GetDirectoryName(database.File)!);
+        File.Copy(format.File, database.File);
+        return database;
+    }
+
+    /// <summary>Copies the file's rows into a database with the tables of that format.</summary>
+    public static async Task<Database> CopyToPostgreSql(DataFormat format, IQuestionSource questions, OwnServer server)
+    {
+        var database = new PostgreSqlDatabase(server) { Questions = questions };
+        await using var services = await database.Start();
+        await PostgreSqlCopy.Fill(services, format.File);
         return database;
     }
 }

@@ -412,9 +412,10 @@ public sealed class SeenTextTests(SqliteWithoutBank fixture) : IClassFixture<Sql
         var test = await OpenTest.Create(fixture.Database, "kind: numeric\nanswer: 20", "How mny?");
         var original = (await test.GetItems(await test.Take("20", "0")))[0].ContentHash;
         var edited = (await test.Edit("How many?", "kind: numeric\nanswer: 30")).ContentHash;
-        await test.Update();
+        await test.Update(await test.ConfirmAll());
         await test.Take("30", "0");
         await using var db = fixture.Database.Context();
+        await db.Corrections.Where(row => row.AssessmentId == test.Id).ExecuteDeleteAsync(Cancel);
         var query = db.Assessments.Where(row => row.Id == test.Id);
         var map = Format8Map.Of(await query.SingleAsync(Cancel));
         map = map with { Texts = [map.Texts[0] with { GradingHash = edited }] };
