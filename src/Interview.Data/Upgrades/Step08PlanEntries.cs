@@ -15,7 +15,8 @@ namespace Interview.Data.Upgrades;
 /// Up to format 3, an entry had no date, and a guide or a scenario that was read in a plan had no read mark of its own.
 /// Up to format 6, the default list stored no round, and taught design. An entry that nothing reads stays as it is.
 /// </remarks>
-internal sealed class Step08PlanEntries(IQuestionSource questions, ILogger<Step08PlanEntries> log) : IUpgradeStep
+/// <param name="bank">Has the presets, whose days the oldest entries name.</param>
+internal sealed class Step08PlanEntries(ILogger<Step08PlanEntries> log, QuestionBank? bank = null) : IUpgradeStep
 {
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {
@@ -101,7 +102,7 @@ internal sealed class Step08PlanEntries(IQuestionSource questions, ILogger<Step0
 
     private IEnumerable<string> ListTopics(string dayTitle, string preset)
     {
-        var presets = (questions as QuestionBank)?.Plans ?? [];
+        var presets = bank?.Plans ?? [];
 
         // False sorts before true, so a day's title is looked up in the learner's own preset first.
         return presets.OrderBy(other => other.Slug != preset)

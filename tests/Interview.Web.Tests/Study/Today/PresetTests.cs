@@ -28,7 +28,7 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
     }
 
     [Fact]
-    public async Task The_default_list_is_about_distributed_systems_but_a_stored_one_keeps_its_round()
+    public async Task The_default_list_is_about_distributed_systems_but_an_upgraded_one_keeps_its_round()
     {
         await Browser.Answer("replication/quorum-overlap", ("answer", "0"));
         await Open();
@@ -36,6 +36,7 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
 
         await App.Services.GetRequiredService<FollowedPlans>()
             .UpdateCompleted((await Student.FindLatest(App)).User, [], _ => true, Cancel);
+        await UpgradePlans();
 
         Assert.Contains("System design", Text((await Browser.Page("/quiz/exam")).Body), StringComparison.Ordinal);
     }
@@ -84,8 +85,7 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
         await plans.Follow(user, "one-week", new StudyDates(App.Today, Weekdays.All), null, "UTC", Cancel);
         await plans.UpdateCompleted(
             user, ["read replication/quorum", "day Partitioning", "do Replication"], _ => false, Cancel);
-        await App.Query("DELETE FROM applied_upgrades WHERE step = 8");
-        await App.Services.PrepareInterviewDatabase(Cancel);
+        await UpgradePlans();
         App.Pass(1);
 
         var home = await Home();
@@ -141,4 +141,10 @@ public sealed class PresetTests(AppWithClock app) : PlanTest(app)
 
     private async Task<Uri> GetCalendarUrl() =>
         new((await Browser.Page(Plan)).QuerySelector("a[download]")!.GetAttribute("href")!);
+
+    private async Task UpgradePlans()
+    {
+        await App.Query("DELETE FROM applied_upgrades WHERE step = 8");
+        await App.Services.PrepareInterviewDatabase(Cancel);
+    }
 }
