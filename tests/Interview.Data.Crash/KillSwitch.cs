@@ -5,14 +5,15 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Data.Crash;
 
-/// <summary>Lets a number of writes and commits through, and calls <paramref name="kill"/> before any other.</summary>
-public sealed class KillSwitch(int allowedWrites, Action kill) : DbCommandInterceptor, IDbTransactionInterceptor
+/// <summary>Counts writes and commits, and kills the app before one of them.</summary>
+/// <param name="isDue">Decides that, given the number of writes so far.</param>
+public sealed class KillSwitch(Func<int, bool> isDue, Action kill) : DbCommandInterceptor, IDbTransactionInterceptor
 {
     private static readonly string[] WriteVerbs = ["INSERT", "UPDATE", "DELETE"];
 
     public int Writes { get; private set; }
 
-    public bool HasKilled => Writes > allowedWrites;
+    public bool HasKilled { get; private set; }
 
     public void AddTo(IServiceCollection services) => services
         .AddSingleton<IInterceptor>(this)
@@ -59,10 +60,12 @@ public sealed class KillSwitch(int allowedWrites, Action kill) : DbCommandInterc
 
     private void Count()
     {
-        Writes++;
-        if (HasKilled)
+        if (HasKilled || isDue(Writes))
         {
+            HasKilled = true;
             kill();
         }
+
+        Writes++;
     }
 }

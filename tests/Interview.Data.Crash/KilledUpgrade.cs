@@ -13,7 +13,7 @@ internal static class KilledUpgrade
             .AddSingleton<TimeProvider>(new StoppedClock(now))
             .AddSingleton(QuestionBank.Load(content))
             .AddInterviewData(database);
-        new KillSwitch(allowedWrites, Kill).AddTo(services);
+        new KillSwitch(writes => writes == allowedWrites, Kill).AddTo(services);
         await using var app = services.BuildServiceProvider();
         await app.PrepareInterviewDatabase();
     }

@@ -8,6 +8,7 @@ using Interview.Data.Upgrades;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 
 namespace Interview.Data.Tests.Formats;
 
@@ -24,17 +25,19 @@ public abstract class KilledUpgradeTests
     {
         await using var database = await Copy(new(format), Bank.Value);
         await Use(database, Migrate);
-        var stoppedSteps = new HashSet<int>();
 
-        // Each start gets one write further into a step than the one before.
-        var allowedWrites = 0;
-        while (!await TryStart(database, new KillSwitch(allowedWrites, () => throw new IOException("Killed"))))
+        foreach (var (index, _) in UpgradeRunner.Steps.Index())
         {
-            var isNextStep = stoppedSteps.Add(await Use(database, db => db.AppliedUpgrades.CountAsync(Cancel)));
-            allowedWrites = isNextStep ? 0 : allowedWrites + 1;
+            // Each start gets one write further into the step than the one before.
+            var starts = 0;
+            while (await CountAppliedSteps(database) == index)
+            {
+                await StartAndKill(database, allowedWrites: starts++);
+            }
+
+            Assert.True(starts > 1, $"Step {index + 1} was never stopped.");
         }
 
-        Assert.Equal(UpgradeRunner.Steps.Count, stoppedSteps.Count);
         await AssertUpgraded(database, format);
     }
 
@@ -60,9 +63,8 @@ public abstract class KilledUpgradeTests
         Assert.Equal("killed", await process.StandardOutput.ReadToEndAsync(Cancel));
         await process.WaitForExitAsync(Cancel);
 
-        var appliedSteps = await Use(database, db => db.AppliedUpgrades.CountAsync(Cancel));
-        Assert.InRange(appliedSteps, 1, UpgradeRunner.Steps.Count - 1);
-        Assert.True(await TryStart(database, CreateCounter()));
+        Assert.InRange(await CountAppliedSteps(database), 1, UpgradeRunner.Steps.Count - 1);
+        await Start(database);
         await AssertUpgraded(database, format);
     }
 
@@ -72,7 +74,8 @@ public abstract class KilledUpgradeTests
     private static string GetContentFolder([CallerFilePath] string thisFile = "") =>
         Path.GetFullPath("../../../../content", thisFile);
 
-    private static KillSwitch CreateCounter() => new(int.MaxValue, kill: () => { });
+    private static Task<int> CountAppliedSteps(Database database) =>
+        Use(database, db => db.AppliedUpgrades.CountAsync(Cancel));
 
     private static async Task<bool> Migrate(InterviewDb db)
     {
@@ -88,31 +91,38 @@ public abstract class KilledUpgradeTests
         return await work(db);
     }
 
-    /// <summary>Starts a new node, which remembers nothing. Returns false if it was killed.</summary>
-    private static async Task<bool> TryStart(Database database, KillSwitch killSwitch)
+    /// <summary>Starts a new node, and returns the number of its writes.</summary>
+    private static async Task<int> Start(Database database)
     {
-        await using var node = await database.Start(services => killSwitch.AddTo(services.AddSingleton(Bank.Value)));
-        try
-        {
-            await node.PrepareInterviewDatabase(Cancel);
-            return true;
-        }
-        catch (DatabaseUnavailableException) when (killSwitch.HasKilled)
-        {
-            return false;
-        }
+        var counter = new KillSwitch(_ => false, kill: () => { });
+        await using var node = await database.Start(services => counter.AddTo(services.AddSingleton(Bank.Value)));
+        await node.PrepareInterviewDatabase(Cancel);
+        return counter.Writes;
     }
 
-    private static async Task<(IReadOnlyList<string> Rows, int Writes)> UpgradeUninterrupted(string format)
+    /// <summary>Starts a new node, and stops it after some writes, or once it gets to a second step.</summary>
+    private static async Task StartAndKill(Database database, int allowedWrites)
     {
-        await using var database = Upgrade.CopyToSqlite(new(format), Bank.Value);
+        var startedSteps = new LogLines<UpgradeRunner>();
+        var killSwitch = new KillSwitch(
+            writes => writes == allowedWrites || startedSteps.All.Count > 1, () => throw new IOException("Killed"));
+        await using var node = await database.Start(services =>
+            killSwitch.AddTo(services.AddSingleton(Bank.Value).AddSingleton<ILogger<UpgradeRunner>>(startedSteps)));
+
+        var error = await Record.ExceptionAsync(() => node.PrepareInterviewDatabase(Cancel));
+
+        Assert.True(killSwitch.HasKilled ? error is DatabaseUnavailableException : error is null, $"{error}");
+    }
+
+    private async Task<(IReadOnlyList<string> Rows, int Writes)> UpgradeUninterrupted(string format)
+    {
+        await using var database = await Copy(new(format), Bank.Value);
         await Use(database, Migrate);
-        var counter = CreateCounter();
-        await TryStart(database, counter);
-        return (await Use(database, db => StoredRows.Read(db, Cancel)), counter.Writes);
+        var writes = await Start(database);
+        return (await Use(database, db => StoredRows.Read(db, Cancel)), writes);
     }
 
-    private static async Task AssertUpgraded(Database database, string format)
+    private async Task AssertUpgraded(Database database, string format)
     {
         var (expected, _) = await UpgradeUninterrupted(format);
         var (repeated, _) = await UpgradeUninterrupted(format);
