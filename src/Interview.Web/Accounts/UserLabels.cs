@@ -1,4 +1,5 @@
 using Interview.Data.Accounts;
+using Interview.Playback.Drawing;
 
 namespace Interview.Web.Accounts;
 
@@ -30,6 +31,6 @@ internal static class UserLabels
         }
 
         var text = string.Join(", ", methods);
-        return text.Length == 0 ? "No way to sign in yet" : char.ToUpperInvariant(text[0]) + text[1..];
+        return text.Length == 0 ? "No way to sign in yet" : Prose.Capitalize(text);
     }
 }

@@ -1,4 +1,5 @@
 using Interview.Data.Questions;
+using Interview.Playback.Drawing;
 using Interview.Playback.Formatting;
 using Interview.Practice.Scoring;
 using Interview.Questions;
@@ -102,7 +103,7 @@ internal sealed class ScoreText(QuestionBank bank, DailyPlan day)
         if (row.Kind == ScoreKind.Exam && row.Title.StartsWith(prefix, StringComparison.Ordinal))
         {
             var subject = row.Title[prefix.Length..];
-            return char.ToUpperInvariant(subject[0]) + subject[1..];
+            return Prose.Capitalize(subject);
         }
 
         return row.Title;

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Sets;
+using Interview.Playback.Drawing;
 using Interview.Playback.Formatting;
 using Interview.Questions;
 
@@ -73,7 +74,7 @@ internal sealed class SetRowBuilder(QuestionBank bank, Team team, IReadOnlyList<
             Pool = pool,
             Title = $"{draw.Count} at random from {topic}",
             Detail = Numbers.Pluralize(pool.Length, "question fits", "questions fit"),
-            Topic = char.ToUpperInvariant(topic[0]) + topic[1..],
+            Topic = Prose.Capitalize(topic),
             IsPublic = pool.Any(SnapshotItem.IsAnswerPublic),
             Minutes = draw.Minutes ?? Math.Round(pool.Select(RowDefaults.EstimateMinutes).DefaultIfEmpty(2).Average()),
         };
