@@ -46,6 +46,7 @@ public sealed class PageTourTests(Chromium chromium, FilledApp app) : TourTest(c
             && address.EndsWith("/report", StringComparison.Ordinal)));
 
         await Expect(Page.Locator("sizing-sheet .results")).ToHaveCSSAsync("position", "absolute");
+        await Expect(Page.Locator("sizing-sheet .results span")).ToHaveTextAsync("69/s");
         await Expect(Page.Locator("[data-at]:visible")).ToHaveCountAsync(0);
     }
 

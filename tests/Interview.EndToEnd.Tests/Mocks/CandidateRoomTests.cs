@@ -7,6 +7,22 @@ namespace Interview.EndToEnd.Tests.Mocks;
 public sealed class CandidateRoomTests(Chromium chromium, AppProcess app) : BrowserTest(chromium, app)
 {
     [Fact]
+    public async Task The_sizing_sheet_shows_the_result_of_each_line_as_it_is_typed()
+    {
+        var room = new RoomPage(Page);
+        using var partner = await room.MeetInterviewer();
+        await partner.Act("stage", ("stage", "1"));
+        await Expect(room.Stage).ToHaveTextAsync("Estimate");
+        var results = Page.Locator("sizing-sheet .results span");
+
+        await room.Sizing.PressSequentiallyAsync("writes = 6M / day\n\nreads = writes * 60");
+        await Expect(results).ToHaveTextAsync(["69/s", "4.2K/s"]);
+        await room.Sizing.FillAsync("writes = 12M / day\n\nreads = writes * 60");
+
+        await Expect(results).ToHaveTextAsync(["139/s", "8.3K/s"]);
+    }
+
+    [Fact]
     public async Task Notes_and_half_a_question_stay_apart_when_the_next_stage_begins()
     {
         var room = new RoomPage(Page);
