@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace Interview.Exchange.Tables;
 
 /// <summary>Finds the separator that splits the first rows of a text most evenly.</summary>
+/// <remarks>CsvHelper's own detection takes the commas in a title or in questions for separators.</remarks>
 internal static partial class SeparatorDetector
 {
     private const int SampleLength = 64 * 1024;

@@ -4,6 +4,7 @@ using System.Runtime.CompilerServices;
 namespace Interview.Questions.Scripts.Matching;
 
 /// <summary>The linear algebra for training and running the <see cref="Classifier"/>.</summary>
+/// <remarks>System.Numerics.Tensors has no Cholesky factorization, and no dot product with bytes.</remarks>
 internal static class Algebra
 {
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
