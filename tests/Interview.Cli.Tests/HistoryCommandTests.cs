@@ -99,9 +99,9 @@ public sealed class HistoryCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("iso-8859-1")]
-    [InlineData("utf-16")]
-    public async Task A_file_that_is_not_UTF_8_is_refused_for_that(string encoding)
+    [InlineData("iso-8859-1", "")]
+    [InlineData("utf-16", " Remove any null characters.")]
+    public async Task A_file_that_is_not_UTF_8_is_refused_for_that(string encoding, string moreAdvice)
     {
         _folder.Write("history.txt", Encoding.GetEncoding(encoding).GetBytes("A 0..1 write x café\n"));
 
@@ -109,7 +109,8 @@ public sealed class HistoryCommandTests : IDisposable
             new CliResult(
                 2,
                 "",
-                "history.txt: This file isn't UTF-8 text. Save it with the UTF-8 encoding (in Excel, as CSV UTF-8).\n"),
+                "history.txt: This file isn't UTF-8 text. "
+                + $"Save it with the UTF-8 encoding (in Excel, as CSV UTF-8).{moreAdvice}\n"),
             await Cli.Run(_folder.Path, "history", "history.txt"));
     }
 

@@ -62,8 +62,14 @@ public sealed class SavedFileTests
             [.. Encoding.Unicode.Preamble, 0x00, 0xD8, .. Encoding.Unicode.GetBytes(text)], // Half a surrogate pair
         ];
 
-        Assert.All(files, file => Assert.Equal(NotUtf8, Reading.Of(format, file).Problem?.What));
+        Assert.All(files, file =>
+            Assert.StartsWith(NotUtf8, Reading.Of(format, file).Problem?.What, StringComparison.Ordinal));
     }
+
+    [Fact]
+    public void A_stray_null_character_is_named_with_its_line() => Assert.Equal(
+        new Note(3, $"{NotUtf8} Remove any null characters."),
+        Reading.Of("gift", "First? {T}\n\nSecond\0? {T}\n").Problem);
 
     [Theory]
     [InlineData(new byte[] { 0xCA, 0xE0, 0xEA, 0xEE, 0xE9 })] // Cyrillic in windows-1251

@@ -35,7 +35,7 @@ internal sealed partial record BankFile(string Path, string Text, FaultList Faul
         }
         catch (TextEncodingException e)
         {
-            faults.Add(e.Line, TextEncodingException.Cause, TextEncodingException.Advice);
+            faults.Add(e.Line, TextEncodingException.Cause, e.Advice);
             return new BankFile(path, "", faults);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -40,6 +40,7 @@ internal static class TextFile
     private static TextEncodingException Refuse(string garbled)
     {
         var index = Math.Max(0, garbled.AsSpan().IndexOfAny('\0', Replacement));
-        return new TextEncodingException(line: 1 + garbled.AsSpan(0, index).Count('\n'));
+        var line = 1 + garbled.AsSpan(0, index).Count('\n');
+        return new TextEncodingException(line, hasNull: garbled.AsSpan(index).StartsWith('\0'));
     }
 }
