@@ -8,12 +8,8 @@ public class SourceWordingTests
 {
     private static readonly (string File, string Words)[] Exemptions =
     [
-        // Run digests cover these, or callers look up a model's property by this name.
-        ("BacklogModel.cs", "worked off"),
+        // Callers look up a model's property by this name.
         ("CommitSafety.cs", "nobody"),
-        ("DocEditorTrace.cs", "the own"),
-        ("ProgramSystem.cs", "The promise that"),
-        ("SagaPromises.cs", "nobody"),
         ("SwimNode.cs", "nobody"),
 
         // Programs read these: export headers and values, a metric label, a model's prompt, and input patterns.

@@ -104,6 +104,44 @@ public sealed class StoryTests : IDisposable
     }
 
     [Fact]
+    public void A_files_terms_replace_the_scenarios_display_names_and_add_to_them()
+    {
+        _folder.Write("scenarios/lost-update.md", """
+            ---
+            summary: Two clients add to one balance.
+            lead: Two clients add to one balance.
+            topics: [replication/quorum]
+            promise: No deposit is lost
+            question: Can a deposit be lost?
+            choices: ["No", "Yes"]
+            answer: Yes
+            stage: A | B / Database
+            terms: { x: balance, interleavings lose: orders lose }
+            ---
+            A balance is in one row.
+
+            # Story
+
+            ## Two deposits
+
+            `lost-update`
+
+            ## Say
+
+            "Add in one statement."
+
+            ## Don't say
+
+            "It's rare."
+            """);
+
+        var terms = Load(Good).Stories.Single(story => story.Slug == "lost-update").Terms;
+
+        Assert.Equal(("balance", "copy"), (terms["x"], terms["v"]));
+        Assert.Equal("4 of 6 orders lose one.", new PhraseReplacer(terms).Replace("4 of 6 interleavings lose one."));
+    }
+
+    [Fact]
     public void A_story_has_its_stage_and_moments_with_what_is_seen()
     {
         var story = Assert.Single(Load(Good).Stories);

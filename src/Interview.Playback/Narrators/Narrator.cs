@@ -37,9 +37,6 @@ internal abstract class Narrator
     /// <summary>Renames the nodes of a steered run, so that it starts from the user's selection.</summary>
     public virtual IEnumerable<KeyValuePair<string, string>> SteeredNames => [];
 
-    /// <summary>Terms that give a steered run the words of the picture, if those depend on the settings.</summary>
-    public virtual IEnumerable<KeyValuePair<string, string>> SteeredTerms => [];
-
     /// <summary>Describes a failure that's possible with these settings, but too rare for a search to try.</summary>
     public virtual string? RareFailure => null;
 

@@ -21,9 +21,6 @@ internal sealed partial record RunEvent(int Number, string Lane, TraceEvent Even
     /// <summary>The send event for the message that this event delivers or drops, if any.</summary>
     public RunEvent? Cause { get; private init; }
 
-    /// <summary>The numbers in its sentence, in order; those in names such as S1 don't count.</summary>
-    public double[] Numbers => [.. NumberRegex().Matches(Text).Select(figure => ParseNumber(figure.Value))];
-
     /// <summary>The value that this event assigns to a variable, or null if it's unchanged.</summary>
     public string? this[string variable] => Event.Changes.FirstOrDefault(change => change.Variable == variable)?.Value;
 
@@ -41,8 +38,6 @@ internal sealed partial record RunEvent(int Number, string Lane, TraceEvent Even
 
     /// <summary>The number that this event assigns to a variable, without its unit.</summary>
     public double GetNumber(string variable) => ParseNumber(NumberRegex().Match(this[variable]!).Value);
-
-    public bool Mentions(string words) => Text.Contains(words, StringComparison.Ordinal);
 
     private static double ParseNumber(string figure) =>
         double.Parse(figure, NumberStyles.Number, CultureInfo.InvariantCulture);

@@ -4,13 +4,14 @@ using System.Text.RegularExpressions;
 using Interview.Playback.Drawing;
 using Interview.Questions.Stories;
 using Interview.Simulation;
+using Interview.Simulation.Programs;
 using Interview.Simulation.Scenarios;
 using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Runs;
 
 /// <summary>Applies the names from a scenario's file to a run, so the whole page uses the same ones.</summary>
-/// <remarks>The run itself keeps its IDs: digests, links, and the pointers of stories depend on them.</remarks>
+/// <remarks>The run itself keeps its IDs: links and the pointers of stories depend on them.</remarks>
 internal sealed partial class RunRenamer(ScenarioStory? story)
 {
     private const string Article = "the ";
@@ -81,30 +82,43 @@ internal sealed partial class RunRenamer(ScenarioStory? story)
         return null;
     }
 
-    private TraceEvent RewriteEvent(TraceEvent traceEvent)
+    private TraceEvent RewriteEvent(TraceEvent traceEvent) => traceEvent with
     {
-        var changes = traceEvent.Changes
-            .Select(change => new StateChange(Terms.GetName(change.Variable), RewriteValue(change.Value)))
-            .Where(change => change.Variable.Length > 0);
-        return traceEvent with
+        Text = Rewrite(Terms.Phrases.DescribeStep(DescribeEvent(traceEvent))),
+        Changes = RewriteChanges(traceEvent.Changes),
+        Message = RewriteMessage(traceEvent.Message),
+        Data = traceEvent.Data is ExecutedStep step
+            ? step with { Reads = RewriteChanges(step.Reads) }
+            : traceEvent.Data,
+    };
+
+    private ImmutableArray<StateChange> RewriteChanges(ImmutableArray<StateChange> changes) =>
+    [
+        .. changes.Select(change => new StateChange(Terms.GetName(change.Variable), RewriteValue(change.Value)))
+            .Where(change => change.Variable.Length > 0),
+    ];
+
+    private OutgoingMessage? RewriteMessage(OutgoingMessage? message)
+    {
+        if (message?.Broadcast is not { } sentence)
         {
-            Text = Rewrite(Terms.Phrases.DescribeStep(DescribeEvent(traceEvent))),
-            Changes = [.. changes],
-        };
+            return message;
+        }
+
+        return message with { Broadcast = sentence with { Start = Rewrite(sentence.Start) } };
     }
 
     /// <summary>Some models give only the name of the violated invariant.</summary>
     private string DescribeEvent(TraceEvent traceEvent)
     {
-        if (traceEvent.Kind != TraceEventKind.Violation
-            || traceEvent.Text.Split("Broken: ") is not ["", var invariantName])
+        if (traceEvent.Data is not BrokenProperty property)
         {
             return traceEvent.Text;
         }
 
         var named = ScenarioCatalog.Find(story?.Slug ?? "")?.Invariants.FirstOrDefault(
-            invariant => $"{invariant.Name}." == invariantName);
-        return $"That breaks the invariant: “{named?.Text ?? Prose.Capitalize(invariantName)}”";
+            invariant => invariant.Name == property.Text);
+        return $"That breaks the invariant: “{named?.Text ?? Prose.Capitalize(property.Text) + "."}”";
     }
 
     private static int ParseTemplateNumber(Match match) =>

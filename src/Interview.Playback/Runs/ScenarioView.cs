@@ -101,11 +101,8 @@ public sealed class ScenarioView
 
     internal Narrator Narrator => field ??= Narrator.Create(Story, State.Settings, Run, State.Selection);
 
-    private ScenarioStory? SteeredStory => Story is null ? null : Story with
-    {
-        Names = Story.Names.SetItems(Narrator.SteeredNames),
-        Terms = Story.Terms.SetItems(Narrator.SteeredTerms),
-    };
+    private ScenarioStory? SteeredStory =>
+        Story is null ? null : Story with { Names = Story.Names.SetItems(Narrator.SteeredNames) };
 
     private int? Step => ScenarioPageUrl.ParseNumber(Query[ScenarioPageUrl.StepKey].FirstOrDefault());
 

@@ -7,7 +7,6 @@ namespace Interview.Playback.SpaceTime;
 internal static class TraceEventText
 {
     private const decimal MicrosecondsInSecond = 1_000_000;
-    private const string ViolationPrefix = "Broken:";
 
     /// <summary>The event's time, such as <c>0.25 s</c>, or empty if it has none.</summary>
     public static string FormatTime(TraceEvent traceEvent) => traceEvent.AtMicroseconds is { } time
@@ -17,14 +16,9 @@ internal static class TraceEventText
     /// <summary>The event's sentence. Violations are labeled explicitly, since a mark alone is easy to miss.</summary>
     public static string Describe(TraceEvent traceEvent)
     {
-        if (traceEvent.Kind != TraceEventKind.Violation)
-        {
-            return traceEvent.Text;
-        }
-
-        var isLabeled = traceEvent.Text.StartsWith(ViolationPrefix, StringComparison.Ordinal)
-            || traceEvent.Text.StartsWith("That breaks", StringComparison.Ordinal);
-        return isLabeled ? traceEvent.Text : $"{ViolationPrefix} {traceEvent.Text}";
+        // The sentence for a broken property already says that it's broken.
+        var needsLabel = traceEvent is { Kind: TraceEventKind.Violation, Data: not BrokenProperty };
+        return needsLabel ? $"Broken: {traceEvent.Text}" : traceEvent.Text;
     }
 
     /// <summary>Formats an event's vector clock, such as <c>[1,0,2]</c>.</summary>

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Interview.Questions.Stories;
+using Interview.Simulation.Programs;
 using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Steering;
@@ -16,21 +17,6 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
     private bool HasLogs { get; } =
         trace.Events.Any(traceEvent => traceEvent.Changes.Any(change => change.Variable == "commit"));
 
-    /// <summary>
-    /// Extracts variable values from a read, because a program's trace otherwise includes a shared variable only once
-    /// it's written.
-    /// </summary>
-    public static IEnumerable<StateChange> ParseReads(TraceEvent traceEvent)
-    {
-        if (traceEvent.Kind != TraceEventKind.Receive)
-        {
-            return [];
-        }
-
-        return ReadRegex().Matches(traceEvent.Text)
-            .Select(found => new StateChange(found.Groups["name"].Value, found.Groups["value"].Value));
-    }
-
     /// <summary>The stage changes caused by an event.</summary>
     public IEnumerable<StageAction> Advance(int index)
     {
@@ -38,10 +24,11 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
         var node = trace.Lanes[traceEvent.Lane].Id;
         var variables = _variables[traceEvent.Lane];
 
+        // A program's trace has a shared variable only once it's written, so a read reveals its first value.
+        var reads = (traceEvent.Data as ExecutedStep)?.Reads ?? [];
         StateChange[] changes =
         [
-            .. ParseReads(traceEvent)
-                .Where(read => !variables.Exists(stateChange => stateChange.Variable == read.Variable)),
+            .. reads.Where(read => !variables.Exists(stateChange => stateChange.Variable == read.Variable)),
             .. traceEvent.Changes,
         ];
         foreach (var change in changes)
@@ -146,10 +133,4 @@ internal sealed partial class NodeLabelTracker(Trace trace, Func<StateChange, IE
         RegexOptions.None,
         matchTimeoutMilliseconds: 1000)]
     private static partial Regex ObviousRegex();
-
-    [GeneratedRegex(
-        @"reads (?<name>[a-z]+(?: [A-Z])?) = (?<value>-?\d+)",
-        RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
-    private static partial Regex ReadRegex();
 }

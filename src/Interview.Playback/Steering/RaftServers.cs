@@ -8,16 +8,15 @@ namespace Interview.Playback.Steering;
 internal sealed class RaftServers
 {
     private const string Server = "server";
-    private const string LogInRole = "log ";
 
     private readonly HashSet<(int Index, int Term)> _committed = [];
     private readonly Dictionary<int, RaftServerView> _servers = [];
 
     private RaftServers(Trace trace)
     {
-        foreach (var (index, lane) in trace.Lanes.Index().Where(entry => IsServer(entry.Item)))
+        foreach (var (index, lane) in trace.Lanes.Index().Where(entry => entry.Item.Role == Server))
         {
-            _servers[index] = new RaftServerView(lane.Id) { Log = ParseLog(lane.Role) };
+            _servers[index] = new RaftServerView(lane.Id);
         }
 
         foreach (var traceEvent in trace.Events.Where(traceEvent => _servers.ContainsKey(traceEvent.Lane)))
@@ -70,13 +69,6 @@ internal sealed class RaftServers
             .Where(entry => entry.Index >= log.Length || log[entry.Index] != entry.Item)
             .Select(entry => new LostEntry(entry.Index, entry.Item, _committed.Contains((entry.Index, entry.Item))));
         return server with { Log = log, Lost = [.. server.Lost, .. lost] };
-    }
-
-    /// <summary>Logs don't change during an election, so they're appended to each server's role.</summary>
-    private static ImmutableArray<int> ParseLog(string role)
-    {
-        var index = role.IndexOf(LogInRole, StringComparison.Ordinal);
-        return index < 0 ? [] : ParseTerms(role[(index + LogInRole.Length)..]);
     }
 
     private static ImmutableArray<int> ParseTerms(string log) =>

@@ -75,10 +75,10 @@ internal sealed class SteeredLanes
         Picture.Bars.InsertRange(0, bars.OfType<Bar>());
     }
 
-    /// <summary>Adds a named mark for each event that mentions some words.</summary>
-    public void AddMarks(string words, Func<RunEvent, string> getName, SceneStyle? look = null) =>
-        Picture.Marks.AddRange(Events.Where(runEvent => runEvent.Mentions(words))
-            .Select(runEvent => new Mark(GetLane(runEvent), GetX(runEvent), getName(runEvent), Look: look)));
+    /// <summary>Adds a named mark for each event that matches.</summary>
+    public void AddMarks(Func<RunEvent, bool> matches, string name, SceneStyle? look = null) =>
+        Picture.Marks.AddRange(Events.Where(matches)
+            .Select(runEvent => new Mark(GetLane(runEvent), GetX(runEvent), name, Look: look)));
 
     /// <summary>Outlines the step in which an invariant first breaks.</summary>
     public void AddViolation(string label)

@@ -94,8 +94,8 @@ internal sealed class SteeredRun
     private IEnumerable<string> ListAbsentNodes(Trace example)
     {
         var first = _playback.Fork(0);
-        string[] names =
-            [.. first.Options.Select(option => option.Name), .. first.Disabled.Select(action => action.Name)];
+        int?[] actors =
+            [.. first.Options.Select(option => option.Lane), .. first.Disabled.Select(action => action.Lane)];
         return example.Events.TakeWhile(traceEvent => traceEvent.Kind == TraceEventKind.Crash)
             .Select(traceEvent => example.Lanes[traceEvent.Lane].Id)
             .Where(id => HasLane(id) && !HasStep(id))
@@ -103,7 +103,7 @@ internal sealed class SteeredRun
 
         bool HasLane(string nodeId) => Raw.Lanes.Any(lane => lane.Id == nodeId);
 
-        bool HasStep(string nodeId) => names.Any(name => name.StartsWith($"{nodeId} ", StringComparison.Ordinal));
+        bool HasStep(string nodeId) => actors.Any(actor => actor is { } lane && Raw.Lanes[lane].Id == nodeId);
     }
 
     private ImmutableArray<int> CountEventsAfterEachStep()

@@ -68,7 +68,7 @@ internal sealed class SteeredRunNarrator(SteeredRun run, ScenarioStory? story, N
                 if (sent.Lane != traceEvent.Lane)
                 {
                     var sender = _trace.Lanes[sent.Lane].Id;
-                    yield return new MessageTravels([sender], [node], SteeredStepText.GetLabel(sent), isLost);
+                    yield return new MessageTravels([sender], [node], sent.Message?.Label ?? "", isLost);
                 }
             }
 
@@ -90,12 +90,21 @@ internal sealed class SteeredRunNarrator(SteeredRun run, ScenarioStory? story, N
         TraceEventKind.Restart => new NodeRuns(node, IsUp: true),
         TraceEventKind.Pause => new NodeBecomes(node, "paused"),
         TraceEventKind.Resume => new NodeBecomes(node, ""),
-        TraceEventKind.Partition => new NetworkSplits(PartitionSides.Infer(_trace, traceEvent)),
+        TraceEventKind.Partition => new NetworkSplits(ListSides(traceEvent)),
         TraceEventKind.Heal => new NetworkSplits([]),
         _ when traceEvent.Changes.Contains(new("state", "leads")) && node != "Leader" =>
             new NodeBecomes(node, "leader"),
         _ => null,
     };
+
+    /// <summary>The nodes on each side of a partition. Unless its event names them, they're two halves.</summary>
+    private ImmutableArray<ImmutableArray<string>> ListSides(TraceEvent cut)
+    {
+        var lanes = Enumerable.Range(0, _trace.Lanes.Length).ToArray();
+        var middle = lanes.Length / 2;
+        var split = cut.Data as NetworkSplit ?? new NetworkSplit(lanes[..middle], lanes[middle..]);
+        return [.. split.Sides.Select(side => side.Select(lane => _trace.Lanes[lane].Id).ToImmutableArray())];
+    }
 
     /// <summary>Puts each node in its row from the scenario's picture, or else with nodes of the same role.</summary>
     private ImmutableArray<StageRow> BuildRows()

@@ -1,20 +1,18 @@
-using System.Text.RegularExpressions;
 using Interview.Playback.Drawing;
+using Interview.Simulation.Programs;
 using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Steering;
 
 /// <summary>Describes a step's events: what happens, and the result if there is one.</summary>
-internal static partial class SteeredStepText
+internal static class SteeredStepText
 {
     private const int MaxSentences = 3;
-    private const int MaxLabelLength = 22;
 
     /// <summary>Describes the state before the first step.</summary>
     public static string DescribeOpening(Trace trace, int end) => string.Join(
         ' ',
-        BuildSentences(trace, Enumerable.Range(0, end))
-            .Where(sentence => !sentence.EndsWith(" starts.", StringComparison.Ordinal))
+        BuildSentences(trace, Enumerable.Range(0, end).Where(index => !trace.Events[index].IsRoutine))
             .TakeLast(MaxSentences));
 
     /// <summary>Describes the events in an index range.</summary>
@@ -29,18 +27,17 @@ internal static partial class SteeredStepText
         var broken = events.Where(index => trace.Events[index].Kind == TraceEventKind.Violation).ToArray();
         var narrated = events.Where(i => i == first || (!broken.Contains(i) && IsNarrated(trace, i, end)));
         var sentences = BuildSentences(trace, narrated);
-        var happens = sentences[0].Replace(
-            "has ended and does nothing", "has already stopped, so this step is skipped", StringComparison.Ordinal);
+        var happens = sentences[0];
         if (broken.Length > 0)
         {
             var violations = broken.Select(index => trace.Events[index].Text).Distinct(StringComparer.Ordinal);
             return (happens, string.Join(' ', violations));
         }
 
-        var isThreadStep = trace.Lanes[trace.Events[first].Lane].Role == "thread";
-        if (isThreadStep && events.Length > 1)
+        // In a program, the first event sends the statements, and the store runs them in the next one.
+        if (events.Length > 1 && trace.Events[first + 1] is { Data: ExecutedStep step } execution)
         {
-            return (happens, string.Join(' ', DescribeResults(trace, first, end)));
+            return (happens, string.Join(' ', DescribeResults(step, execution, reply: trace.Events[end - 1])));
         }
 
         var rest = sentences[1..];
@@ -52,18 +49,11 @@ internal static partial class SteeredStepText
         return (happens, string.Join(' ', rest));
     }
 
-    /// <summary>A short label for a message, or empty if its sentence has none that fits.</summary>
-    public static string GetLabel(TraceEvent sending)
-    {
-        var label = ContentRegex().Match(sending.Text).Groups["what"].Value;
-        return label.Length <= MaxLabelLength ? label : "";
-    }
-
     /// <summary>A message delivered in the same step is narrated on arrival. Some replies only say "done".</summary>
     private static bool IsNarrated(Trace trace, int index, int end)
     {
         var traceEvent = trace.Events[index];
-        if (AcknowledgmentRegex().IsMatch(traceEvent.Text))
+        if (traceEvent.IsRoutine)
         {
             return false;
         }
@@ -77,36 +67,27 @@ internal static partial class SteeredStepText
     private static List<string> BuildSentences(Trace trace, IEnumerable<int> events) =>
     [
         .. events.Select(index => trace.Events[index])
-            .Select(traceEvent => SplitAtReceiver(trace, traceEvent))
-            .GroupBy(entry => (entry.Before, entry.After), entry => entry.Receiver)
-            .Select(receivers => JoinReceivers(receivers.Key.Before, [.. receivers], receivers.Key.After)),
+            .GroupBy(traceEvent => traceEvent.Message?.Broadcast?.Format("") ?? traceEvent.Text, StringComparer.Ordinal)
+            .Select(copies => JoinRecipients(trace, [.. copies])),
     ];
 
-    private static string JoinReceivers(string before, string[] receivers, string after)
+    private static string JoinRecipients(Trace trace, TraceEvent[] copies)
     {
-        var ending = receivers.Length > 1 ? after.Replace("its vote", "their votes", StringComparison.Ordinal) : after;
-        return before + Prose.FormatList(receivers.Distinct(StringComparer.Ordinal)) + ending;
-    }
+        if (copies.Length == 1 || copies[0].Message?.Broadcast is not { } sentence)
+        {
+            return copies[0].Text;
+        }
 
-    private static (string Before, string Receiver, string After) SplitAtReceiver(Trace trace, TraceEvent traceEvent)
-    {
-        var found = WordRegex().Matches(traceEvent.Text).Skip(1).LastOrDefault(word =>
-            traceEvent.Kind is TraceEventKind.Send or TraceEventKind.Drop
-            && trace.Lanes.Any(lane => lane.Id == word.Value));
-        return found is null
-            ? (traceEvent.Text, "", "")
-            : (traceEvent.Text[..found.Index], found.Value, traceEvent.Text[(found.Index + found.Length)..]);
+        var recipients = copies.Select(copy => trace.Lanes[copy.Message!.To].Id).Distinct(StringComparer.Ordinal);
+        return sentence.Format(Prose.FormatList(recipients), copies.Length);
     }
 
     /// <summary>
     /// The results of a program's statements. The store's own sentence would only repeat the statements.
     /// </summary>
-    private static List<string> DescribeResults(Trace trace, int first, int end)
+    private static List<string> DescribeResults(ExecutedStep step, TraceEvent execution, TraceEvent reply)
     {
-        // The first event sends the statements, and the store runs them in the next one.
-        var execution = trace.Events[first + 1];
-        var reply = trace.Events[end - 1];
-        var read = NodeLabelTracker.ParseReads(execution).Select(FormatChange).ToArray();
+        var read = step.Reads.Select(FormatChange).ToArray();
         var results = new List<string>();
         if (read.Length > 0)
         {
@@ -118,7 +99,7 @@ internal static partial class SteeredStepText
             results.Add($"Now {Prose.FormatList(execution.Changes.Select(FormatChange))}.");
         }
 
-        if (reply != execution && !AcknowledgmentRegex().IsMatch(reply.Text))
+        if (reply != execution && !reply.IsRoutine)
         {
             results.Add(reply.Text);
         }
@@ -128,7 +109,7 @@ internal static partial class SteeredStepText
             return results;
         }
 
-        if (execution.Text.Contains(" locks ", StringComparison.Ordinal))
+        if (step.Lock is not null)
         {
             return ["No one else gets that lock for now."];
         }
@@ -137,18 +118,4 @@ internal static partial class SteeredStepText
     }
 
     private static string FormatChange(StateChange change) => $"{change.Variable} = {change.Value}";
-
-    [GeneratedRegex(
-        @"(?: for its (?<what>vote)| for the (?<what>lock)| to (?<what>prepare|commit|abort)\b| (?<what>read|write)s\b"
-        + @"|(?:sends|publishes|answers with|answers|votes|acknowledges) (?!to |that |[A-Z](?!ccept))"
-        + @"(?:the |an? |its )?""?(?<what>[^"".,(:]+?)""?(?: to | ?[.,(:]))",
-        RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
-    private static partial Regex ContentRegex();
-
-    [GeneratedRegex(@" (?:has its answer\.|knows [\w ]+ = )", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex AcknowledgmentRegex();
-
-    [GeneratedRegex(@"\w+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex WordRegex();
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.RegularExpressions;
 using Interview.Playback.Runs;
 using Interview.Simulation.Kernel;
 using Interview.Simulation.Kernel.Runs;
@@ -9,7 +8,7 @@ namespace Interview.Playback.Steering;
 
 /// <summary>The enabled and disabled choices at a steered run's current step, and the messages in flight.</summary>
 /// <remarks>Models have no notion of delay, so a delayed message is delivered after the others.</remarks>
-internal sealed partial class SteeringChoices
+internal sealed class SteeringChoices
 {
     private const int MaxStepsAhead = 60;
 
@@ -78,7 +77,13 @@ internal sealed partial class SteeringChoices
     private static int? FindMessage(PlayOption option) =>
         option.Event is { Kind: TraceEventKind.Receive or TraceEventKind.Drop } traceEvent ? traceEvent.Cause : null;
 
-    private static SteeringChoiceKind GetKind(PlayOption option) => option.Event?.Kind switch
+    private static SteeringChoiceKind GetKind(PlayOption option)
+    {
+        var kind = GetKind(option.Event?.Kind);
+        return kind == SteeringChoiceKind.Step && option.LosesMessage ? SteeringChoiceKind.Drop : kind;
+    }
+
+    private static SteeringChoiceKind GetKind(TraceEventKind? kind) => kind switch
     {
         TraceEventKind.Receive => SteeringChoiceKind.Deliver,
         TraceEventKind.Drop => SteeringChoiceKind.Drop,
@@ -86,45 +91,26 @@ internal sealed partial class SteeringChoices
         TraceEventKind.Restart or TraceEventKind.Resume => SteeringChoiceKind.Restart,
         TraceEventKind.Partition => SteeringChoiceKind.Cut,
         TraceEventKind.Heal => SteeringChoiceKind.Heal,
-        _ when option.Name.EndsWith(" is lost", StringComparison.Ordinal) => SteeringChoiceKind.Drop,
         _ => SteeringChoiceKind.Step,
     };
-
-    private static Match MatchName(string text, string name)
-    {
-        // A short ID is case-sensitive, so that a node named A doesn't match the article "a".
-        var options = name.Length > 2 ? RegexOptions.IgnoreCase : RegexOptions.None;
-        return Regex.Match(text, $@"\b{Regex.Escape(name)}\b", options, TimeSpan.FromSeconds(1));
-    }
 
     private SteeringChoice CreateChoice(PlayOption option)
     {
         var name = _run.Names.FormatStep(option.Name);
-        var node = option.Event is { } first ? _run.Trace.Lanes[first.Lane].Id : FindNode(name);
-        return new SteeringChoice(GetKind(option), name, node)
+        return new SteeringChoice(GetKind(option), name, GetNode(option.Lane))
         {
             Address = GetUrlAfter(option, _delayed),
             Message = FindMessage(option),
         };
     }
 
-    private SteeringChoice CreateChoice(DisabledAction refused)
-    {
-        var name = _run.Names.FormatStep(refused.Name);
+    private SteeringChoice CreateChoice(DisabledAction refused) =>
+        new(GetKind(refused.Kind), _run.Names.FormatStep(refused.Name), GetNode(refused.Lane))
+        {
+            Refusal = _run.Names.Rewrite(refused.Reason),
+        };
 
-        // Each of the pattern's groups is named after a kind of choice.
-        var fault = FaultRegex().Match(name).Groups.Values.Skip(1).FirstOrDefault(group => group.Success);
-        var kind = fault is null ? SteeringChoiceKind.Step : Enum.Parse<SteeringChoiceKind>(fault.Name);
-        return new SteeringChoice(kind, name, FindNode(name)) { Refusal = _run.Names.Rewrite(refused.Reason) };
-    }
-
-    private string? FindNode(string text, int? except = null) => _run.Trace.Lanes
-        .Where((_, lane) => lane != except)
-        .Select(lane => (lane.Id, Found: MatchName(text, lane.Id)))
-        .Where(entry => entry.Found.Success)
-        .OrderBy(entry => entry.Found.Index)
-        .Select(entry => entry.Id)
-        .FirstOrDefault();
+    private string? GetNode(int? lane) => lane is { } index ? _run.Trace.Lanes[index].Id : null;
 
     /// <summary>
     /// At an earlier step, the same choice continues along the run, and a different one branches off.
@@ -161,9 +147,6 @@ internal sealed partial class SteeringChoices
         return null;
     }
 
-    /// <summary>
-    /// A trace records a message's receiver only on arrival. Until then, it comes from a choice or its text.
-    /// </summary>
     private IEnumerable<InFlightMessage> ListInFlight(PlayOption[] options)
     {
         var lanes = _run.Trace.Lanes;
@@ -173,29 +156,13 @@ internal sealed partial class SteeringChoices
         foreach (var (index, sent) in past.Index().Where(entry => entry.Item.Kind == TraceEventKind.Send))
         {
             var from = lanes[sent.Lane].Id;
-            string? to = null;
-            var arrival = options.FirstOrDefault(option => FindMessage(option) == index)?.Event;
-            if (arrival is not null)
-            {
-                to = lanes[arrival.Lane].Id;
-            }
-            else if (!ended.Contains(index) && options.Length > 0)
-            {
-                to = FindNode(sent.Text, except: sent.Lane);
-            }
-
-            if (to is not null && to != from)
+            var canArrive = options.Any(option => FindMessage(option) == index);
+            var isInFlight = canArrive || (!ended.Contains(index) && options.Length > 0);
+            if (isInFlight && GetNode(sent.Message?.To) is { } to && to != from)
             {
                 yield return new InFlightMessage(
-                    index, from, to, SteeredStepText.GetLabel(sent), sent.Text, _delayed.Contains(index));
+                    index, from, to, sent.Message?.Label ?? "", sent.Text, _delayed.Contains(index));
             }
         }
     }
-
-    [GeneratedRegex(
-        @"(?<Drop>\bis lost)|(?<Crash>\b(?:crashes|dies|fails|is paused))|(?<Cut>\b(?:is cut|splits))"
-        + @"|(?<Restart>\b(?:restarts|is back|starts again))",
-        RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
-    private static partial Regex FaultRegex();
 }

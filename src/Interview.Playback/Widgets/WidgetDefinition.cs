@@ -48,7 +48,7 @@ internal sealed class WidgetDefinition
         var renamer = new RunRenamer(Story);
         var fixes = Scenario.Fixes
             .Where(fix => fix.Change.Length > 0 && !covered.Any(settings => Applies(settings, fix)))
-            .Select(fix => new WidgetPreset(renamer.Rewrite(fix.Name.Split(':')[0]), $"{fix.Change}&{fix.Broken}"));
+            .Select(fix => new WidgetPreset(renamer.Rewrite(fix.Name), $"{fix.Change}&{fix.Broken}"));
         return [.. situations.Select(situation => new WidgetPreset(situation.Name, situation.Settings)), .. fixes];
     }
 

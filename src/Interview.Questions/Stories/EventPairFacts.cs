@@ -1,6 +1,7 @@
 using System.Globalization;
 using Interview.Simulation.Clocks;
 using Interview.Simulation.Scenarios;
+using Interview.Simulation.Scenarios.LogicalClocks;
 using Interview.Simulation.Traces;
 
 namespace Interview.Questions.Stories;
@@ -52,7 +53,7 @@ internal static class EventPairFacts
         [.. pair.Split('.', 2).Select(name => FindEvent(trace, name))];
 
     private static TraceEvent? FindEvent(Trace trace, string name) =>
-        trace.Events.FirstOrDefault(item => item.Text.StartsWith($"{name}: ", StringComparison.Ordinal));
+        trace.Events.FirstOrDefault(item => item.Data is DiagramEvent found && found.Name == name);
 
     private static int? FindTimestamp(TraceEvent? item)
     {

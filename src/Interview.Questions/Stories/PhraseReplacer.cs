@@ -5,8 +5,7 @@ using System.Text.RegularExpressions;
 
 namespace Interview.Questions.Stories;
 
-/// <summary>Applies a scenario's multiword terms to the simulator's sentences. A star matches any words.</summary>
-/// <remarks>Run digests cover the original sentences, so they can be reworded only for display.</remarks>
+/// <summary>Applies a story's multiword terms to the sentences of its runs. A star matches any words.</summary>
 internal sealed partial class PhraseReplacer(IEnumerable<KeyValuePair<string, string>> terms)
 {
     private static readonly ConcurrentDictionary<string, Regex> Patterns = new(StringComparer.Ordinal);

@@ -84,7 +84,7 @@ internal sealed class StoryReader
             ReadQuote(sections, Avoid))
         {
             Names = ReadTexts("names"),
-            Terms = ReadTexts("terms"),
+            Terms = ReadTerms(),
             Steering = _fields.OptionalText("steering"),
             Assumptions = ReadAssumptions(),
             Controls = [.. ReadPairs("controls")],
@@ -164,6 +164,18 @@ internal sealed class StoryReader
         }
 
         return new StoryGuess(_fields.Text("question"), choices, answer);
+    }
+
+    /// <summary>The scenario's own display names, which the file can replace or add to.</summary>
+    private ImmutableSortedDictionary<string, string> ReadTerms()
+    {
+        var terms = ReadTexts("terms").ToBuilder();
+        foreach (var (code, text) in (ScenarioCatalog.Find(_slug) as IHasDisplayNames)?.DisplayNames ?? [])
+        {
+            terms.TryAdd(code, text);
+        }
+
+        return terms.ToImmutable();
     }
 
     private ImmutableSortedDictionary<string, string> ReadTexts(string key) =>

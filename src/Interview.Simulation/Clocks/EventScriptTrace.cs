@@ -37,12 +37,12 @@ public static class EventScriptTrace
                 { FromOutside: { } stamp } => trace.Add(
                     scriptEvent.Process,
                     TraceEventKind.Local,
-                    $"{scriptEvent.Name}: {process} receives a message from outside with the stamp {stamp}.",
+                    $"{scriptEvent.Name}: {process} receives a message from outside with the timestamp {stamp}.",
                     changes(index)),
                 _ => trace.Add(
                     scriptEvent.Process,
                     TraceEventKind.Local,
-                    $"{scriptEvent.Name}: {process} does something by itself.",
+                    $"{scriptEvent.Name}: {process} does local work.",
                     changes(index)),
             };
         }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Interview.Simulation.Clusters.Timed;
+using Interview.Simulation.Kernel;
 using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Clusters;
@@ -17,7 +18,9 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
 
     public static TraceEventKind KindOf(ClusterActionKind kind) => kind switch
     {
+        ClusterActionKind.Drop => TraceEventKind.Drop,
         ClusterActionKind.Crash => TraceEventKind.Crash,
+        ClusterActionKind.Restart => TraceEventKind.Restart,
         ClusterActionKind.Partition => TraceEventKind.Partition,
         ClusterActionKind.Heal => TraceEventKind.Heal,
         ClusterActionKind.Pause => TraceEventKind.Pause,
@@ -29,10 +32,10 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
     {
         if (process < 0 || process >= _laneNames.Length)
         {
-            return Node.Lane(process).Id;
+            return Node.Mention(process);
         }
 
-        return _laneNames[process] ??= Node.Lane(process).Id;
+        return _laneNames[process] ??= Node.Mention(process);
     }
 
     public string Name(ScheduledFault fault) => fault.Kind switch
@@ -52,19 +55,27 @@ internal sealed class ClusterDescriber<TState, TMessage>(INode<TState, TMessage>
                 $"{DescribeMessage(state, action)} from {Lane(action.Other)} to {process} is lost",
             ClusterActionKind.Duplicate =>
                 $"{DescribeMessage(state, action)} from {Lane(action.Other)} to {process} will arrive once more",
-            ClusterActionKind.FireTimer => $"{Node.DescribeTimer(action.Other)} of {process} fires",
+            ClusterActionKind.FireTimer => Node.DescribeFiring(action.Other, process),
             ClusterActionKind.Partition => DescribeCut(options.Partitions[action.Other]),
             ClusterActionKind.ClockJump => DescribeJump(action.Process, options.JumpMicroseconds),
             _ => DescribeFault(action.Kind, action.Process),
         };
     }
 
+    public DisabledAction Disable(ClusterState<TState, TMessage> state, ClusterAction action, string reason) =>
+        new(Name(state, action), reason)
+        {
+            // A message is lost on its way from its sender.
+            Lane = action.Kind == ClusterActionKind.Drop ? action.Other : action.Process,
+            Kind = KindOf(action.Kind),
+        };
+
     private string DescribeFault(ClusterActionKind kind, int process) => kind switch
     {
         ClusterActionKind.Crash => $"{Lane(process)} crashes",
         ClusterActionKind.Restart => $"{Lane(process)} restarts",
         ClusterActionKind.Pause => $"{Lane(process)} pauses",
-        ClusterActionKind.Resume => $"{Lane(process)} goes on",
+        ClusterActionKind.Resume => $"{Lane(process)} resumes",
         _ => "all links work again",
     };
 

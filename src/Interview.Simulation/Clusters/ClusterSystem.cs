@@ -184,12 +184,11 @@ public sealed class ClusterSystem<TState, TMessage>
             var guard = ClusterGuards.Check(state, action, Options);
             if (guard is not ClusterGuard.Open and not ClusterGuard.NotThere)
             {
-                into.Add(new DisabledAction(_describer.Name(state, action), _describer.DescribeReason(action, guard)));
+                into.Add(_describer.Disable(state, action, _describer.DescribeReason(action, guard)));
             }
             else if (guard == ClusterGuard.Open && !TryApply(state, action, out _))
             {
-                into.Add(new DisabledAction(
-                    _describer.Name(state, action), _describer.DescribeIgnored(_reactions, state, action)));
+                into.Add(_describer.Disable(state, action, _describer.DescribeIgnored(_reactions, state, action)));
             }
         }
     }

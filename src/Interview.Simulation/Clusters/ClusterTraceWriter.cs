@@ -47,6 +47,7 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
                 TraceEventKind.Local,
                 Sentence($"{_describer.Lane(process)} starts"),
                 [.. _variables[process]]);
+            Trace.MarkRoutine();
         }
     }
 
@@ -61,13 +62,13 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     public void Timer(int process, int timer, in TState before, in TState after) => Trace.Add(
         process,
         TraceEventKind.Timer,
-        Sentence($"{_describer.Node.DescribeTimer(timer)} of {_describer.Lane(process)} fires"),
+        Sentence($"{_describer.Node.DescribeFiring(timer, _describer.Lane(process))}"),
         Changes(process, before, after));
 
     public void Restart(int process, in TState before, in TState after) => Trace.Add(
         process,
         TraceEventKind.Restart,
-        Sentence($"{_describer.Lane(process)} is back with what it had stored"),
+        Sentence($"{_describer.Lane(process)} restarts with its persisted state"),
         Changes(process, before, after));
 
     public void Drop(int process, int from, in TMessage message, int sending) => Trace.Drop(
@@ -102,13 +103,15 @@ internal sealed class ClusterTraceWriter<TState, TMessage>
     /// <returns>The event index, for use as the receive event's cause.</returns>
     public int Send(int process, int to, in TMessage message)
     {
-        var sending = Trace.Add(
-            process,
-            TraceEventKind.Send,
-            Sentence($"{_describer.Lane(process)} sends {_describer.Node.Describe(message)} to {_describer.Lane(to)}"));
+        var sender = _describer.Lane(process);
+        var sentence = new BroadcastSentence(
+            $"{char.ToUpperInvariant(sender[0])}{sender.AsSpan(1)} sends {_describer.Node.Describe(message)} to");
+        var sending = Trace.Add(process, TraceEventKind.Send, sentence.Format(_describer.Lane(to)));
+        Trace.SetData(message);
+        Trace.SetMessage(new OutgoingMessage(to) { Label = _describer.Node.Label(message), Broadcast = sentence });
 
-        // This is the only record of the recipient if the message is still in flight when the run ends.
-        Trace.Name($"sends to {_describer.Lane(to)}");
+        // A story can point at the event by its recipient, even if the message never arrives.
+        Trace.Name($"sends to {_describer.Node.Lane(to).Id}");
         return sending;
     }
 

@@ -14,8 +14,15 @@ public interface INarratedNode<TState, TMessage>
     /// <param name="self">The process index.</param>
     Lane Lane(int self);
 
+    /// <summary>Returns what a sentence calls a process, such as "the writer". It's the lane's ID by default.</summary>
+    /// <param name="self">The process index.</param>
+    string Mention(int self) => Lane(self).Id;
+
     /// <summary>Describes a message as a noun phrase, such as "a vote in term 2".</summary>
     string Describe(in TMessage message);
+
+    /// <summary>Returns a few words for a message's arrow, such as "vote". It's empty by default.</summary>
+    string Label(in TMessage message) => "";
 
     /// <summary>
     /// Adds the process variables to show in a trace. Always add the same variables in the same order.
@@ -28,6 +35,11 @@ public interface INarratedNode<TState, TMessage>
     /// <summary>Describes a timer as a noun phrase, such as "the election timer".</summary>
     /// <param name="timer">The node-defined timer ID.</param>
     string DescribeTimer(int timer) => string.Create(CultureInfo.InvariantCulture, $"timer {timer}");
+
+    /// <summary>Says that a process's timer fires, such as "the election timer of S1 fires".</summary>
+    /// <param name="timer">The node-defined timer ID.</param>
+    /// <param name="process">The name of the process.</param>
+    string DescribeFiring(int timer, string process) => $"{DescribeTimer(timer)} of {process} fires";
 
     /// <summary>Describes a client operation as a short phrase, such as "write A".</summary>
     /// <param name="operation">The operation, in a model-defined encoding.</param>

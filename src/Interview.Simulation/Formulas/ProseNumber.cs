@@ -66,4 +66,12 @@ internal static class ProseNumber
         number == "1" ? $"{number} {singular}" : $"{number} {plural ?? $"{singular}s"}";
 
     private static string Format(int digits) => $"#,0.{new string('#', digits)}";
+
+    /// <summary>Says how often, such as "twice" or "3 times".</summary>
+    public static string Times(long count) => count switch
+    {
+        1 => "once",
+        2 => "twice",
+        _ => $"{Of(count)} times",
+    };
 }

@@ -22,7 +22,14 @@ public interface INarrated<TState, TAction>
 /// <summary>An action that can't be taken, with the reason.</summary>
 /// <param name="Name">The action in a few words, such as "S3 votes for S1".</param>
 /// <param name="Reason">Why not, as a sentence: "Its log ends in term 2, after term 1."</param>
-public sealed record DisabledAction(string Name, string Reason);
+public sealed record DisabledAction(string Name, string Reason)
+{
+    /// <summary>The lane of the process that the action is about, or null if there is none.</summary>
+    internal int? Lane { get; init; }
+
+    /// <summary>The kind of fault that the action would be, or else <see cref="TraceEventKind.Local"/>.</summary>
+    internal TraceEventKind Kind { get; init; }
+}
 
 /// <summary>Writes the trace of one run, step by step.</summary>
 /// <typeparam name="TState">The state type.</typeparam>

@@ -11,6 +11,9 @@ public sealed record Happening(
     int Thread, int Step, HappeningKind Kind, string Text, ProgramState Before, ProgramState After)
 {
     internal Sequence<ExecutedStatement> Statements { get; init; }
+
+    /// <summary>The index of the thread that a blocked step waits for, or null.</summary>
+    internal int? Holder { get; init; }
 }
 
 /// <summary>The kinds of events that a thread's turn can cause.</summary>

@@ -50,9 +50,12 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
             case HappeningKind.Waits:
                 _waiting.Add(happening.Thread);
                 _trace.Receive(_storeLane, RecordRequest(happening), happening.Text);
+                _trace.SetData(Summarize(happening));
                 break;
             case HappeningKind.Restarts:
-                RecordReply(happening, _trace.Add(_storeLane, TraceEventKind.Send, happening.Text));
+                var rollback = _trace.Add(_storeLane, TraceEventKind.Send, happening.Text);
+                _trace.SetData(Summarize(happening));
+                RecordReply(happening, rollback);
                 _waiting.Remove(happening.Thread);
                 break;
             case HappeningKind.Runs when Crashes(happening):
@@ -81,11 +84,13 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         if (_waiting.Remove(happening.Thread))
         {
             var sendEvent = _trace.Add(_storeLane, TraceEventKind.Send, happening.Text, SharedChanges(happening));
+            _trace.SetData(Summarize(happening));
             RecordReply(happening, sendEvent);
             return;
         }
 
         _trace.Receive(_storeLane, RecordRequest(happening), happening.Text, SharedChanges(happening));
+        _trace.SetData(Summarize(happening));
         RecordReply(happening, _trace.Add(_storeLane, TraceEventKind.Send, $"The store answers {Name(happening)}."));
     }
 
@@ -94,6 +99,8 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
         var step = _system.Program.Threads[happening.Thread].Steps[happening.Step];
         var request = _trace.Add(
             happening.Thread, TraceEventKind.Send, $"{Name(happening)} asks: {ProgramText.Format(step)}.");
+        var label = step.Statements[0] is Read ? "read" : "";
+        _trace.SetMessage(new OutgoingMessage(_storeLane) { Label = label });
         _trace.Name($"starts step {happening.Step + 1}");
         return request;
     }
@@ -116,13 +123,17 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 
         var locals = Locals(happening);
         _trace.Receive(happening.Thread, sendEvent, $"{Name(happening)} {DescribeReply(happening, locals)}.", locals);
+        if (happening.Kind != HappeningKind.Restarts && happening.After.Threads[happening.Thread].End == ThreadEnd.None)
+        {
+            _trace.MarkRoutine();
+        }
     }
 
     private static string DescribeReply(Happening happening, ImmutableArray<StateChange> locals)
     {
         if (happening.Kind == HappeningKind.Restarts)
         {
-            return "learns that it has to start again";
+            return "learns that it has to retry";
         }
 
         if (happening.After.Threads[happening.Thread].End != ThreadEnd.None)
@@ -137,6 +148,42 @@ internal sealed class ProgramNarrator : INarrator<ProgramState, Turn>
 
         return "knows " + string.Join(", ", locals.Select(local => $"{local.Variable} = {local.Value}"));
     }
+
+    private ExecutedStep Summarize(Happening happening)
+    {
+        var completed = happening.Statements.Where(executed => executed.Result.Holder is null).ToList();
+        return new ExecutedStep(Name(happening), happening.Kind)
+        {
+            Reads = [.. completed.Select(FindRead).OfType<StateChange>()],
+            Lock = completed.Select(FindLock).FirstOrDefault(name => name is not null),
+            WaitsFor = happening.Holder is { } holder ? _system.Program.Threads[holder].Name : null,
+        };
+    }
+
+    private static StateChange? FindRead(ExecutedStatement executed)
+    {
+        var variable = executed.Statement switch
+        {
+            Read read => read.Variable,
+            LockingRead read => read.Variable,
+            _ => null,
+        };
+        if (variable is null || executed.Result.Values.Count == 0)
+        {
+            return null;
+        }
+
+        return new StateChange(variable, executed.Result.Values[0].ToString(CultureInfo.InvariantCulture));
+    }
+
+    private string? FindLock(ExecutedStatement executed) => executed.Statement switch
+    {
+        // A scenario can use a mutex for something else, such as the delivery of a message.
+        Acquire when _system.DescribeStatement?.Invoke(executed) is not null => null,
+        Acquire acquire => acquire.Mutex,
+        LockingRead read => read.Variable,
+        _ => null,
+    };
 
     private string Name(Happening happening) => _system.Program.Threads[happening.Thread].Name;
 

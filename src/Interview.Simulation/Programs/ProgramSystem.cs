@@ -60,6 +60,9 @@ public sealed class ProgramSystem
     /// <summary>Customizes the store's replies. A null function or result selects the default text.</summary>
     internal Func<Happening, ThreadReply?>? Replies { get; init; }
 
+    /// <summary>Says what a statement did in a scenario's own words, or returns null for the usual ones.</summary>
+    internal Func<ExecutedStatement, string?>? DescribeStatement { get; init; }
+
     /// <summary>An extra condition on final states, such as on the reply that a thread received.</summary>
     internal Func<ProgramState, bool> AlsoKeeps { get; init; } = _ => true;
 
@@ -179,7 +182,7 @@ public sealed class ProgramSystem
                 var name = Program.Threads[thread].Name;
                 var other = Program.Threads[holder].Name;
                 var step = ProgramText.Format(Program.Threads[thread].Steps[state.Threads[thread].Next]);
-                into.Add(new DisabledAction($"{name}: {step}", $"{name} waits for {other}."));
+                into.Add(new DisabledAction($"{name}: {step}", $"{name} waits for {other}.") { Lane = thread });
             }
         }
     }
@@ -238,7 +241,7 @@ public sealed class ProgramSystem
             return $"Not every thread ends: {string.Join(" and ", ListStuckThreads(state))} can never go on.";
         }
 
-        return $"The promise that {ProgramText.Format(Program.Promise)} is broken: "
+        return $"The invariant {ProgramText.Format(Program.Promise)} is violated: "
             + $"{string.Join(", ", PromisedValues(state))}.";
     }
 

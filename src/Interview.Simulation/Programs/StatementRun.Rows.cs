@@ -8,8 +8,8 @@ internal sealed partial class StatementRun
         var text = error switch
         {
             SqlError.Deadlock => "is rolled back to end a deadlock",
-            SqlError.DuplicateKey => "is refused for a duplicate key",
-            _ => "is refused with error 40001 and rolled back",
+            SqlError.DuplicateKey => "is rejected for a duplicate key",
+            _ => "is rejected with error 40001 and rolled back",
         };
         return Stop(state, thread, ThreadEnd.Refused, text) with { Error = error };
     }

@@ -6,6 +6,7 @@ internal sealed class TurnRun
     private readonly ConcurrentProgram _program;
     private readonly StatementRun _statements;
     private readonly Counting _counting;
+    private readonly Func<ExecutedStatement, string?>? _describeStatement;
     private readonly bool _detectsDeadlocks;
     private readonly List<Happening>? _log;
     private ProgramState _state;
@@ -15,6 +16,7 @@ internal sealed class TurnRun
         _program = system.Program;
         _statements = new StatementRun(system.Program, system.Counting, describes: log is not null);
         _counting = system.Counting;
+        _describeStatement = system.DescribeStatement;
         _detectsDeadlocks = system.DetectsDeadlocks;
         _state = state;
         _log = log;
@@ -86,7 +88,7 @@ internal sealed class TurnRun
             {
                 var queued = next with { Queue = next.Queue.Add(thread) };
                 var text = $"has to wait for {_program.Threads[other].Name}";
-                Record(thread, HappeningKind.Waits, text, queued, executed);
+                Record(thread, HappeningKind.Waits, text, queued, executed, other);
                 return;
             }
 
@@ -101,7 +103,7 @@ internal sealed class TurnRun
         Record(
             thread,
             HappeningKind.Idles,
-            "has ended and does nothing",
+            "has already stopped, so this step is skipped",
             _state.With(thread, threadState with { Next = threadState.Next + 1, Statement = 0 }));
     }
 
@@ -122,7 +124,7 @@ internal sealed class TurnRun
             var result = _statements.Execute(state, thread, statements[i]);
             if (_log is not null)
             {
-                executed = executed.Add(new(thread, statements[i], state, result));
+                executed = executed.Add(Describe(new(thread, statements[i], state, result)));
             }
 
             state = result.State;
@@ -145,13 +147,32 @@ internal sealed class TurnRun
         return (state.With(thread, state.Threads[thread] with { Next = step + 1, Statement = 0 }), executed, null);
     }
 
+    private ExecutedStatement Describe(ExecutedStatement executed)
+    {
+        if (executed.Result.Holder is null && _describeStatement?.Invoke(executed) is { } text)
+        {
+            return executed with { Result = executed.Result with { Text = text } };
+        }
+
+        return executed;
+    }
+
     private void Record(
-        int thread, HappeningKind kind, string text, ProgramState after, Sequence<ExecutedStatement> executed = default)
+        int thread,
+        HappeningKind kind,
+        string text,
+        ProgramState after,
+        Sequence<ExecutedStatement> executed = default,
+        int? holder = null)
     {
         if (_log is not null)
         {
             var sentence = $"{_program.Threads[thread].Name} {text}.";
-            _log.Add(new(thread, _state.Threads[thread].Next, kind, sentence, _state, after) { Statements = executed });
+            _log.Add(new(thread, _state.Threads[thread].Next, kind, sentence, _state, after)
+            {
+                Statements = executed,
+                Holder = holder,
+            });
         }
 
         _state = after;
@@ -193,7 +214,7 @@ internal sealed class TurnRun
                 Restarts = threadState.Restarts + 1,
                 After = others,
             };
-            Record(victim, HappeningKind.Restarts, "is rolled back by the deadlock detector and starts again later",
+            Record(victim, HappeningKind.Restarts, "is rolled back by the deadlock detector and retries later",
                 rolledBack.With(victim, restarted));
             ResumeWaiters();
         }

@@ -23,6 +23,8 @@ public sealed class TraceBuilder
     /// <summary>The virtual time of subsequent events, in microseconds, or null in an untimed run.</summary>
     public long? AtMicroseconds { get; set; }
 
+    private int LastSend => _events[^1].Cause ?? (_events.Count - 1);
+
     /// <summary>Adds an event other than a message receive or drop.</summary>
     /// <param name="lane">The index of the lane.</param>
     /// <param name="kind">The event kind. Receives and drops have their own methods.</param>
@@ -85,6 +87,32 @@ public sealed class TraceBuilder
 
     /// <summary>Sets the latest event's <see cref="TraceEvent.Data"/>.</summary>
     internal void SetData(object data) => _events[^1] = _events[^1] with { Data = data };
+
+    /// <summary>Attaches data to the send event of the message that the last event sent or received.</summary>
+    internal void SetMessageData(object data) => _events[LastSend] = _events[LastSend] with { Data = data };
+
+    /// <summary>Sets the <see cref="TraceEvent.Message"/> of the last event.</summary>
+    internal void SetMessage(OutgoingMessage message) => _events[^1] = _events[^1] with { Message = message };
+
+    /// <summary>Labels the message that the last event sent or received.</summary>
+    internal void SetMessageLabel(string label)
+    {
+        var send = _events[LastSend];
+        var message = send.Message ?? new OutgoingMessage(To: _events[^1].Lane);
+        _events[LastSend] = send with { Message = message with { Label = label } };
+    }
+
+    /// <summary>Sends the message of an earlier send event again.</summary>
+    internal int Resend(int sending, string text, ImmutableArray<StateChange> changes)
+    {
+        var original = GetSendEvent(sending);
+        var index = Add(original.Lane, TraceEventKind.Send, text, changes);
+        _events[index] = _events[index] with { Data = original.Data, Message = original.Message };
+        return index;
+    }
+
+    /// <summary>Marks the last event as <see cref="TraceEvent.IsRoutine"/>.</summary>
+    internal void MarkRoutine() => _events[^1] = _events[^1] with { IsRoutine = true };
 
     private TraceEvent GetSendEvent(int sending)
     {

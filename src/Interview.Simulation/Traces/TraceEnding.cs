@@ -21,14 +21,15 @@ internal static class TraceEnding
     /// <remarks>
     /// The lane's clock advances by one, and the vector clocks of later events are adjusted to match.
     /// </remarks>
-    public static Trace WithViolation(this Trace trace, int index, string text)
+    public static Trace WithViolation(this Trace trace, int index, string text, object? data = null)
     {
         var start = trace with { Events = trace.Events[..index] };
         var lane = index == 0 ? 0 : trace.Events[index - 1].Lane;
         var marked = start.With(lane, TraceEventKind.Violation, text);
-        var clock = marked.Events[index].Stamp[lane];
+        var violation = marked.Events[index] with { Data = data };
+        var clock = violation.Stamp[lane];
         var laterEvents = trace.Events.Skip(index).Select(Adjust);
-        return marked with { Events = [.. marked.Events, .. laterEvents] };
+        return marked with { Events = [.. start.Events, violation, .. laterEvents] };
 
         TraceEvent Adjust(TraceEvent later)
         {

@@ -31,6 +31,12 @@ public sealed record TraceEvent(int Lane, TraceEventKind Kind, string Text, int?
     /// </summary>
     internal object? Data { get; init; }
 
+    /// <summary>The message that an event of a steered run sends or loses. It isn't part of the digest.</summary>
+    internal OutgoingMessage? Message { get; init; }
+
+    /// <summary>Whether a summary of its step can leave the event out. It isn't part of the digest.</summary>
+    internal bool IsRoutine { get; init; }
+
     internal void AddTo(Fingerprint digest)
     {
         digest.Add(Lane).Add((int)Kind).Add(Text).Add(Cause ?? -1).Add(AtMicroseconds ?? -1).Add(Stamp.Length);

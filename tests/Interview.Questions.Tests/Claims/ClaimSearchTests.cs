@@ -15,24 +15,24 @@ public sealed class ClaimSearchTests
     [InlineData("quorum", 1, "quorum?n=3&w=1&r=1", "W + R = 1 + 1 = 2, not more than N = 3")]
     [InlineData(
         "lock", 32, "lease-and-fence?ttl=30&pause-start=2&pause=31&renewal=on&fencing=off&announce=off&precaution=none",
-        "A writes at 33 s with token 33 over the write of B at 32 s")]
+        "A writes at 33 s with token 33 over the write from B at 32 s")]
     [InlineData(
         "lock-handover", 9,
         "lease-and-fence?ttl=10&pause-start=2&pause=8&renewal=off&fencing=on&announce=off&precaution=none",
-        "B wrote over it at 12 s without knowing it")]
+        "B overwrote it at 12 s without knowing it")]
     [InlineData(
         "replication", 2, "failover-loss?rate=1000&lag=0.1&mode=async&promoted=acknowledging",
         "100 acknowledged writes are lost")]
     [InlineData(
         "retries", 1, "retry-storm?load=50&attempts=3&budget=none&layers=1&shedding=off&failure=50&backoff=off",
-        "come with their retries as 150 calls")]
+        "and their retries add up to 150 calls")]
     [InlineData(
         "clocks", 6, "lww-skew?skew=0.1&delay=0.01&stamp=wall-clock&heard=on&tie=higher-id&tries=1",
         "A's write survives")]
     [InlineData(
         "idempotency", 2,
         "duplicate-delivery?deliveries=concurrent&consumer=check-effect-mark&crash=none&downstream-key=off",
-        "18 of 20 schedules apply it twice")]
+        "18 of 20 interleavings apply it twice")]
     [InlineData(
         "events", 4, "dual-write?order=db-then-broker&crash=between&relay-duplicates=off&dedup=off",
         "The row exists, and the event was not published.")]

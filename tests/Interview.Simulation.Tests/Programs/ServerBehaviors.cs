@@ -7,7 +7,7 @@ internal static class ServerBehaviors
 {
     private const string MySql = "begin mysql-repeatable-read;";
     private const string Serializable = "begin serializable;";
-    private const string Refused = "is refused with error 40001 and rolled back.";
+    private const string Refused = "is rejected with error 40001 and rolled back.";
 
     public static readonly Dictionary<string, ServerBehavior> All = new(StringComparer.Ordinal)
     {

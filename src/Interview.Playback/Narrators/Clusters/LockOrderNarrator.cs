@@ -1,4 +1,5 @@
 using Interview.Questions.Stories;
+using Interview.Simulation.Programs;
 using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Clusters;
@@ -59,36 +60,33 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
         };
 
         bool IsConflict(RunEvent runEvent) =>
-            IsNarrated(runEvent) && runEvent.Mentions(hasAbort ? "rolled back" : "has to wait for");
+            runEvent.Data is ExecutedStep step
+            && step.Kind == (hasAbort ? HappeningKind.Restarts : HappeningKind.Waits);
     }
 
     protected override IEnumerable<Moment> BuildMoments()
     {
         List<Moment> moments = [Opening];
-        foreach (var runEvent in Events.Where(IsNarrated))
+        foreach (var runEvent in Events.Where(runEvent => runEvent.Data is ExecutedStep))
         {
-            var words = runEvent.Text.TrimEnd('.').Split(' ');
-            var who = words[0];
-            if (runEvent.Mentions("has to wait for"))
+            var step = (ExecutedStep)runEvent.Data!;
+            if (step.WaitsFor is { } holder)
             {
-                moments.Add(NarrateWait(runEvent, who, holder: words[^1]));
+                moments.Add(NarrateWait(runEvent, step.Thread, holder));
             }
-            else if (runEvent.Mentions(" locks "))
+            else if (step.Lock is { } mutex)
             {
-                moments.Add(NarrateLock(runEvent, who));
+                moments.Add(NarrateLock(runEvent, step.Thread, mutex));
             }
             else
             {
-                moments.Add(NarrateRelease(runEvent, who));
+                moments.Add(NarrateRelease(runEvent, step.Thread));
             }
         }
 
         moments[^1] = moments[^1] with { Why = $"{moments[^1].Why} {Conclusion}" };
         return moments;
     }
-
-    private static bool IsNarrated(RunEvent runEvent) =>
-        runEvent is { Lane: "store", Kind: not TraceEventKind.Violation } && !runEvent.Mentions("The store answers");
 
     private string DescribeResult(bool hasAbort)
     {
@@ -103,10 +101,9 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
             : $"Both {Transaction.Plural} lock in the same order, so they can't deadlock.";
     }
 
-    private Moment NarrateLock(RunEvent runEvent, string who)
+    private Moment NarrateLock(RunEvent runEvent, string who, string mutex)
     {
-        // The event's text ends with the account's letter and a period.
-        var account = $"{Row.Label} {char.ToUpperInvariant(runEvent.Text[^2])}";
+        var account = $"{Row.Label} {mutex.ToUpperInvariant()}";
         _holders[account] = who;
         return CreateStep(
             runEvent,
@@ -130,7 +127,7 @@ internal sealed class LockOrderNarrator : ClusterSceneNarrator
             $"{who} => {Row.Label} A:",
             $"{who} => {Row.Label} B:",
         ];
-        if (runEvent.Mentions("rolled back"))
+        if (runEvent.Data is ExecutedStep { Kind: HappeningKind.Restarts })
         {
             return CreateStep(
                 runEvent,

@@ -9,20 +9,6 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
 {
     public override IReadOnlyList<Slot> Slots => [Item, Key, .. Clients];
 
-    public override IEnumerable<KeyValuePair<string, string>> SteeredTerms
-    {
-        get
-        {
-            foreach (var (side, client) in Model.Representatives.Index())
-            {
-                var key = $"k{Model.KeyOf(client) + 1}";
-                yield return new($"Client {client + 1}", GetClient(side));
-                yield return new(key, GetKeyName(key));
-                yield return new($"reads {key}", $"reads {GetKeyName(key)}");
-            }
-        }
-    }
-
     protected override string[] Hues => ["1", "2", "3", "4", "5", "6", "7"];
 
     protected override string FailureText => "error";
@@ -87,9 +73,10 @@ internal sealed class PartitionNarrator : ClusterSceneNarrator
             var end =
                 Events.First(runEvent => runEvent.Number > write.Number && runEvent.Kind == TraceEventKind.Return);
             var side = Array.FindIndex(Sides, item => item.Contains(write.Lane, StringComparer.Ordinal));
-            var key = GetKeyName(write.Text.Split(' ')[3]);
-            var value = Prose.FormatNumber(write.Numbers[^1]);
-            if (end.Mentions("acknowledges"))
+            var data = (PartitionWrite)write.Data!;
+            var key = GetKeyName($"k{data.Key + 1}");
+            var value = Prose.FormatNumber(data.Value);
+            if (data.IsAcknowledged)
             {
                 saved.Add((GetClient(side), key, value));
                 yield return NarrateSavedWrite(write, end, side, key, value);

@@ -76,7 +76,7 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
             $"Writes go to the leader. {Rule}",
             $"Leader, {JoinNames(Replicas)}: old");
         yield return NarrateWrite(lag);
-        var reads = GetEvents(TraceEventKind.Receive, "client").Where(runEvent => runEvent.Mentions("sees")).ToArray();
+        var reads = Events.Where(runEvent => runEvent.Data is ProfileSeen).ToArray();
         var narrated = reads.Where((read, index) => DiffersFromPrevious(reads, index) || read.Seconds == lag).ToList();
         var firstAfterCopy = narrated.Find(runEvent => runEvent.Seconds >= lag);
         foreach (var read in narrated)
@@ -161,7 +161,7 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
     private Moment NarrateReload(RunEvent read, bool isCopied)
     {
         var server = Prose.Capitalize(read.Cause!.Lane);
-        var value = read.Mentions("old") ? "old" : "new";
+        var value = read.Data is ProfileSeen { IsStale: true } ? "old" : "new";
         var why = (value, server) switch
         {
             ("old", _) => "That replica doesn't have your change yet, so it looks as if the save failed. "
@@ -198,5 +198,5 @@ internal sealed class ReadYourWritesNarrator : ClusterSceneNarrator
         index == 0 || Classify(reads[index]) != Classify(reads[index - 1]);
 
     private static (bool IsOld, bool IsFromLeader) Classify(RunEvent read) =>
-        (read.Mentions("old"), read.Cause!.Lane == "leader");
+        (read.Data is ProfileSeen { IsStale: true }, read.Cause!.Lane == "leader");
 }

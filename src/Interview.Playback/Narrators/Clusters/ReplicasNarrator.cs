@@ -1,3 +1,5 @@
+using Interview.Simulation.Scenarios.Pbs;
+using Interview.Simulation.Scenarios.QuorumInversion;
 using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Clusters;
@@ -15,18 +17,13 @@ internal abstract class ReplicasNarrator : ClusterSceneNarrator
 
     /// <summary>The replies to a reader's request.</summary>
     protected RunEvent[] GetReplies(string reader) =>
-    [
-        .. GetEvents(TraceEventKind.Receive, reader)
-            .Where(
-                runEvent => Replicas.Contains(runEvent.Cause!.Lane, StringComparer.Ordinal)
-                    && !runEvent.Mentions("acknowledg")),
-    ];
+        [.. GetEvents(TraceEventKind.Receive, reader).Where(IsReply)];
 
     protected static string[] GetSenders(IEnumerable<RunEvent> answers) =>
         GetLanes(answers.Select(runEvent => runEvent.Cause!));
 
     protected static bool IsFresh(IEnumerable<RunEvent> answers) =>
-        answers.Any(runEvent => runEvent.Mentions("the new"));
+        answers.Any(answer => answer.Cause!.Data is PbsReply { IsNew: true } or InversionMessage { IsNew: true });
 
     protected static string[] BuildReadActions(string reader, RunEvent[] answers) =>
         [$"{reader} -> {JoinNames(GetSenders(answers))}: read"];
@@ -47,4 +44,7 @@ internal abstract class ReplicasNarrator : ClusterSceneNarrator
         $"Writer: {result}",
         $"outline has the write: {JoinNames(stored)}",
     ];
+
+    private static bool IsReply(RunEvent arrival) =>
+        arrival.Cause!.Data is PbsReply or InversionMessage { Kind: InversionMessageKind.Answer };
 }

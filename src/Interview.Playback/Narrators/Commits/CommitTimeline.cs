@@ -1,3 +1,4 @@
+using Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Commits;
@@ -17,7 +18,7 @@ internal sealed class CommitTimeline
         var crash = events.FirstOrDefault(runEvent => runEvent.Kind == TraceEventKind.Crash);
         var crashNumber = crash?.Number ?? int.MaxValue;
         var changes = events.Where(runEvent => runEvent["phase"] is "in doubt" or "committed" or "aborted").ToList();
-        var votes = changes.FindAll(change => change.Cause?.Mentions("whether") == true);
+        var votes = changes.FindAll(change => change.Cause?.Data is CommitMessage { Kind: CommitMessageKind.Prepare });
         var decisions = changes.Except(votes).Where(change => change.Cause?.Lane[0] == 'C').ToList();
         var log = events.FirstOrDefault(runEvent => runEvent["log"] is "commit" or "abort");
 
@@ -55,7 +56,10 @@ internal sealed class CommitTimeline
 
     /// <summary>The events in which a database in doubt learns the outcome from another one.</summary>
     public IReadOnlyList<RunEvent> PeerAnswers =>
-        [.. Crash?.Events.Where(change => change.Cause?.Mentions("what was decided") == false) ?? []];
+    [
+        .. (Crash?.Events ?? [])
+            .Where(change => change.Cause?.Data is CommitMessage { Kind: not CommitMessageKind.Ask }),
+    ];
 
     public double End => _steps[^1].To + Tail;
 

@@ -1,6 +1,7 @@
 using Interview.Playback.Drawing;
 using Interview.Playback.Steering;
 using Interview.Questions.Stories;
+using Interview.Simulation.Scenarios.ArrivalOrder;
 using Interview.Simulation.Traces;
 using static Interview.Playback.Drawing.LanesScene;
 
@@ -43,7 +44,7 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
                 _ => "[store|The highest version] wins, whenever it arrives",
             },
             new KeyFigure($"Your last {Item}", $"{GetInt("events")}"),
-            new KeyFigure($"{Store.Label} in this run", $"{ListValues("store", "state").Last().From.Numbers[0]}"),
+            new KeyFigure($"{Store.Label} in this run", $"{GetData(ListValues("store", "state").Last().From).Number}"),
             new KeyFigure("Correct orderings", $"{GetFact("right")} of {orders}"));
     }
 
@@ -53,9 +54,10 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
         lanes.Picture.Marks.AddRange(
             from sent in lanes.Events
             where sent.Kind == TraceEventKind.Send
-            select new Mark(lanes.GetLane(sent), lanes.GetX(sent), $"{sent.Numbers[0]}", Hue: (int)sent.Numbers[0]));
+            let number = GetData(sent).Number
+            select new Mark(lanes.GetLane(sent), lanes.GetX(sent), $"{number}", Hue: number));
         lanes.AddValues("quantity", (bar, change) => bar with { Hue = (int)change.GetNumber("quantity") });
-        lanes.AddMarks("ignores", _ => "✕", SceneStyle.Faint);
+        lanes.AddMarks(runEvent => runEvent.Data is ArrivalEvent { IsIgnored: true }, "✕", SceneStyle.Faint);
         lanes.AddViolation($"should be {GetInt("events")}");
         return lanes.Picture;
     }
@@ -69,11 +71,11 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
         foreach (var runEvent in GetEvents(TraceEventKind.Receive))
         {
             var sent = runEvent.Cause!;
-            var number = (int)runEvent.Numbers[0];
-            var timestamp = HasSetting("store", "wall-clock") ? $"at {GetTimestamp(sent)} s" : "";
+            var number = GetData(runEvent).Number;
+            var timestamp = HasSetting("store", "wall-clock") ? $"at {GetData(sent).TimestampSeconds} s" : "";
             picture.Marks.Add(new Mark(GetLane(sent), GetX(sent), $"{number}", timestamp, Hue: number));
             picture.Arrows.Add(CreateArrow(runEvent));
-            if (runEvent.Mentions("ignored"))
+            if (GetData(runEvent).IsIgnored)
             {
                 picture.Marks.Add(new Mark(StoreLane, GetX(runEvent), "", $"{number} ignored", SceneStyle.Faint));
             }
@@ -81,9 +83,9 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
 
         foreach (var (_, change, nextChange) in values)
         {
-            var quantity = change.Numbers[0];
+            var quantity = GetData(change).Number;
             picture.Bars.Add(
-                new Bar(StoreLane, GetX(change), GetX(nextChange), $"{quantity}", (int)quantity, SceneStyle.Filled));
+                new Bar(StoreLane, GetX(change), GetX(nextChange), $"{quantity}", quantity, SceneStyle.Filled));
         }
 
         if (!InvariantHolds)
@@ -104,8 +106,8 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
             Rule);
         foreach (var runEvent in arrivals)
         {
-            var verb = runEvent.Mentions("ignored") ? "ignores" : "takes";
-            var happens = $"Quantity {runEvent.Numbers[0]} arrives, and the cart {verb} it.";
+            var verb = GetData(runEvent).IsIgnored ? "ignores" : "takes";
+            var happens = $"Quantity {GetData(runEvent).Number} arrives, and the cart {verb} it.";
             if (runEvent == arrivals[^1])
             {
                 yield return CreateEnding(happens, ExplainEnding());
@@ -117,7 +119,7 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
         }
     }
 
-    private static string ExplainArrival(RunEvent arrival) => arrival.Mentions("ignored")
+    private static string ExplainArrival(RunEvent arrival) => GetData(arrival).IsIgnored
         ? "It looks older than what the cart has."
         : "The cart can't know what's still in flight.";
 
@@ -150,8 +152,7 @@ internal sealed class ArrivalOrderNarrator : LanesNarrator
     };
 
     private IEnumerable<string> ListTimestamps() =>
-        GetEvents(TraceEventKind.Send).Select(sent => $"[{sent.Numbers[0]}|{GetTimestamp(sent)} s]");
+        GetEvents(TraceEventKind.Send).Select(sent => $"[{GetData(sent).Number}|{GetData(sent).TimestampSeconds} s]");
 
-    /// <summary>The text of a send has the update's number, its sequence number, and then its timestamp.</summary>
-    private static double GetTimestamp(RunEvent sent) => sent.Numbers[2];
+    private static ArrivalEvent GetData(RunEvent runEvent) => (ArrivalEvent)runEvent.Data!;
 }

@@ -25,13 +25,14 @@ internal sealed class CacheRaceNarrator : LanesNarrator
 
     protected override double TimeShare => 0.2;
 
-    private RunEvent Stall => Events.First(runEvent => runEvent.Mentions("stalls"));
+    private RunEvent Stall => Events.First(runEvent => runEvent.Data is CacheRaceEvent.Stall);
 
     private RunEvent Invalidation =>
         GetEvents(TraceEventKind.Receive, "cache").First(runEvent => runEvent.Cause!.Lane == "writer");
 
     private RunEvent StoreByReader =>
-        GetEvents(TraceEventKind.Receive, "cache").First(runEvent => runEvent.Cause!.Mentions("reader stores"));
+        GetEvents(TraceEventKind.Receive, "cache")
+            .First(runEvent => runEvent.Cause!.Data is CacheRaceEvent.OldPrice);
 
     private Slot Item => GetSlot("item", "price");
 
@@ -60,7 +61,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         var lanes = new SteeredLanes(run, Lanes, sent => FindLabel(sent) ?? "");
         lanes.AddValues("price", (bar, change) =>
             change.Lane is "cache" or "database" ? bar with { Hue = GetHue(bar.Text) } : null);
-        lanes.AddMarks("rejects", _ => "rejected", SceneStyle.Faint);
+        lanes.AddMarks(runEvent => runEvent.Data is CacheRaceEvent.Rejection, "rejected", SceneStyle.Faint);
         lanes.AddViolation($"should be {NewValue}");
         return lanes.Picture;
     }
@@ -112,7 +113,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
             picture.Marks.Add(new Mark(CacheLane, GetX(Invalidation), "", effect));
         }
 
-        if (StoreByReader.Mentions("rejects"))
+        if (StoreByReader.Data is CacheRaceEvent.Rejection)
         {
             picture.Marks.Add(new Mark(CacheLane, GetX(StoreByReader), "rejected", Look: SceneStyle.Faint));
         }
@@ -138,7 +139,7 @@ internal sealed class CacheRaceNarrator : LanesNarrator
 
     private Moment NarrateEnding()
     {
-        if (StoreByReader.Mentions("rejects"))
+        if (StoreByReader.Data is CacheRaceEvent.Rejection)
         {
             var why = HasSetting("policy", "lease")
                 ? "The delete invalidated the reader's token."
@@ -217,30 +218,14 @@ internal sealed class CacheRaceNarrator : LanesNarrator
         return CreateArrow(arrival, $"{name} {value}|{name}") with { Hue = hue, LabelAt = step.LabelAt };
     }
 
-    private string? FindLabel(RunEvent sent)
+    private string? FindLabel(RunEvent sent) => sent.Data switch
     {
-        if (sent.Mentions(OldPrice))
-        {
-            return OldValue.Text;
-        }
-
-        if (sent.Mentions(NewPrice) || sent.Mentions("sends the new price"))
-        {
-            return NewValue.Text;
-        }
-
-        if (sent.Mentions("deletes") || sent.Mentions("the delete "))
-        {
-            return DeleteLabel;
-        }
-
-        if (sent.Mentions("a miss") || sent.Mentions("no price"))
-        {
-            return "miss";
-        }
-
-        return null;
-    }
+        CacheRaceEvent.OldPrice => OldValue.Text,
+        CacheRaceEvent.NewPrice => NewValue.Text,
+        CacheRaceEvent.Delete => DeleteLabel,
+        CacheRaceEvent.Miss => "miss",
+        _ => null,
+    };
 
     private static int GetHue(string price) => price == OldPrice ? 5 : 0;
 

@@ -1,5 +1,6 @@
 using Interview.Playback.Drawing;
 using Interview.Questions.Stories;
+using Interview.Simulation.Scenarios.FanOut;
 using Interview.Simulation.Traces;
 using static Interview.Playback.Drawing.LanesScene;
 
@@ -81,7 +82,7 @@ internal sealed class FanOutNarrator : LanesNarrator
             var end = FindNext(call, runEvent => runEvent.Lane == call.Lane && runEvent.Kind == TraceEventKind.Send);
             var from = call.Lane == "copy" ? call : Events[0];
             var duration = (end?.Seconds ?? Answer.Seconds) - call.Seconds;
-            var isSlow = call.Mentions("slow");
+            var isSlow = call.Data is ServerCall { IsSlow: true };
             picture.Bars.Add(new Bar(
                 GetLane(call),
                 GetX(from),

@@ -61,7 +61,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
             var isDrop = lanes.Events.ElementAtOrDefault(read.Number + 1)?.Kind == TraceEventKind.Violation;
             SceneStyle? look = isDrop ? SceneStyle.Wrong : null;
             lanes.Picture.Marks.Add(
-                new Mark(BrowserLane, lanes.GetX(read), $"{read.Numbers[0]}", "", look, GetHue(read.Cause!)));
+                new Mark(BrowserLane, lanes.GetX(read), $"{GetCount(read)}", "", look, GetHue(read.Cause!)));
         }
 
         return lanes.Picture;
@@ -90,14 +90,14 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
         yield return CreateOpening($"A video gets a view every second. {lags}", Rule);
         yield return NarrateAt(
             before,
-            $"You load the page, and {before.Cause!.Lane} shows {before.Numbers[0]}.",
+            $"You load the page, and {before.Cause!.Lane} shows {GetCount(before)}.",
             $"You refresh {Prose.FormatInterval(GetInt("every"))}.");
         if (drop is not null)
         {
             yield return WithVerdict(
                 NarrateAt(
                     drop,
-                    $"You refresh, and {drop.Cause!.Lane} shows {drop.Numbers[0]}.",
+                    $"You refresh, and {drop.Cause!.Lane} shows {GetCount(drop)}.",
                     "Each replica only moves forward. The count drops when you switch to one that's further behind."));
         }
 
@@ -136,7 +136,7 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
     private Mark CreateReadMark(RunEvent read)
     {
         SceneStyle? look = IsDrop(read) ? SceneStyle.Wrong : null;
-        return new Mark(BrowserLane, GetX(read), $"{read.Numbers[0]}", "", look, GetHue(read.Cause!));
+        return new Mark(BrowserLane, GetX(read), $"{GetCount(read)}", "", look, GetHue(read.Cause!));
     }
 
     private string DescribeLag(string setting) =>
@@ -145,4 +145,6 @@ internal sealed class MonotonicReadsNarrator : LanesNarrator
     private bool IsDrop(RunEvent read) => Events.ElementAtOrDefault(read.Number + 1)?.Kind == TraceEventKind.Violation;
 
     private static int GetHue(RunEvent answer) => answer.Lane == "B" ? 1 : 4;
+
+    private static int GetCount(RunEvent read) => ((CountSeen)read.Data!).Count;
 }

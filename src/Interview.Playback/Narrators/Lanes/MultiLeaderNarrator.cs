@@ -1,6 +1,7 @@
 using Interview.Playback.Drawing;
 using Interview.Playback.Steering;
 using Interview.Questions.Stories;
+using Interview.Simulation.Scenarios.MultiLeader;
 using Interview.Simulation.Traces;
 using static Interview.Playback.Drawing.LanesScene;
 
@@ -62,9 +63,9 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
 
     public override StageScene DrawSteered(SteeredRun run, Situation steps)
     {
-        var lanes = new SteeredLanes(run, Lanes, sent => sent.Mentions(" to the ") ? GetCopyLabel(sent) : "");
+        var lanes = new SteeredLanes(run, Lanes, GetCopyLabel);
         lanes.AddValues("value", (bar, _) => bar with { Hue = GetHue(bar.Text) });
-        lanes.AddMarks("counts on its write", _ => "saved");
+        lanes.AddMarks(runEvent => runEvent.Data is MultiLeaderEvent.Saved, "saved");
         lanes.AddViolation("a saved write is lost");
         return lanes.Picture;
     }
@@ -94,7 +95,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
             {
                 picture.Marks.Add(new Mark(GetLane(runEvent), GetX(runEvent), "saved"));
             }
-            else if (runEvent.Mentions("discards"))
+            else if (runEvent.Data is MultiLeaderEvent.Discarded)
             {
                 picture.Marks.Add(
                     new Mark(GetLane(runEvent), GetX(runEvent), "", "older, so dropped", SceneStyle.Wrong));
@@ -137,7 +138,7 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
 
     private Arrow CreateCopyArrow(RunEvent arrival) => CreateArrow(arrival, GetCopyLabel(arrival.Cause!)) with
     {
-        Hue = GetHue(arrival.Cause!.Mentions("milk") ? "milk" : "eggs"),
+        Hue = GetHue(arrival.Cause!.Data is MultiLeaderEvent.CopyOfEggs ? "eggs" : "milk"),
     };
 
     private string GetValueLabel(string value) => value switch
@@ -147,15 +148,13 @@ internal sealed class MultiLeaderNarrator : LanesNarrator
         _ => $"{ValueA}, {ValueB}|both",
     };
 
-    private string GetCopyLabel(RunEvent sent)
+    private string GetCopyLabel(RunEvent sent) => sent.Data switch
     {
-        if (sent.Mentions("answers"))
-        {
-            return "ok";
-        }
-
-        return sent.Mentions("milk") ? ValueB.Text : ValueA.Text;
-    }
+        MultiLeaderEvent.CopyOfEggs => ValueA.Text,
+        MultiLeaderEvent.CopyOfMilk => ValueB.Text,
+        MultiLeaderEvent.Order => "ok",
+        _ => "",
+    };
 
     private static bool IsAtClient(RunEvent runEvent) => runEvent.Lane[0] == 'C';
 

@@ -86,7 +86,7 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
                 picture.Bars.Add(new Bar(MigrationLane, GetX(waitEnd), GetX(end), label, Hue: 0, SceneStyle.Filled));
             }
 
-            var result = end.Mentions("gives up") ? retries : "done";
+            var result = end.Data is MigrationEvent.GaveUp ? retries : "done";
             picture.Marks.Add(new Mark(MigrationLane, GetX(end), "", result, Hue: 1));
         }
 
@@ -96,17 +96,17 @@ internal sealed class SchemaChangeNarrator : LanesNarrator
     /// <summary>Returns the event at which an attempt stops waiting for its lock.</summary>
     private RunEvent FindEndOfWait(RunEvent attempt, RunEvent end)
     {
-        if (end.Mentions("gives up"))
+        if (end.Data is MigrationEvent.GaveUp)
         {
             return end;
         }
 
-        if (Events[attempt.Number + 1].Mentions("gets its lock"))
+        if (Events[attempt.Number + 1].Data is MigrationEvent.LockGranted)
         {
             return attempt;
         }
 
-        return FindNext(attempt, runEvent => runEvent.Mentions("is free"))!;
+        return FindNext(attempt, runEvent => runEvent.Data is MigrationEvent.TableFreed)!;
     }
 
     /// <summary>The requests that wait behind the migration.</summary>

@@ -1,3 +1,5 @@
+using Interview.Simulation.Traces;
+
 namespace Interview.Simulation.Kernel.Commands;
 
 /// <summary>
@@ -13,7 +15,14 @@ namespace Interview.Simulation.Kernel.Commands;
 /// effect, and description are defined together, so traces always match what a search explores.
 /// </remarks>
 internal sealed record GuardedCommand<TState>(string Name, string? Refusal, TState Next, Action<TraceWriter> Narrate)
+    : IClassifiedAction
 {
     /// <summary>Whether a search can skip this command, because any violation is reachable sooner without it.</summary>
     public bool IsNeedless { get; init; }
+
+    /// <inheritdoc cref="DisabledAction.Lane"/>
+    public int? Lane { get; init; }
+
+    /// <summary>The kind of fault that a command is, if it's disabled or its first event doesn't show that.</summary>
+    public TraceEventKind Kind { get; init; }
 }

@@ -54,7 +54,7 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
         {
             if (command.Refusal is { } reason)
             {
-                into.Add(new DisabledAction(command.Name, reason));
+                into.Add(new DisabledAction(command.Name, reason) { Lane = command.Lane, Kind = command.Kind });
             }
         }
     }
@@ -105,13 +105,14 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
         var name = $"{what} is lost";
         if (next is null)
         {
-            return Cannot(name, state, "This run has lost one message already, and that's its limit.");
+            const string Reason = "This run has lost one message already, and that's its limit.";
+            return Cannot(name, state, Reason, way.From, TraceEventKind.Drop);
         }
 
         return Needless(Can(name, next, writer =>
         {
             writer.Drop(way.To, way.Message, Sentence(name));
-            writer.Send(way.From, way.Message, Sentence($"no answer comes, so {what} is sent again"));
+            writer.Resend(way.From, way.Message, Sentence($"no answer comes, so {what} is sent again"));
         }));
     }
 
@@ -123,6 +124,9 @@ internal abstract class GuardedSystem<TState>(params ImmutableArray<Lane> lanes)
     protected static string Sentence(string name) => $"{char.ToUpperInvariant(name[0])}{name[1..]}.";
 
     /// <summary>Creates a disabled command with a reason.</summary>
-    protected static GuardedCommand<TState> Cannot(string name, TState state, string reason) =>
-        new(name, reason, state, _ => { });
+    /// <param name="lane">The process that the command is about, or null if there is none.</param>
+    /// <param name="kind">The kind of fault that the command would be, if any.</param>
+    protected static GuardedCommand<TState> Cannot(
+        string name, TState state, string reason, int? lane, TraceEventKind kind = TraceEventKind.Local) =>
+        new(name, reason, state, _ => { }) { Lane = lane, Kind = kind };
 }

@@ -30,15 +30,31 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     public void AddEvent(int lane, string text) => AddEvent(lane, TraceEventKind.Local, text);
 
     /// <summary>Adds a send event.</summary>
-    /// <param name="lane">The sender's process index.</param>
+    /// <param name="from">The sender's process index.</param>
+    /// <param name="to">The recipient's process index.</param>
     /// <param name="message">
     /// The name that identifies the message. A later message with the same name replaces it.
     /// </param>
     /// <param name="text">What happened, as a sentence.</param>
-    public void Send(int lane, string message, string text)
+    public void Send(int from, int to, string message, string text)
     {
-        _sendEvents[message] = _trace.Add(lane, TraceEventKind.Send, text, Changes(lane));
-        _lastEventLane = lane;
+        _sendEvents[message] = _trace.Add(from, TraceEventKind.Send, text, Changes(from));
+        _trace.SetMessage(new OutgoingMessage(to));
+        _lastEventLane = from;
+    }
+
+    /// <summary>Adds the send event for one copy of a message that goes to several processes.</summary>
+    public void Send(int from, int to, string message, BroadcastSentence sentence)
+    {
+        Send(from, to, message, sentence.Format(lanes[to].Id));
+        _trace.SetMessage(new OutgoingMessage(to) { Broadcast = sentence });
+    }
+
+    /// <summary>Adds a send event that repeats a lost message, with the same label and data.</summary>
+    public void Resend(int from, string message, string text)
+    {
+        _sendEvents[message] = _trace.Resend(_sendEvents[message], text, Changes(from));
+        _lastEventLane = from;
     }
 
     /// <summary>Adds a receive event.</summary>
@@ -61,14 +77,23 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
         _lastEventLane = lane;
     }
 
+    /// <summary>Adds the drop event for one copy of a message that went to several processes.</summary>
+    public void Drop(int lane, string message, BroadcastSentence sentence)
+    {
+        Drop(lane, message, sentence.Format(lanes[lane].Id));
+        _trace.SetMessage(new OutgoingMessage(lane) { Broadcast = sentence });
+    }
+
     /// <summary>Adds a send event followed immediately by its receive event.</summary>
     /// <param name="from">The sender's process index.</param>
     /// <param name="to">The recipient's process index.</param>
     /// <param name="sends">The text of the send event.</param>
     /// <param name="receives">The text of the receive event.</param>
-    public void Exchange(int from, int to, string sends, string receives)
+    /// <param name="label">A few words for the message's arrow.</param>
+    public void Exchange(int from, int to, string sends, string receives, string label = "")
     {
-        Send(from, string.Empty, sends);
+        Send(from, to, string.Empty, sends);
+        SetMessageLabel(label);
         Receive(to, string.Empty, receives);
     }
 
@@ -76,9 +101,12 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
     /// <param name="from">The sender's process index.</param>
     /// <param name="to">The recipient's process index.</param>
     /// <param name="texts">The texts for sending and receiving the request, and then the response.</param>
-    public void Call(int from, int to, (string Asks, string Gets, string Answers, string Learns) texts)
+    /// <param name="label">A few words for the request's arrow.</param>
+    public void Call(
+        int from, int to, (string Asks, string Gets, string Answers, string Learns) texts, string label = "")
     {
         var request = _trace.Add(from, TraceEventKind.Send, texts.Asks);
+        _trace.SetMessage(new OutgoingMessage(to) { Label = label });
         _trace.Receive(to, request, texts.Gets, Changes(to));
         var answer = _trace.Add(to, TraceEventKind.Send, texts.Answers);
         _trace.Receive(from, answer, texts.Learns, Changes(from));
@@ -87,6 +115,15 @@ internal sealed class TraceWriter(ImmutableArray<Lane> lanes)
 
     /// <inheritdoc cref="TraceBuilder.SetData"/>
     public void SetData(object data) => _trace.SetData(data);
+
+    /// <inheritdoc cref="TraceBuilder.SetMessageData"/>
+    public void SetMessageData(object data) => _trace.SetMessageData(data);
+
+    /// <inheritdoc cref="TraceBuilder.SetMessageLabel"/>
+    public void SetMessageLabel(string label) => _trace.SetMessageLabel(label);
+
+    /// <inheritdoc cref="TraceBuilder.MarkRoutine"/>
+    public void MarkRoutine() => _trace.MarkRoutine();
 
     /// <summary>Returns the trace recorded so far.</summary>
     public Trace Build() => _trace.Build();

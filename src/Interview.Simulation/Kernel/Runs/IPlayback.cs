@@ -69,7 +69,14 @@ public interface IPlayback
 /// The first trace event that the action would add, or null. Its cause, kind, and lane identify the message, fault, and
 /// process involved.
 /// </param>
-public sealed record PlayOption(ushort Choice, string Name, TraceEvent? Event);
+public sealed record PlayOption(ushort Choice, string Name, TraceEvent? Event)
+{
+    /// <summary>The lane of the process that acts, or null if that's unknown.</summary>
+    internal int? Lane { get; init; }
+
+    /// <summary>Whether the action loses a message, although its first event is of another kind.</summary>
+    internal bool LosesMessage { get; init; }
+}
 
 /// <summary>The status of a property at one point in a run.</summary>
 /// <param name="Property">The property.</param>

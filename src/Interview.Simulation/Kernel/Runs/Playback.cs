@@ -42,11 +42,7 @@ internal sealed class Playback<TState, TAction> : IPlayback
         get
         {
             var priorEvents = Trace.Events.Length;
-            return
-            [
-                .. Possible.Select(step => new PlayOption(
-                    step.Choice, _model.Narrated.Name(State, step.Action), FirstEvent(step, priorEvents))),
-            ];
+            return [.. Possible.Select(step => CreateOption(step, priorEvents))];
         }
     }
 
@@ -57,7 +53,8 @@ internal sealed class Playback<TState, TAction> : IPlayback
             var disabled = new List<DisabledAction>();
             foreach (var step in _steps.From(State).Where(step => !step.HasEffect))
             {
-                disabled.Add(new(_model.Narrated.Name(State, step.Action), "It would have no effect here."));
+                var name = _model.Narrated.Name(State, step.Action);
+                disabled.Add(new(name, "It would have no effect here.") { Lane = FindProcess(step.Action) });
             }
 
             _model.Narrated.Disabled(State, disabled);
@@ -161,12 +158,19 @@ internal sealed class Playback<TState, TAction> : IPlayback
         return narrator;
     }
 
-    private TraceEvent? FirstEvent(Step<TState, TAction> step, int priorEvents)
+    private PlayOption CreateOption(Step<TState, TAction> step, int priorEvents)
     {
         var narrator = NarrateSteps();
         narrator.Step(State, step.Action, step.Next);
-        return narrator.Build().Events.ElementAtOrDefault(priorEvents);
+        var first = narrator.Build().Events.ElementAtOrDefault(priorEvents);
+        return new PlayOption(step.Choice, _model.Narrated.Name(State, step.Action), first)
+        {
+            Lane = first?.Lane ?? FindProcess(step.Action),
+            LosesMessage = step.Action is IClassifiedAction { Kind: TraceEventKind.Drop },
+        };
     }
+
+    private int? FindProcess(TAction action) => (_model.Narrated as IProcesses<TAction>)?.ProcessOf(action);
 
     /// <summary>Saves the current choices for comparison, then discards the later steps.</summary>
     private void DiscardStepsAfter(int step)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Kernel.Runs;
 
@@ -41,10 +42,10 @@ internal sealed class PropertyTracker<TState, TAction>(Model<TState, TAction> mo
             : new PropertyStatus(property, PropertyStanding.Open, Step: null)),
     ];
 
-    /// <summary>Returns the violation messages up to a step, grouped by the step that caused them.</summary>
-    public ILookup<int, string> GetViolations(int step) => model.Judged.Zip(_decided)
+    /// <summary>Returns the broken properties up to a step, grouped by the step that caused them.</summary>
+    public ILookup<int, BrokenProperty> GetViolations(int step) => model.Judged.Zip(_decided)
         .Where(item => item.Second is { Standing: PropertyStanding.Broken } broken && broken.Step <= step)
-        .ToLookup(item => item.Second!.Value.Step, item => $"Broken: {item.First.Text.TrimEnd('.')}.");
+        .ToLookup(item => item.Second!.Value.Step, item => new BrokenProperty(item.First.Text.TrimEnd('.')));
 
     private static PropertyStanding Judge(Property<TState> property, TState state, bool isEnd)
     {

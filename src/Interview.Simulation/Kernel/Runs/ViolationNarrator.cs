@@ -7,14 +7,14 @@ internal sealed class ViolationNarrator<TState, TAction>
     where TState : IEquatable<TState>
 {
     private readonly INarrator<TState, TAction> _narrator;
-    private readonly ILookup<int, string> _violations;
-    private readonly List<(int Index, string Text)> _marks = [];
+    private readonly ILookup<int, BrokenProperty> _violations;
+    private readonly List<(int Index, BrokenProperty Property)> _marks = [];
     private int _step;
 
     /// <summary>Starts the trace of a run.</summary>
     /// <param name="narrator">The model's narrator, with no steps recorded yet.</param>
-    /// <param name="breaches">The violation messages, by step.</param>
-    public ViolationNarrator(INarrator<TState, TAction> narrator, ILookup<int, string> breaches)
+    /// <param name="breaches">The broken properties, by step.</param>
+    public ViolationNarrator(INarrator<TState, TAction> narrator, ILookup<int, BrokenProperty> breaches)
     {
         _narrator = narrator;
         _violations = breaches;
@@ -34,9 +34,9 @@ internal sealed class ViolationNarrator<TState, TAction>
         var trace = _narrator.Build();
 
         // Insert in reverse order, so that earlier indexes stay valid.
-        foreach (var (index, text) in Enumerable.Reverse(_marks))
+        foreach (var (index, property) in Enumerable.Reverse(_marks))
         {
-            trace = trace.WithViolation(index, text);
+            trace = trace.WithViolation(index, $"Broken: {property.Text}.", property);
         }
 
         return trace;
@@ -53,7 +53,7 @@ internal sealed class ViolationNarrator<TState, TAction>
         var events = _narrator.Build().Events;
         if (events.Skip(priorEvents).All(traceEvent => traceEvent.Kind != TraceEventKind.Violation))
         {
-            _marks.AddRange(_violations[_step].Select(text => (events.Length, text)));
+            _marks.AddRange(_violations[_step].Select(property => (events.Length, property)));
         }
     }
 }

@@ -78,7 +78,7 @@ internal sealed class ArrivalModel(Settings settings)
     private IEnumerable<int> UnorderedEvents =>
         Enumerable.Range(1, Events).Where(number => !IsOffline || number != Device);
 
-    private decimal Clock(int number) => number == Device ? number + _skew : number;
+    public decimal Clock(int number) => number == Device ? number + _skew : number;
 
     private static IEnumerable<ImmutableArray<int>> Permutations(ImmutableList<int> items)
     {

@@ -29,7 +29,9 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
         for (var number = 1; number <= model.Events; number++)
         {
             var sender = SenderOf(number);
-            writer.Send(sender, $"{number}", $"The {Lanes[sender].Id} sends quantity {number}.");
+            writer.Send(sender, Store, $"{number}", $"The {Lanes[sender].Id} sends quantity {number}.");
+            writer.SetData(new ArrivalEvent(number));
+            writer.SetMessageLabel($"quantity {number}");
         }
     }
 
@@ -61,7 +63,7 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
         var stillInFlight = state.Flying & ~(1 << number);
         if (model.IsOffline && number == model.Device && stillInFlight != 0)
         {
-            return Cannot(name, state, "The tablet is offline until all other changes have arrived.");
+            return Cannot(name, state, "The tablet is offline until all other changes have arrived.", Store);
         }
 
         if (model.Replaces(number, state.Kept))
@@ -74,7 +76,10 @@ internal sealed class ArrivalSystem(ArrivalModel model) : GuardedSystem<ArrivalS
             ? $"its timestamp, {model.FormatTimestamp(number)}, isn't later than {model.FormatTimestamp(state.Kept)}"
             : $"it already has version {state.Kept}";
         return Can(name, state with { Flying = stillInFlight }, writer =>
-            writer.Receive(Store, $"{number}", $"The store ignores quantity {number}: {why}."));
+        {
+            writer.Receive(Store, $"{number}", $"The store ignores quantity {number}: {why}.");
+            writer.SetData(new ArrivalEvent(number) { IsIgnored = true });
+        });
     }
 }
 

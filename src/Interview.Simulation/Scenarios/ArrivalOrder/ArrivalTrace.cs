@@ -20,9 +20,10 @@ internal static class ArrivalTrace
             sent[number] = trace.Add(
                 lane,
                 TraceEventKind.Send,
-                $"The {name} sends event {number}, with the sequence number {number} and the stamp "
+                $"The {name} sends event {number}, with the sequence number {number} and the timestamp "
                 + $"{model.FormatTimestamp(number)}.");
             trace.Name($"sends event {number}");
+            trace.SetData(new ArrivalEvent(number) { TimestampSeconds = (double)model.Clock(number) });
         }
 
         var kept = 0;
@@ -48,14 +49,16 @@ internal static class ArrivalTrace
         {
             var change = new StateChange("state", $"event {number}");
             trace.Receive(Store, sendEvent, $"Event {number} arrives and is applied.", change);
+            trace.SetData(new ArrivalEvent(number));
             return number;
         }
 
         var why = string.Equals(model.Store, ArrivalOrderScenario.WallClock, StringComparison.Ordinal)
-            ? $"its stamp {model.FormatTimestamp(number)} is not above {model.FormatTimestamp(kept)}"
-            : $"its number {number} is not above {kept}";
+            ? $"its timestamp {model.FormatTimestamp(number)} isn't greater than {model.FormatTimestamp(kept)}"
+            : $"its number {number} isn't greater than {kept}";
         trace.Receive(Store, sendEvent, $"Event {number} arrives and is ignored: {why}.");
         trace.Name($"ignores event {number}");
+        trace.SetData(new ArrivalEvent(number) { IsIgnored = true });
         return kept;
     }
 }

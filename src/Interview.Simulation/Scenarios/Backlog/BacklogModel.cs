@@ -110,20 +110,20 @@ internal sealed class BacklogModel
         var seconds = Seconds(TargetSeconds);
         if (Peak is not { } peak || OldestSeconds is not { } oldest)
         {
-            return $"After the burst {ProseNumber.Of(Fluid.LaterRate)} messages a second come to "
-                + $"{ProseNumber.Of(Fluid.Capacity)} that are worked off: the backlog grows forever, and "
-                + $"with it the age, over any target such as {seconds}.";
+            return $"After the burst {ProseNumber.Of(Fluid.LaterRate)} messages a second arrive "
+                + $"and {ProseNumber.Of(Fluid.Capacity)} are processed: the backlog grows forever, so "
+                + $"the wait eventually exceeds {seconds}.";
         }
 
         var verb = peak == 1 ? "waits" : "wait";
-        var comparison = Holds ? "not more" : "more";
+        var comparison = Holds ? "within" : "more than";
         var reason = $"At most {ProseNumber.Count(peak, "message")} {verb}, and "
-            + $"{ProseNumber.Of(Fluid.Capacity)} are worked off each second: the last of them waits "
-            + $"{Seconds(oldest.ToDouble())}, {comparison} than the {seconds} allowed.";
+            + $"{ProseNumber.Of(Fluid.Capacity)} are processed per second: the last of them waits "
+            + $"{Seconds(oldest.ToDouble())}, {comparison} the {seconds} allowed.";
         if (Fluid.Bound is not null)
         {
             var refused = ProseNumber.Count(Fluid.OverBound.Value, "message");
-            reason += $" What does not fit is refused: {refused} in the burst.";
+            reason += $" The overflow is rejected: {refused} in the burst.";
         }
 
         return reason;

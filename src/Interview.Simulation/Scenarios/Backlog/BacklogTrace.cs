@@ -40,7 +40,7 @@ internal sealed class BacklogTrace
         trace.Advance(fluid.BurstSeconds, fluid.BurstRate);
         trace.AddAt(
             trace._now, Producers, TraceEventKind.Local,
-            $"The burst ends after {fluid.BurstSeconds} s. From now on, the producers send "
+            $"The burst ends after {fluid.BurstSeconds} s. From now on, the site sends "
             + $"{ProseNumber.Count(fluid.LaterRate, "message")} a second.");
         var drain = fluid.DrainSeconds.Value?.ToDouble();
         trace.Advance(drain ?? trace.GetUndrainedSeconds(), fluid.LaterRate);
@@ -91,18 +91,18 @@ internal sealed class BacklogTrace
         _backlog = queued;
         _trace.AtMicroseconds = (long)Math.Round(_now * MicrosecondsPerSecond);
         var sent = _trace.Add(
-            Producers, TraceEventKind.Send, $"In {Text(seconds)} s the producers send {Messages(arrived)}.");
+            Producers, TraceEventKind.Send, $"In {Text(seconds)} s the site sends {Messages(arrived)}.");
         var queueText = $"After {Text(_now)} s the queue holds {Messages(queued)}.";
         var refused = unbounded - queued;
 
         // Mention refused messages only if they round to at least one.
         if (refused > 0.5)
         {
-            queueText += $" It refuses {ProseNumber.Of(refused, 0)}.";
+            queueText += $" It rejects {ProseNumber.Of(refused, 0)}.";
         }
 
         _trace.Receive(Queue, sent, queueText, new StateChange("backlog", ProseNumber.Of(queued, 0)));
-        var handOver = _trace.Add(Queue, TraceEventKind.Send, "The queue hands over its oldest messages.");
+        var handOver = _trace.Add(Queue, TraceEventKind.Send, "The queue delivers its oldest messages.");
         _trace.Receive(Workers, handOver, $"The workers have finished {Messages(worked)} in this time.");
         if (IsViolationPending && queued / capacity >= _model.TargetSeconds - ToleranceSeconds)
         {

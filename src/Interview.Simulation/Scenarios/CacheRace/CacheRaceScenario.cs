@@ -103,8 +103,8 @@ public sealed class CacheRaceScenario : IPlayableScenario
         var times = new StaleTimes(settings);
         var readers = settings.Whole(Readers);
         var orders = times.Policy is Lease or Versioned
-            ? $"In {count.Rejected} of {count.Schedules} orders, the cache rejects a reader's price."
-            : $"In {count.Stale} of {count.Schedules} orders, a reader stores the old price after the delete.";
+            ? $"In {count.Rejected} of {count.Schedules} interleavings, the cache rejects a reader's price."
+            : $"In {count.Stale} of {count.Schedules} interleavings, a reader stores the old price after the delete.";
         return new RunBuilder(this, settings, seed)
             .Fact(Schedules, new WholeValue(count.Schedules), new FormulaStep(
                 "All interleavings that keep each client's steps in order.",

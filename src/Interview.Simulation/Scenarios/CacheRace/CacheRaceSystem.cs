@@ -74,6 +74,9 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
 
     private static int Stored(CacheRaceState state) => state.Writes == NothingWritten ? OldPrice : NewPrice;
 
+    private static CacheRaceEvent Carrying(int price) =>
+        price == OldPrice ? CacheRaceEvent.OldPrice : CacheRaceEvent.NewPrice;
+
     private static string Dollars(int price) => price == 0 ? "none" : $"${price}";
 
     private GuardedCommand<CacheRaceState> Leave(CacheRaceState state) => Can(
@@ -90,7 +93,10 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
             {
                 writer.Exchange(
                     Writer, Database, $"The writer sets the price to ${NewPrice}.", "The database commits it.");
-                writer.Send(Writer, "change", $"The writer sends {what} to the cache.");
+                writer.SetMessageData(CacheRaceEvent.NewPrice);
+                writer.Send(Writer, Cache, "change", $"The writer sends {what} to the cache.");
+                writer.SetData(IsVersioned ? CacheRaceEvent.NewPrice : CacheRaceEvent.Delete);
+                writer.SetMessageLabel(IsVersioned ? "new price" : "delete");
             });
         }
         else if (state.Writes == DatabaseWritten)
@@ -130,7 +136,10 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
                     writer.Call(lane, Database, (
                         Sentence(reads), "The database looks up the price.", $"The database answers ${price}.",
                         Sentence($"{who} has ${price}")));
-                    writer.Send(lane, who, Sentence($"{who} sends ${price} to the cache"));
+                    writer.SetMessageData(Carrying(price));
+                    writer.Send(lane, Cache, who, Sentence($"{who} sends ${price} to the cache"));
+                    writer.SetData(Carrying(price));
+                    writer.SetMessageLabel(Dollars(price));
                 });
                 break;
             case StoresPrice:
@@ -148,13 +157,22 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         var isHit = state.Cached != 0;
         if (isHit)
         {
-            return Can(asks, WithReader(state, reader, Done, state.Cached), writer => writer.Call(lane, Cache, (
-                Sentence(asks), "It's a hit.", $"The cache answers ${state.Cached}.", Sentence($"{who} is done"))));
+            return Can(asks, WithReader(state, reader, Done, state.Cached), writer =>
+            {
+                writer.Call(lane, Cache, (
+                    Sentence(asks), "It's a hit.", $"The cache answers ${state.Cached}.",
+                    Sentence($"{who} is done")));
+                writer.SetMessageData(Carrying(state.Cached));
+            });
         }
 
-        return Can(asks, WithReader(state, reader, ReadsDatabase, price: 0), writer => writer.Call(lane, Cache, (
-            Sentence(asks), "It's a miss.", "The cache answers that it has no price.",
-            Sentence($"{who} has to ask the database"))));
+        return Can(asks, WithReader(state, reader, ReadsDatabase, price: 0), writer =>
+        {
+            writer.Call(lane, Cache, (
+                Sentence(asks), "It's a miss.", "The cache answers that it has no price.",
+                Sentence($"{who} has to ask the database")));
+            writer.SetMessageData(CacheRaceEvent.Miss);
+        });
     }
 
     private static CacheRaceState WithReader(CacheRaceState state, int reader, int step, int price) =>
@@ -167,7 +185,11 @@ internal sealed class CacheRaceSystem(StaleTimes times, int readers) : GuardedSy
         var refusal = FindRefusal(state, reader);
         if (refusal is not null)
         {
-            return Can(name, state, writer => writer.Receive(Cache, who, $"The cache rejects ${price}: {refusal}."));
+            return Can(name, state, writer =>
+            {
+                writer.Receive(Cache, who, $"The cache rejects ${price}: {refusal}.");
+                writer.SetData(CacheRaceEvent.Rejection);
+            });
         }
 
         var next = state with { Cached = price };

@@ -52,16 +52,20 @@ internal sealed class CacheRaceTrace
             _times.Policy == CacheRaceScenario.Lease
                 ? "The reader gets a token with the miss."
                 : "The reader has to ask the database.");
+        _trace.SetMessageData(CacheRaceEvent.Miss);
         _trace.Deliver(
             Reader, Database, "The reader asks the database for the price.", "The database looks it up.", Price("$40"));
         _trace.Deliver(
             Database, Reader, "The database answers with $40.", "The reader has $40, and stalls.", Price("$40"));
+        _trace.SetMessageData(CacheRaceEvent.OldPrice);
+        _trace.SetData(CacheRaceEvent.Stall);
     }
 
     private void Write()
     {
         _trace.Deliver(
             Writer, Database, "The writer changes the price to $45.", "The database has the new price.", Price("$45"));
+        _trace.SetMessageData(CacheRaceEvent.NewPrice);
         _trace.Deliver(Database, Writer, "The database confirms the change.", "The writer turns to the cache.");
         switch (_times.Policy)
         {
@@ -69,16 +73,19 @@ internal sealed class CacheRaceTrace
                 _trace.Deliver(
                     Writer, Cache, "The writer stores $45 in the cache, with version 2.", "The cache has $45.",
                     Price("$45"));
+                _trace.SetMessageData(CacheRaceEvent.NewPrice);
                 break;
             case CacheRaceScenario.Lease:
                 _trace.Deliver(
                     Writer, Cache, "The writer deletes the price from the cache.",
                     "There's nothing to delete, but the reader's token is canceled.", Price("none"));
+                _trace.SetMessageData(CacheRaceEvent.Delete);
                 break;
             default:
                 _trace.Deliver(
                     Writer, Cache, "The writer deletes the price from the cache.", "There's nothing to delete yet.",
                     Price("none"));
+                _trace.SetMessageData(CacheRaceEvent.Delete);
                 break;
         }
 
@@ -107,6 +114,7 @@ internal sealed class CacheRaceTrace
         if (_times.IsStored)
         {
             _trace.Deliver(Reader, Cache, Sending, "The cache has $40, and it should be $45.", Price("$40"));
+            _trace.SetMessageData(CacheRaceEvent.OldPrice);
             _trace.Deliver(Cache, Reader, "The cache confirms it.", "The reader is done.");
             return;
         }
@@ -116,6 +124,8 @@ internal sealed class CacheRaceTrace
             _times.Policy == CacheRaceScenario.Lease
                 ? "The cache rejects it, because the token is canceled."
                 : "The cache rejects it, because it has a newer version.");
+        _trace.SetMessageData(CacheRaceEvent.OldPrice);
+        _trace.SetData(CacheRaceEvent.Rejection);
         _trace.Deliver(Cache, Reader, "The cache answers that it has rejected the price.", "The reader is done.");
     }
 
@@ -141,6 +151,7 @@ internal sealed class CacheRaceTrace
     {
         _trace.AtMicroseconds = _times.Again * MicrosecondsPerSecond;
         _trace.Deliver(Writer, Cache, "The writer deletes the price from the cache again.", result, Price("none"));
+        _trace.SetMessageData(CacheRaceEvent.Delete);
         _trace.Deliver(Cache, Writer, "The cache confirms it.", "The writer is done.");
     }
 }

@@ -114,7 +114,7 @@ public sealed class CartMergeScenario : IPlayableScenario
     {
         if (model.Returned.IsEmpty)
         {
-            return $"No removed item is back without a new addition: the cart is {model.Cart}.";
+            return $"No removed item comes back unless it's added again: the cart is {model.Cart}.";
         }
 
         return $"The phone saw {CartMergeModel.Format(model.Returned)} and removed it, and it is back in {model.Cart}.";

@@ -22,14 +22,14 @@ internal static class CartMergeTrace
         trace.Add(
             Laptop,
             TraceEventKind.Local,
-            model.AddsAgain ? "The laptop adds tea, and eggs once more." : "The laptop adds tea.",
+            model.AddsAgain ? "The laptop adds tea, and eggs again." : "The laptop adds tea.",
             new StateChange("cart", CartMergeModel.Format(model.Laptop)));
         trace.Name("adds tea");
         var fromPhone = trace.Add(Phone, TraceEventKind.Send, "The phone is back and sends its cart.");
         var fromLaptop = trace.Add(Laptop, TraceEventKind.Send, "The laptop sends its cart.");
         var merged = new StateChange("cart", model.Cart);
-        trace.Receive(Phone, fromLaptop, "The phone merges in the cart of the laptop.", merged);
-        trace.Receive(Laptop, fromPhone, "The laptop merges in the cart of the phone.", merged);
+        trace.Receive(Phone, fromLaptop, "The phone merges in the laptop's cart.", merged);
+        trace.Receive(Laptop, fromPhone, "The laptop merges in the phone's cart.", merged);
         AddViolations(trace, model);
         return trace.Build();
     }
@@ -38,12 +38,13 @@ internal static class CartMergeTrace
     {
         foreach (var item in model.Lost)
         {
-            trace.Add(Laptop, TraceEventKind.Violation, $"The laptop added {item}, and it is not in the cart.");
+            trace.Add(
+                Laptop, TraceEventKind.Violation, $"The laptop added {item}, but the cart has no {item}.");
         }
 
         foreach (var item in model.Returned)
         {
-            trace.Add(Phone, TraceEventKind.Violation, $"The phone removed {item}, and it is back in the cart.");
+            trace.Add(Phone, TraceEventKind.Violation, $"The phone removed {item}, but the cart has {item} again.");
         }
     }
 }

@@ -31,7 +31,7 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
     private int AllAddedBits => (1 << model.Added.Length) - 1;
 
     public override void Begin(TraceWriter writer) =>
-        writer.AddEvent(Phone, TraceEventKind.Partition, "The phone and the laptop do not reach each other.");
+        writer.AddEvent(Phone, TraceEventKind.Partition, "The phone and the laptop can't reach each other.");
 
     public override IEnumerable<StateChange> Shown(CartState state, int lane)
     {
@@ -88,17 +88,19 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
 
     private GuardedCommand<CartState> Reconnect(CartState state)
     {
-        const string Name = "the phone and the laptop reach each other";
+        const string Name = "the phone and the laptop reconnect";
         if (!state.HasRemoved || state.Added != AllAddedBits)
         {
-            return Cannot(Name, state, "Both devices have to finish their changes first.");
+            return Cannot(Name, state, "Both devices have to finish their changes first.", Phone);
         }
 
         return Can(Name, state with { IsApart = false }, writer =>
         {
             writer.AddEvent(Phone, TraceEventKind.Heal, Sentence(Name));
-            writer.Send(Phone, "to laptop", "The phone sends its cart.");
-            writer.Send(Laptop, "to phone", "The laptop sends its cart.");
+            writer.Send(Phone, Laptop, "to laptop", "The phone sends its cart.");
+            writer.SetMessageLabel("cart");
+            writer.Send(Laptop, Phone, "to phone", "The laptop sends its cart.");
+            writer.SetMessageLabel("cart");
         });
     }
 
@@ -114,20 +116,20 @@ internal sealed class CartSystem(CartMergeModel model) : GuardedSystem<CartState
         var sender = Lanes[from].Id;
         var message = $"to {Lanes[to].Id}";
         yield return Can(
-            $"the {receiver} merges the cart of the {sender}",
+            $"the {receiver} merges the {sender}'s cart",
             to == Laptop ? state with { AtLaptop = true } : state with { AtPhone = true },
             writer => writer.Receive(to, message, $"The {receiver} merges both carts: {model.Cart}."));
-        var lost = $"the cart of the {sender} is lost on its way to the {receiver}";
+        var lost = $"the {sender}'s cart is lost on its way to the {receiver}";
         if (state.Losses == 0)
         {
-            yield return Cannot(lost, state, "This run can lose only one message.");
+            yield return Cannot(lost, state, "This run can lose only one message.", from, TraceEventKind.Drop);
             yield break;
         }
 
         yield return Can(lost, state with { Losses = 0 }, writer =>
         {
             writer.Drop(to, message, Sentence(lost));
-            writer.Send(from, message, $"The {sender} sends its cart once more.");
+            writer.Resend(from, message, $"The {sender} sends its cart again.");
         });
     }
 }

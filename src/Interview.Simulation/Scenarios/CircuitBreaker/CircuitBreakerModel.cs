@@ -133,7 +133,7 @@ internal sealed class CircuitBreakerModel
             if (HasBreaker)
             {
                 return $"Of {requests} in the outage, {ProseNumber.Of(Failed)} failed at the dependency, "
-                    + $"{ProseNumber.Count(FailedProbes, "probe")} included: at most {Bound} may.";
+                    + $"{ProseNumber.Count(FailedProbes, "probe")} included: the limit is {Bound}.";
             }
 
             return $"Without a breaker, {requests} reached the dependency in the outage and failed; with one, it "

@@ -67,7 +67,7 @@ internal sealed class CircuitBreakerTrace
         {
             _trace.Add(
                 Breaker, TraceEventKind.Local,
-                $"The breaker opens at {at} s: it refuses every call for {_model.OpenSeconds} s.",
+                $"The breaker opens at {at} s: it rejects every call for {_model.OpenSeconds} s.",
                 new StateChange("breaker", "open"));
         }
         else if (call.IsProbe && call.At == _model.ClosesAt)
@@ -104,8 +104,8 @@ internal sealed class CircuitBreakerTrace
         {
             _trace.Add(
                 Caller, TraceEventKind.Violation,
-                $"By now {ProseNumber.Of(_model.Failed)} calls have failed at the dependency; at most {_model.Bound} "
-                + "may.");
+                $"By now {ProseNumber.Of(_model.Failed)} calls have failed at the dependency; the limit is "
+                + $"{_model.Bound}.");
         }
     }
 }

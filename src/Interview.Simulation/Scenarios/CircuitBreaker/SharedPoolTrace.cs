@@ -52,7 +52,7 @@ internal static class SharedPoolTrace
         if (!model.IsBounded)
         {
             var failed = $"{ProseNumber.Count(model.Failed, "call")} failed at the dependency";
-            yield return new(pool.End, Caller, $"{failed}; at most {model.Bound} may.", TraceEventKind.Violation);
+            yield return new(pool.End, Caller, $"{failed}; the limit is {model.Bound}.", TraceEventKind.Violation);
         }
 
         if (!model.IsNoticed)
@@ -63,7 +63,7 @@ internal static class SharedPoolTrace
 
     private static string Describe(BreakerPhase phase) => phase switch
     {
-        BreakerPhase.Open => "The breaker opens: it refuses every call.",
+        BreakerPhase.Open => "The breaker opens: it rejects every call.",
         BreakerPhase.HalfOpen => "The breaker lets a probe through.",
         _ => "The breaker closes: calls flow again.",
     };

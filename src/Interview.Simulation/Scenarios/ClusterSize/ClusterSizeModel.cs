@@ -26,7 +26,8 @@ internal sealed record ClusterSizeModel(int Nodes, int Voters, int Down, double 
         get
         {
             var compared = MajorityUp ? "at least" : "fewer than";
-            return $"{VotersUp} of {ProseNumber.Count(Voters, "voter")} {(VotersUp == 1 ? "is" : "are")} up, "
+            var verb = VotersUp == 1 || Voters == 1 ? "is" : "are";
+            return $"{VotersUp} of {ProseNumber.Count(Voters, "voter")} {verb} up, "
                 + $"{compared} the majority of {Group.Majority.Value}.";
         }
     }
@@ -39,7 +40,7 @@ internal sealed record ClusterSizeModel(int Nodes, int Voters, int Down, double 
             var below = AvailabilityBelow.Value;
             var compared = LastVoterHelps ? "more" : "not more";
             var voters = Voters == 1 ? "1 voter has" : $"{Voters} voters have";
-            return $"With nodes that are up {percent} of the time, {voters} a majority for "
+            return $"With nodes that are up {percent} of the time, {voters} an availability of "
                 + $"{ProseNumber.RoundedPercent(Availability, below)}, {compared} than the "
                 + $"{ProseNumber.RoundedPercent(below, Availability)} of {Voters - 1}.";
         }

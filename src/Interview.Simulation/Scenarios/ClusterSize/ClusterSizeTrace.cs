@@ -41,7 +41,7 @@ internal static class ClusterSizeTrace
 
     private static void End(TraceBuilder trace, ClusterSizeModel model)
     {
-        var answers = $"{model.VotersUp} of {ProseNumber.Count(model.Voters, "voter")} answered, and it takes "
+        var answers = $"{model.VotersUp} of {ProseNumber.Count(model.Voters, "voter")} answered, and a quorum is "
             + $"{model.Group.Majority.Value}";
         if (model.MajorityUp)
         {
@@ -49,7 +49,7 @@ internal static class ClusterSizeTrace
         }
         else
         {
-            trace.Add(Client, TraceEventKind.Violation, $"The cluster does not work: {answers}.");
+            trace.Add(Client, TraceEventKind.Violation, $"The cluster is unavailable: {answers}.");
         }
 
         if (!model.LastVoterHelps)
@@ -84,6 +84,6 @@ internal static class ClusterSizeTrace
 
         trace.Receive(voter, sent, $"N{voter} stores the write.", new StateChange("stored", "yes"));
         var answered = trace.Add(voter, TraceEventKind.Send, $"N{voter} answers.");
-        trace.Receive(Client, answered, $"The client gets the answer of N{voter}.");
+        trace.Receive(Client, answered, $"The client gets a response from N{voter}.");
     }
 }

@@ -55,7 +55,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
         var next = state with { Writes = state.Writes + 1, Acknowledged = LiveVoters(state).Count() };
         if (state.Writes == MaxWrites)
         {
-            return Cannot(Name, state, "The client has made all three of its writes.");
+            return Cannot(Name, state, "The client has made all three of its writes.", Client);
         }
 
         return Needless(Can(Name, next, writer =>
@@ -64,7 +64,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
             {
                 writer.Call(Client, node, (
                     $"The client sends its write to N{node}.", $"N{node} stores it.", $"N{node} confirms.",
-                    $"The client hears from N{node}."));
+                    $"The client hears from N{node}."), label: "write");
             }
 
             var outcome = next.Acknowledged >= _majority ? "is saved" : "isn't confirmed";
@@ -80,7 +80,12 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
             var name = $"N{node} restarts";
             if (state.Restarts == 0)
             {
-                return Cannot(name, state, "This run has had three restarts, and that's its limit.");
+                return Cannot(
+                    name,
+                    state,
+                    "This run has had three restarts, and that's its limit.",
+                    node,
+                    TraceEventKind.Restart);
             }
 
             return Needless(Can(name, next with { Restarts = state.Restarts - 1 }, node, TraceEventKind.Restart));
@@ -95,7 +100,7 @@ internal sealed class MajoritySystem(ClusterSizeModel model) : GuardedSystem<Maj
         var reason = model.Down == 0
             ? "With these settings, no node goes down."
             : $"With these settings, no more than {ProseNumber.Count(model.Down, "node")} can be down at a time.";
-        return Cannot($"N{node} crashes", state, reason);
+        return Cannot($"N{node} crashes", state, reason, node, TraceEventKind.Crash);
     }
 }
 

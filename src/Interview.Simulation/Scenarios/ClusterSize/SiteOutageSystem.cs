@@ -73,7 +73,7 @@ internal sealed class SiteOutageSystem(SiteOutage outage) : GuardedSystem<SiteOu
             {
                 writer.Call(Client, GetLane(node), (
                     $"The client sends a write to {node.Name}.", $"{node.Name} stores it.", $"{node.Name} confirms.",
-                    $"The client hears from {node.Name}."));
+                    $"The client hears from {node.Name}."), label: "write");
             }
 
             var outcome = group.AcceptsWrites ? "is saved" : "isn't confirmed";

@@ -105,7 +105,7 @@ internal sealed class ContinuousBatchingScenario : IScenario
             trace.Add(
                 request.Slot + 1,
                 TraceEventKind.Local,
-                $"Request {number + 1} starts, and its answer will have {ProseNumber.Of(request.Tokens)} tokens.",
+                $"Request {number + 1} starts, and its response will have {ProseNumber.Of(request.Tokens)} tokens.",
                 new StateChange("request", $"{number + 1}"));
         }
 

@@ -111,7 +111,7 @@ public sealed class CounterMergeScenario : IPlayableScenario
                 $"{{{string.Join(", ", model.Outcomes)}}}"))
             .Verdict("all-counted", model.A == model.Expected && model.B == model.Expected,
                 $"A shows {ProseNumber.Of(model.A)} and B shows {ProseNumber.Of(model.B)}; "
-                + $"{ProseNumber.Of(model.Expected)} is right.")
+                + $"{ProseNumber.Of(model.Expected)} is the true count.")
             .Verdict("any-merges-agree", model.Outcomes.Length == 1,
                 "After 1 to 3 merges in either order A shows "
                 + $"{string.Join(" or ", model.Outcomes.Select(value => ProseNumber.Of(value)))}.")

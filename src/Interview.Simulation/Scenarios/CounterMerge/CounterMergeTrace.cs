@@ -20,9 +20,9 @@ internal static class CounterMergeTrace
         var fromB = trace.Add(B, TraceEventKind.Send, $"B sends its state, which shows {sentByB}.");
         for (var time = 1; time <= model.Repeats; time++)
         {
-            var again = time == 1 ? string.Empty : " once more, a copy of the same message";
-            trace.Receive(A, fromB, $"A merges in the state of B{again}.", Shows(model.ValuesOfA[time]));
-            trace.Receive(B, fromA, $"B merges in the state of A{again}.", Shows(model.ValuesOfB[time]));
+            var again = time == 1 ? string.Empty : " again, from a duplicate message";
+            trace.Receive(A, fromB, $"A merges in the state from B{again}.", Shows(model.ValuesOfA[time]));
+            trace.Receive(B, fromA, $"B merges in the state from A{again}.", Shows(model.ValuesOfB[time]));
         }
 
         CheckCount(trace, A, "A", model.A, model.Expected);

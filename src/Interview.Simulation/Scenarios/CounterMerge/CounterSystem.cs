@@ -65,7 +65,8 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Mer
             yield return Can(countName, next, writer =>
             {
                 writer.AddEvent(lane, Sentence(countName));
-                writer.Send(lane, own, $"{own} sends its state to {other}.");
+                writer.Send(lane, otherLane, own, $"{own} sends its state to {other}.");
+                writer.SetMessageLabel("state");
             });
         }
 
@@ -76,11 +77,11 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Mer
 
         var isDuplicate = merges > 0;
         var name = isDuplicate
-            ? $"{own} merges a duplicate of the state of {other}"
-            : $"{own} merges the state of {other}";
+            ? $"{own} merges a duplicate of the state from {other}"
+            : $"{own} merges the state from {other}";
         if (merges == Uncounted)
         {
-            yield return Cannot(name, state, "The replicas are apart until both have counted their likes.");
+            yield return Cannot(name, state, "The replicas are apart until both have counted their likes.", lane);
         }
         else
         {
@@ -91,7 +92,7 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Mer
         if (!isDuplicate)
         {
             var afterLoss = state.HasLost ? null : state with { HasLost = true };
-            yield return Resent($"the state of {other}", state, afterLoss, (otherLane, lane, other));
+            yield return Resent($"the state from {other}", state, afterLoss, (otherLane, lane, other));
         }
     }
 }

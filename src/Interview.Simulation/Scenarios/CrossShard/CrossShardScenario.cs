@@ -127,10 +127,10 @@ public sealed class CrossShardScenario : IPlayableScenario
         var share = Figure.Percent((double)settings.Number(Share), 2);
         if (twoPhase)
         {
-            return $"{share} of the transactions take two shards, and both decide together.";
+            return $"{share} of the transactions span two shards, and both decide together.";
         }
 
-        return $"{share} of the transactions take two shards, which commit one after the other: a crash between the "
-            + "two leaves half of a transaction.";
+        return $"{share} of the transactions span two shards, which commit one after the other: a crash between the "
+            + "two leaves a transaction half done.";
     }
 }

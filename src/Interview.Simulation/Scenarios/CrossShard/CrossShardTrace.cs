@@ -53,10 +53,10 @@ internal static class CrossShardTrace
         trace.Add(Second, TraceEventKind.Crash, "S2 crashes.");
         var credit = trace.Add(Client, TraceEventKind.Send, "The coordinator asks S2 to add 10 to account B.");
         trace.Drop(Second, credit, "S2 is down, and the request is lost.");
-        trace.Add(Client, TraceEventKind.Crash, "The coordinator crashes, and no shard knows of the second half.");
-        trace.Add(Second, TraceEventKind.Restart, "S2 is back with account B as it was.", new StateChange("B", "100"));
+        trace.Add(Client, TraceEventKind.Crash, "The coordinator crashes, and no shard knows about the second half.");
+        trace.Add(Second, TraceEventKind.Restart, "S2 is back with account B unchanged.", new StateChange("B", "100"));
         trace.Add(
-            First, TraceEventKind.Violation, "The transaction has taken effect on S1 and not on S2: 10 are gone.");
+            First, TraceEventKind.Violation, "The transaction has taken effect on S1 and not on S2: $10 is missing.");
     }
 
     private static void AddTwoPhaseAbort(TraceBuilder trace)
@@ -64,11 +64,11 @@ internal static class CrossShardTrace
         var first = trace.Add(Client, TraceEventKind.Send, "The coordinator asks S1 to prepare: 10 from account A.");
         trace.Receive(First, first, "S1 locks account A and logs that it is prepared.");
         var yes = trace.Add(First, TraceEventKind.Send, "S1 votes yes.");
-        trace.Receive(Client, yes, "The coordinator has one vote of two.");
+        trace.Receive(Client, yes, "The coordinator has one of two votes.");
         trace.Add(Second, TraceEventKind.Crash, "S2 crashes.");
         var second = trace.Add(Client, TraceEventKind.Send, "The coordinator asks S2 to prepare: 10 to account B.");
         trace.Drop(Second, second, "S2 is down, and the request is lost.");
-        trace.Add(Client, TraceEventKind.Timer, "The coordinator waits no longer for S2 and decides to abort.");
+        trace.Add(Client, TraceEventKind.Timer, "The coordinator stops waiting for S2 and decides to abort.");
         var abort = trace.Add(Client, TraceEventKind.Send, "The coordinator tells S1 to abort.");
         trace.Receive(First, abort, "S1 unlocks account A, which is unchanged.", new StateChange("A", "100"));
         trace.Add(Second, TraceEventKind.Restart, "S2 is back with account B unchanged.", new StateChange("B", "100"));

@@ -39,7 +39,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         new(
             "atomic",
             state => shards == 1 || !IsAbandonedHalfway(state),
-            _ => "S1 has taken $10 from account A, and no one will tell S2 to add them to account B."),
+            _ => "S1 has taken $10 from account A, and no one will tell S2 to add it to account B."),
     ];
 
     private bool IsTwoPhase => hasTwoPhases && shards > 1;
@@ -141,7 +141,11 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
             {
                 var name = $"the {Lanes[Coordinator].Id} asks S{shard} to {Verbs[request]}";
                 var next = state with { Flying = state.Flying.With(shard, request) };
-                yield return Can(name, next, writer => writer.Send(Coordinator, message, Sentence(name)));
+                yield return Can(name, next, writer =>
+                {
+                    writer.Send(Coordinator, shard, message, Sentence(name));
+                    writer.SetMessageLabel(Verbs[request]);
+                });
             }
 
             yield break;
@@ -157,7 +161,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         var name = $"S{shard} {Verbs[request]}s";
         if (IsDown(state, shard))
         {
-            return Cannot(name, state, $"S{shard} is down.");
+            return Cannot(name, state, $"S{shard} is down.", shard);
         }
 
         var next = state with { Flying = state.Flying.With(shard, None), Phases = state.Phases.With(shard, request) };
@@ -177,7 +181,8 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
         var name = $"the request to S{shard} is lost";
         if (state.Losses == 0)
         {
-            return Cannot(name, state, "This run has lost two messages, and that's its limit.");
+            return Cannot(
+                name, state, "This run has lost two messages, and that's its limit.", shard, TraceEventKind.Drop);
         }
 
         var next = state with { Flying = state.Flying.With(shard, None), Losses = state.Losses - 1 };
@@ -187,7 +192,7 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
     private string DescribeAction(int request, int shard) => request switch
     {
         Prepare => "locks its account, and logs that it's prepared",
-        Abort => "aborts, and leaves its account as it was",
+        Abort => "aborts, and leaves its account unchanged",
         _ when shards == 1 => "commits both changes with one log record",
         _ => shard == FirstShard ? "takes $10 from account A, and commits" : "adds $10 to account B, and commits",
     };
@@ -219,7 +224,8 @@ internal sealed class TransferSystem(int shards, bool hasTwoPhases) : GuardedSys
 
         if (state.Crashes == 0)
         {
-            return Cannot(name, state, "This run has had two crashes, and that's its limit.");
+            return Cannot(
+                name, state, "This run has had two crashes, and that's its limit.", lane, TraceEventKind.Crash);
         }
 
         var phases = state.Phases;

@@ -91,9 +91,9 @@ internal sealed class DocEditorModel
 
     private string Rule(string exchange) => Mode switch
     {
-        DocEditorScenario.LastSave => $"The whole text of {(IsALast ? "A" : "B")} was saved last",
+        DocEditorScenario.LastSave => $"The whole text from {(IsALast ? "A" : "B")} was saved last",
         DocEditorScenario.VersionCheck =>
-            $"The whole text of {(IsALast ? "B" : "A")} was saved first, and the other was rejected",
+            $"The whole text from {(IsALast ? "B" : "A")} was saved first, and the other was rejected",
         DocEditorScenario.Untransformed => $"{exchange} at its original index",
         DocEditorScenario.Transformed => $"{exchange} at the index shifted by the first edit",
         _ => "The union of all insertions and deletions, character by character",

@@ -127,6 +127,6 @@ public sealed class DocEditorScenario : IPlayableScenario
     }
 
     private static string Explain(DocEditorModel model) =>
-        $"{model.Kept} of 2 edits {(model.Kept == 1 ? "is" : "are")} kept and {model.Refused} refused; "
+        $"{model.Kept} of 2 edits {(model.Kept == 1 ? "is" : "are")} kept and {model.Refused} rejected; "
         + $"{model.Intended} was intended, A sees {model.TextOfA} and B sees {model.TextOfB}.";
 }

@@ -52,8 +52,8 @@ internal sealed class DocEditorTrace
         saved = SendDraft(last);
         if (_model.IsChecked)
         {
-            _trace.Receive(Server, saved, "The server refuses it: revision 1 is no longer the newest.");
-            Answer(last, $"{NameOf(last)} is told of the conflict and gets the new text.");
+            _trace.Receive(Server, saved, "The server rejects it: revision 1 is no longer the newest.");
+            Answer(last, $"{NameOf(last)} is notified of the conflict and gets the new text.");
             Answer(first, $"{NameOf(first)} is told that its text is stored.");
         }
         else
@@ -65,7 +65,7 @@ internal sealed class DocEditorTrace
     }
 
     private int SendDraft(int author) =>
-        _trace.Add(author, TraceEventKind.Send, $"{NameOf(author)} saves {DraftOf(author)}, made from revision 1.");
+        _trace.Add(author, TraceEventKind.Send, $"{NameOf(author)} saves {DraftOf(author)}, based on revision 1.");
 
     private string DraftOf(int author) => author == A ? _model.DraftOfA : _model.DraftOfB;
 
@@ -81,25 +81,25 @@ internal sealed class DocEditorTrace
     {
         var isCrdt = _model.Mode == DocEditorScenario.Crdt;
         var fromA = isCrdt
-            ? "A sends its X with the identity of the character before it."
+            ? "A sends its X with the ID of the character before it."
             : $"A sends insert({_model.InsertAt}).";
         var fromB = isCrdt
-            ? "B sends the identity of the character that it deleted."
+            ? "B sends the ID of the character that it deleted."
             : $"B sends delete({_model.DeleteAt}).";
         var action = _model.Mode switch
         {
             DocEditorScenario.Crdt => "merges it in",
-            DocEditorScenario.Transformed => "moves its index by the own edit and makes it",
-            _ => "makes it at the index as sent",
+            DocEditorScenario.Transformed => "applies it at the transformed index",
+            _ => "applies it at its original index",
         };
         var sentByA = _trace.Add(A, TraceEventKind.Send, fromA);
         var sentByB = _trace.Add(B, TraceEventKind.Send, fromB);
-        _trace.Receive(A, sentByB, $"A receives the edit of B and {action}.", Text(_model.TextOfA));
+        _trace.Receive(A, sentByB, $"A receives the edit from B and {action}.", Text(_model.TextOfA));
         _trace.Receive(
             B, sentByA,
             _model.IsPastEnd
-                ? $"B receives the edit of A and can't make it: its text ends before index {_model.InsertAt}."
-                : $"B receives the edit of A and {action}.",
+                ? $"B receives the edit from A and can't apply it: its text ends before index {_model.InsertAt}."
+                : $"B receives the edit from A and {action}.",
             Text(_model.TextOfB));
     }
 
@@ -109,12 +109,12 @@ internal sealed class DocEditorTrace
         {
             var lost = (_model.InsertionIsKept, _model.DeletionIsKept) switch
             {
-                (true, _) => "the deletion of B",
-                (_, true) => "the insertion of A",
-                _ => "either edit",
+                (true, _) => "B's deletion didn't have",
+                (_, true) => "A's insertion didn't have",
+                _ => "neither edit had",
             };
             _trace.Add(A, TraceEventKind.Violation, $"A sees {_model.TextOfA}, B sees {_model.TextOfB}, and {lost} "
-                + $"is not what was meant: {_model.Intended}.");
+                + $"its intended result: {_model.Intended}.");
         }
 
         if (!_model.AreEqual)

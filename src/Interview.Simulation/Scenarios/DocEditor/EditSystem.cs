@@ -116,14 +116,16 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         var other = 1 - author;
         var to = Model.IsSaved ? Server : other;
         var next = state with { Edits = state.Edits.With(author, state.Edits[author] + 1) };
-        var payload = $"the {(Model.IsSaved ? "text" : "edit")} of {who}";
+        var payload = $"the {(Model.IsSaved ? "text" : "edit")} from {who}";
         if (state.Edits[author] == NotMade)
         {
             var name = author == A ? "A inserts an X" : $"B deletes the {DocEditorModel.Base[Model.DeleteAt]}";
             yield return Can(name, next with { IsInTurn = state.Edits[other] == Arrived }, writer =>
             {
                 writer.AddEvent(author, Sentence(name));
-                writer.Send(author, who, Model.IsSaved ? $"{who} saves the whole text." : $"{who} sends the edit.");
+                writer.Send(
+                    author, to, who, Model.IsSaved ? $"{who} saves the whole text." : $"{who} sends the edit.");
+                writer.SetMessageLabel(Model.IsSaved ? "text" : "edit");
             });
         }
         else if (state.Edits[author] == InFlight)
@@ -141,7 +143,7 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         var other = 1 - author;
         if (!Model.IsSaved)
         {
-            var receiveText = $"{Lanes[other].Id} applies the edit of {who}, and has {TextOf(after, other)}.";
+            var receiveText = $"{Lanes[other].Id} applies the edit from {who}, and has {TextOf(after, other)}.";
             writer.Receive(other, who, receiveText);
             return;
         }
@@ -149,12 +151,12 @@ internal sealed class EditSystem(Settings settings) : GuardedSystem<EditState>(C
         var text = TextOf(after, Server);
         var isRefused = Model.IsChecked && GetOutcome(after) is not null;
         var result = isRefused
-            ? $"The server refuses the text of {who}: it's based on an old version."
-            : $"The server stores the text of {who}: {text}.";
+            ? $"The server rejects the text from {who}: it's based on an old version."
+            : $"The server stores the text from {who}: {text}.";
         writer.Receive(Server, who, result);
         foreach (var lane in Enumerable.Range(0, 2).Where(lane => after.Edits[lane] != InFlight))
         {
-            writer.Exchange(Server, lane, $"The server sends {text}.", $"{Lanes[lane].Id} sees {text}.");
+            writer.Exchange(Server, lane, $"The server sends {text}.", $"{Lanes[lane].Id} sees {text}.", label: text);
         }
     }
 }

@@ -117,7 +117,7 @@ internal sealed class DualWriteRun
                 "The service inserts the user and the event in one transaction.",
                 "The row and the outbox entry are committed together."),
             DualWriteScenario.Cdc => (
-                "The service inserts the user.", "The row is committed, and so it stands in the database's log."),
+                "The service inserts the user.", "The row is committed, and so it appears in the database's log."),
             _ => ("The service inserts the user.", "The row is committed."),
         };
         Exchange(Service, Database, sendText, receiveText);
@@ -135,23 +135,23 @@ internal sealed class DualWriteRun
                 Relay, TraceEventKind.Crash,
                 isOutbox
                     ? "The relay crashes before it has marked the entry."
-                    : "The relay crashes before it has stored its place in the log.");
+                    : "The relay crashes before it has stored its log position.");
             _trace.Add(
                 Relay, TraceEventKind.Restart,
                 isOutbox
-                    ? "The relay starts again and looks for entries without a mark."
-                    : "The relay starts again at the place that it stored last.");
+                    ? "The relay restarts and looks for unpublished entries."
+                    : "The relay restarts from its last checkpoint.");
             Fetch(isOutbox);
             Publish(Relay);
         }
 
         if (isOutbox)
         {
-            Exchange(Relay, Database, "The relay marks the entry as published.", "The mark is stored.");
+            Exchange(Relay, Database, "The relay marks the entry as published.", "The update is committed.");
         }
         else
         {
-            _trace.Add(Relay, TraceEventKind.Local, "The relay stores its place in the log, behind this change.");
+            _trace.Add(Relay, TraceEventKind.Local, "The relay stores its log position, after this change.");
         }
     }
 
@@ -159,11 +159,11 @@ internal sealed class DualWriteRun
     {
         if (isOutbox)
         {
-            Exchange(Database, Relay, "The database hands out the outbox entry.", "The relay reads the entry.");
+            Exchange(Database, Relay, "The database returns the outbox entry.", "The relay reads the entry.");
         }
         else
         {
-            Exchange(Database, Relay, "The database hands on its log.", "The relay reads the change from the log.");
+            Exchange(Database, Relay, "The database streams its log.", "The relay reads the change from the log.");
         }
     }
 
@@ -181,7 +181,7 @@ internal sealed class DualWriteRun
             var sent = _trace.Add(Broker, TraceEventKind.Send, "The broker delivers the event.");
             if (delivery > 1 && deduplicates)
             {
-                _trace.Receive(Consumer, sent, "The consumer knows the event's id and ignores it.");
+                _trace.Receive(Consumer, sent, "The consumer recognizes the event's ID and ignores it.");
                 continue;
             }
 
@@ -195,11 +195,11 @@ internal sealed class DualWriteRun
     {
         if (HasRow && !IsPublished)
         {
-            _trace.Add(Broker, TraceEventKind.Violation, "The user exists, and the consumer will never learn of it.");
+            _trace.Add(Broker, TraceEventKind.Violation, "The user exists, and the consumer will never hear about it.");
         }
         else if (!HasRow && IsPublished)
         {
-            _trace.Add(Consumer, TraceEventKind.Violation, "The consumer has learned of a user that does not exist.");
+            _trace.Add(Consumer, TraceEventKind.Violation, "The consumer has heard about a user that does not exist.");
         }
         else if (Effects > 1)
         {

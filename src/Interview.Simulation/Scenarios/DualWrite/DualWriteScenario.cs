@@ -125,18 +125,13 @@ public sealed class DualWriteScenario : IPlayableScenario
             .Verdict(
                 "effect-once",
                 run.Effects == expectedEffects,
-                $"The event is delivered {Times(run.Deliveries)}, and the user gets "
+                $"The event is {DescribeDeliveries(run.Deliveries)}, and the user gets "
                 + $"{ProseNumber.Count(run.Effects, "email")}.")
             .Build(run.Trace);
     }
 
-    private static string Times(int count) => count switch
-    {
-        0 => "never",
-        1 => "once",
-        2 => "twice",
-        _ => FormattableString.Invariant($"{count} times"),
-    };
+    private static string DescribeDeliveries(int count) =>
+        count == 0 ? "never delivered" : $"delivered {ProseNumber.Times(count)}";
 
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new DualWriteSystem(settings).ToModel();

@@ -49,8 +49,8 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
             "published-iff-row",
             state => !IsSettled(state) || state.HasRow == IsPublished(state),
             state => state.HasRow
-                ? "The user exists, and the consumer will never learn of it."
-                : "The consumer has learned of a user that does not exist."),
+                ? "The user exists, and the consumer will never hear about it."
+                : "The consumer has heard about a user that does not exist."),
         new("effect-once", state => state.Effects <= 1, _ => "The user gets the welcome email twice."),
     ];
 
@@ -96,7 +96,8 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
 
         if (state.Service == 0 && _crash == "before")
         {
-            yield return Cannot("the service makes its first call", state, "With these settings, it crashes first.");
+            yield return Cannot(
+                "the service makes its first call", state, "With these settings, it crashes first.", Service);
         }
         else if (state.Service < Calls)
         {
@@ -106,7 +107,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
 
         yield return IsAtCrashPoint(state)
             ? Can(CrashName, state with { IsDown = true }, Service, TraceEventKind.Crash)
-            : Cannot(CrashName, state, WhenItCrashes);
+            : Cannot(CrashName, state, WhenItCrashes, Service, TraceEventKind.Crash);
     }
 
     private bool IsAtCrashPoint(DualWriteState state) => state.Service switch
@@ -134,7 +135,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
                 "the service inserts the user and the event in one transaction",
                 "The row and the outbox entry are committed together."),
             DualWriteScenario.Cdc => (
-                "the service inserts the user", "The row is committed, and so it stands in the database's log."),
+                "the service inserts the user", "The row is committed, and so it appears in the database's log."),
             _ => ("the service inserts the user", "The row is committed."),
         };
         return Can(
@@ -147,19 +148,19 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         "the service publishes the event",
         state with { Service = state.Service + 1, Published = 1 },
         writer => writer.Exchange(
-            Service, Broker, "The service publishes the event.", "The event is in the broker's log."));
+            Service, Broker, "The service publishes the event.", "The event is in the broker's log.", label: "event"));
 
     private static IEnumerable<GuardedCommand<DualWriteState>> GetRelayCommands(DualWriteState state)
     {
-        const string FetchName = "the relay reads what is not published yet";
+        const string FetchName = "the relay reads the unpublished changes";
         if (!state.HasRow)
         {
-            yield return Cannot(FetchName, state, "Nothing is committed, so there is nothing to publish.");
+            yield return Cannot(FetchName, state, "Nothing is committed, so there is nothing to publish.", Relay);
         }
         else if (state.Relay == RelayStep.Fetch)
         {
             yield return Can(FetchName, state with { Relay = RelayStep.Publish }, writer => writer.Exchange(
-                Database, Relay, "The database hands out the change.", "The relay reads it."));
+                Database, Relay, "The database returns the change.", "The relay reads it."));
         }
         else if (state.Relay == RelayStep.Publish)
         {
@@ -167,22 +168,27 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
                 "the relay publishes the event",
                 state with { Relay = RelayStep.Mark, Published = state.Published + 1 },
                 writer => writer.Exchange(
-                    Relay, Broker, "The relay publishes the event.", "The event is in the broker's log."));
+                    Relay,
+                    Broker,
+                    "The relay publishes the event.",
+                    "The event is in the broker's log.",
+                    label: "event"));
         }
         else if (state.Relay == RelayStep.Mark)
         {
-            yield return Can("the relay notes that it has published", state with { Relay = RelayStep.Idle }, writer =>
-                writer.Exchange(Relay, Database, "The relay notes that it has published.", "The note is stored."));
-            const string Name = "the relay crashes before it has noted that";
+            yield return Can("the relay saves a checkpoint", state with { Relay = RelayStep.Idle }, writer =>
+                writer.Exchange(Relay, Database, "The relay saves a checkpoint.", "The checkpoint is stored."));
+            const string Name = "the relay crashes before it saves a checkpoint";
             var down = state with { Relay = RelayStep.Down, RelayCrashes = state.RelayCrashes - 1 };
             yield return state.RelayCrashes > 0
                 ? Can(Name, down, Relay, TraceEventKind.Crash)
-                : Cannot(Name, state, "The relay has reached its crash limit for this run.");
+                : Cannot(
+                    Name, state, "The relay has reached its crash limit for this run.", Relay, TraceEventKind.Crash);
         }
         else if (state.Relay == RelayStep.Down)
         {
             yield return Can(
-                "the relay starts again and finds no note",
+                "the relay restarts and finds no checkpoint",
                 state with { Relay = RelayStep.Fetch },
                 Relay,
                 TraceEventKind.Restart);
@@ -205,7 +211,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
 
         var outcome = applies
             ? "The consumer sends the welcome email."
-            : "The consumer knows the event's id and ignores it.";
+            : "The consumer recognizes the event's ID and ignores it.";
         yield return Can(
             "the broker delivers the event",
             next,

@@ -1,4 +1,4 @@
-using System.Globalization;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Programs;
 
 namespace Interview.Simulation.Scenarios.DuplicateDelivery;
@@ -58,7 +58,10 @@ internal sealed class DeliveryProgram
 
     /// <summary>Creates a system of two non-overlapping deliveries, one of which may crash partway.</summary>
     public ProgramSystem OneByOne(int? crashAfter) => new(ProgramText.Parse(
-        $"mutex turn\n{_declarations}", Deliveries, delivery => GetLockedSteps(delivery, crashAfter)));
+        $"mutex turn\n{_declarations}", Deliveries, delivery => GetLockedSteps(delivery, crashAfter)))
+    {
+        DescribeStatement = Describe,
+    };
 
     /// <summary>Returns the number of times the effect has been applied.</summary>
     /// <remarks>An external effect is the only counter. Any other effect is the second shared variable.</remarks>
@@ -77,7 +80,18 @@ internal sealed class DeliveryProgram
 
     private ProgramSystem CreateSystem(Func<int, string> steps) => new(
         ProgramText.Parse(_declarations, Deliveries, steps),
-        broken: state => string.Create(
-            CultureInfo.InvariantCulture,
-            $"One message was delivered twice, and its effect was applied {Effects(state)} times."));
+        broken: state =>
+            $"One message was delivered twice, and its effect was applied {ProseNumber.Times(Effects(state))}.")
+    {
+        DescribeStatement = Describe,
+    };
+
+    private static string? Describe(ExecutedStatement executed) => executed.Statement switch
+    {
+        Acquire => "takes the message",
+        Release => "releases the message",
+        CountOnce when Effects(executed.Before) > 0 => "sends a duplicate request, which is ignored",
+        Count or CountOnce => "triggers a refund",
+        _ => null,
+    };
 }

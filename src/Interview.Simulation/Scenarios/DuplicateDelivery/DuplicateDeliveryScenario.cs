@@ -8,7 +8,7 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Scenarios.DuplicateDelivery;
 
 /// <summary>A scenario in which a consumer receives the same message twice.</summary>
-public sealed class DuplicateDeliveryScenario : IPlayableScenario
+public sealed class DuplicateDeliveryScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Deliveries = "deliveries";
     internal const string Consumer = "consumer";
@@ -127,6 +127,21 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
         return system.ToModel("exactly-once");
     }
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+    [
+        ("effect", "refunds"),
+        ("mark", "done"),
+        ("read mark -> seen", "checks the done list"),
+        ("require seen = 0", ""),
+        ("update effect = effect + 1", "makes the refund"),
+        ("count effect", "asks the provider for the refund"),
+        ("count effect once", "asks the provider for the refund with an idempotency key"),
+        ("write mark = 1", "marks the message as done"),
+        ("update mark = 1 when mark = 0", "marks the message as done if it's new"),
+        ("lock turn", "gets the message"),
+        ("unlock turn", "acknowledges the message"),
+    ];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -206,6 +221,7 @@ public sealed class DuplicateDeliveryScenario : IPlayableScenario
     };
 
     private static string Explain(ScheduleSpace space) => space.Wrong.IsZero
-        ? $"All {space.Total} schedules apply the effect once."
-        : $"{space.Wrong} of {space.Total} schedules apply it twice: both checks pass before either mark.";
+        ? $"All {space.Total} interleavings apply the effect once."
+        : $"{space.Wrong} of {space.Total} interleavings apply it twice: both checks pass before either worker marks "
+            + "it as done.";
 }

@@ -126,10 +126,10 @@ internal sealed class ErrorBudgetModel
             + $"{WindowDays} days. The incident uses {ProseNumber.Count(FormatMinutes(Used.Value), "minute")}, and the "
             + $"dependencies use {MinutesOfDependencies}.");
         var subject = Dependencies == 1 ? "The dependency is" : $"All {Dependencies} dependencies are";
-        var comparison = DependenciesFit ? "not less" : "less";
+        var comparison = DependenciesFit ? "which meets" : "less than";
         run.Verdict(
             ErrorBudgetScenario.DependenciesFit, DependenciesFit,
-            $"{subject} up {UpTogether} of the time, {comparison} than the objective of {Percent(_budget.Objective)}.");
+            $"{subject} up {UpTogether} of the time, {comparison} the objective of {Percent(_budget.Objective)}.");
     }
 
     public static string Percent(Fraction share) => ProseNumber.Percent(share.ToDouble(), 6);

@@ -38,7 +38,7 @@ internal sealed class ErrorBudgetTrace
         {
             run._trace.Add(
                 Service, TraceEventKind.Violation,
-                $"The dependencies alone are up {model.UpTogether} of the time, less than is promised.");
+                $"The dependencies alone are up {model.UpTogether} of the time, less than the SLO.");
         }
 
         run.Incident();
@@ -76,7 +76,7 @@ internal sealed class ErrorBudgetTrace
 
             _trace.Receive(Service + i, sent, $"D{i} is up.");
             var answered = _trace.Add(Service + i, TraceEventKind.Send, $"D{i} answers.");
-            _trace.Receive(Service, answered, $"The service has the answer of D{i}.");
+            _trace.Receive(Service, answered, $"The service has a response from D{i}.");
         }
 
         var reply = _trace.Add(
@@ -104,7 +104,7 @@ internal sealed class ErrorBudgetTrace
             {
                 isExhausted = true;
                 SetTime(budget / _model.Errors.ToDouble());
-                _trace.Add(Service, TraceEventKind.Violation, "The budget of the whole window is used up.");
+                _trace.Add(Service, TraceEventKind.Violation, "The budget for the whole window is used up.");
             }
 
             SetTime(minutes);

@@ -112,7 +112,7 @@ internal sealed class EventTimeTrace
                 Job, TraceEventKind.Send,
                 $"The job sends {ProseNumber.Count(_model.Corrections, "corrected result")}.");
             _trace.Receive(
-                Chart, sent, "The chart takes in the new totals.",
+                Chart, sent, "The chart applies the new totals.",
                 [.. _minutes.Where(minute => minute.Fate == PlayFate.Corrections).Select(Shown)]);
         }
     }

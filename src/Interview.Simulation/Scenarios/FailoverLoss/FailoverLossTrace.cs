@@ -51,7 +51,7 @@ internal sealed class FailoverLossTrace
             run.Lose(last);
         }
 
-        run._trace.Add(Leader, TraceEventKind.Crash, "L dies, and its disk with it.");
+        run._trace.Add(Leader, TraceEventKind.Crash, "L crashes and loses its disk.");
         var newLeader = promoted == "other" ? Far : Near;
         if (mode == "majority-log")
         {
@@ -77,7 +77,7 @@ internal sealed class FailoverLossTrace
         }
 
         var done = _trace.Add(Leader, TraceEventKind.Send, $"L acknowledges write {number} to the client.");
-        _trace.Receive(Client, done, $"The client counts on write {number}.");
+        _trace.Receive(Client, done, $"The client gets the acknowledgment for write {number}.");
         if (!WaitsForReplica)
         {
             _inFlight.Add((Near, Send(Near, number)));
@@ -114,7 +114,7 @@ internal sealed class FailoverLossTrace
         if (triesFar)
         {
             var asked = _trace.Add(Far, TraceEventKind.Send, "R2 asks R1 for its vote.");
-            _trace.Receive(Near, asked, "R1 refuses: its log is longer than that of R2.");
+            _trace.Receive(Near, asked, "R1 refuses: its log is longer than R2's.");
         }
 
         var vote = _trace.Add(Near, TraceEventKind.Send, "R1 asks R2 for its vote.");
@@ -132,7 +132,7 @@ internal sealed class FailoverLossTrace
             return;
         }
 
-        _trace.Receive(leader, asked, $"R{leader - 1} ends with write {replicated}.");
+        _trace.Receive(leader, asked, $"R{leader - 1} only has writes up to {ProseNumber.Of(replicated)}.");
         var lost = last - replicated;
         var violation = lost == 1
             ? $"1 acknowledged write is gone: write {last}."

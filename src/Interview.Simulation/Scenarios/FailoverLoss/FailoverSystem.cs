@@ -60,7 +60,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         var name = $"the client sends write {write}";
         if (state.Sent == Writes)
         {
-            return Cannot("the client sends another write", state, $"It only has {Writes} writes.");
+            return Cannot("the client sends another write", state, $"It only has {Writes} writes.", Client);
         }
 
         var next = state with { Sent = write };
@@ -71,10 +71,15 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
 
         return Can(name, next, writer =>
         {
-            writer.Exchange(Client, Leader, Sentence(name), $"L stores write {write}.");
+            writer.Exchange(Client, Leader, Sentence(name), $"L stores write {write}.", label: $"write {write}");
             for (var replica = 1; replica <= Replicas; replica++)
             {
-                writer.Send(Leader, MessageName(replica, write), $"L sends write {write} to R{replica}.");
+                writer.Send(
+                    Leader,
+                    replica + 1,
+                    MessageName(replica, write),
+                    new BroadcastSentence($"L sends write {write} to"));
+                writer.SetMessageLabel($"write {write}");
                 if (!hasLag)
                 {
                     writer.Receive(
@@ -90,7 +95,8 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         var name = $"R{replica} stores write {write}";
         if (write > state.Sent)
         {
-            return Cannot($"R{replica} stores another write", state, $"R{replica} is caught up with the leader.");
+            return Cannot(
+                $"R{replica} stores another write", state, $"R{replica} is caught up with the leader.", replica + 1);
         }
 
         return Can(
@@ -111,26 +117,32 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         };
         if (write > state.Sent)
         {
-            return Cannot("the leader acknowledges a write", state, "No write is waiting to be acknowledged.");
+            return Cannot("the leader acknowledges a write", state, "No write is waiting to be acknowledged.", Leader);
         }
 
         if (lastConfirmed < write)
         {
-            return Cannot(name, state, $"It waits until {awaitedNode} has write {write}.");
+            return Cannot(name, state, $"It waits until {awaitedNode} has write {write}.", Leader);
         }
 
         return Can(name, state with { Acknowledged = write }, writer =>
-            writer.Exchange(Leader, Client, Sentence(name), $"The client counts on write {write}."));
+            writer.Exchange(
+                Leader,
+                Client,
+                Sentence(name),
+                $"The client gets the acknowledgment for write {write}.",
+                label: $"write {write}"));
     }
 
     private static void Die(TraceWriter writer, FailoverState state)
     {
-        writer.AddEvent(Leader, TraceEventKind.Crash, "L dies, and its disk with it.");
+        writer.AddEvent(Leader, TraceEventKind.Crash, "L crashes and loses its disk.");
         for (var replica = 1; replica <= Replicas; replica++)
         {
             for (var write = state.Has(replica) + 1; write <= state.Sent; write++)
             {
-                writer.Drop(replica + 1, MessageName(replica, write), $"Write {write} does not reach R{replica}.");
+                writer.Drop(
+                    replica + 1, MessageName(replica, write), new BroadcastSentence($"Write {write} does not reach"));
             }
         }
     }
@@ -141,7 +153,7 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
         var other = replica == 1 ? 2 : 1;
         if (FindRefusal(state, replica, other) is { } reason)
         {
-            return Cannot(name, state, reason);
+            return Cannot(name, state, reason, replica + 1);
         }
 
         return Can(name, state with { Leader = replica }, writer =>
@@ -149,8 +161,13 @@ internal sealed class FailoverSystem(string mode, string promoted, bool hasLag) 
             if (mode == "majority-log")
             {
                 writer.Exchange(
-                    replica + 1, other + 1, $"R{replica} asks R{other} for its vote.", $"R{other} votes for it.");
-                writer.Send(other + 1, string.Empty, $"R{other} sends its vote.");
+                    replica + 1,
+                    other + 1,
+                    $"R{replica} asks R{other} for its vote.",
+                    $"R{other} votes for it.",
+                    label: "vote");
+                writer.Send(other + 1, replica + 1, string.Empty, $"R{other} sends its vote.");
+                writer.SetMessageLabel("vote");
                 writer.Receive(replica + 1, string.Empty, $"R{replica} has two of three votes and leads.");
             }
             else

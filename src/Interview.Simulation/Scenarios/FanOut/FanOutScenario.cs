@@ -133,9 +133,9 @@ public sealed class FanOutScenario : IScenario
 
     private static string Explain(Request request, double slow, bool holds, bool isTooLate)
     {
-        var spare = request.Spare == 0 ? "every one" : $"all but {request.Spare}";
+        var wait = request.Spare == 0 ? "a fan-out to" : $"a wait for all but {request.Spare} of";
         var comparison = holds ? "not more" : "more";
-        var reason = $"With {Figure.Format(100 * request.Slow)}% slow calls and a wait for {spare} of "
+        var reason = $"With {Figure.Format(100 * request.Slow)}% slow calls and {wait} "
             + $"{ProseNumber.Count(request.Calls, "server")}, {ProseNumber.RoundedPercent(slow, MaxSlowShare)} of the "
             + $"requests are slow, {comparison} than 1%.";
         if (isTooLate)

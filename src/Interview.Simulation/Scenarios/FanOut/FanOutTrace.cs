@@ -77,6 +77,7 @@ internal sealed class FanOutTrace
         {
             var text = server == _slowServer ? $"S{server} is slow this time." : $"S{server} works.";
             _trace.Receive(server, sent[server - 1], text);
+            _trace.SetData(new ServerCall(IsSlow: server == _slowServer));
         }
 
         _trace.AtMicroseconds = FastCallMicroseconds;
@@ -107,7 +108,7 @@ internal sealed class FanOutTrace
     private void Hedge()
     {
         var sent = _trace.Add(
-            Client, TraceEventKind.Send, $"S{_slowServer} is late, so the client asks a copy of it as well.");
+            Client, TraceEventKind.Send, $"S{_slowServer} is late, so the client asks its replica too.");
         var copyLane = _servers + 1;
         _trace.Receive(copyLane, sent, "The copy works.");
         _trace.AtMicroseconds = 2 * FastCallMicroseconds;
@@ -125,7 +126,7 @@ internal sealed class FanOutTrace
 
         if (hedges)
         {
-            _trace.Add(Client, TraceEventKind.Local, "The second copy of the call is no faster.");
+            _trace.Add(Client, TraceEventKind.Local, "The hedged call is no faster.");
         }
 
         Reply(_slowServer, $"S{_slowServer}");
@@ -134,6 +135,6 @@ internal sealed class FanOutTrace
     private void Reply(int lane, string name)
     {
         var sent = _trace.Add(lane, TraceEventKind.Send, $"{name} answers.");
-        _trace.Receive(Client, sent, "The client has this answer.");
+        _trace.Receive(Client, sent, "The client gets the response.");
     }
 }

@@ -46,7 +46,7 @@ internal sealed class FeedFanOutModel
     public bool Holds => Operations <= Capacity;
 
     public string Reason =>
-        $"Together, that's {ProseNumber.Of(Operations, 1)} operations a second, and the feed store can do "
+        $"Together, that's {ProseNumber.Of(Operations, 1)} operations a second, and the feed store can handle "
         + $"{ProseNumber.Of(Capacity)}.";
 
     /// <summary>Returns the inserts or lookups per second caused by accounts of a given size.</summary>

@@ -106,7 +106,7 @@ public sealed class GossipScenario : IScenario
             string.Empty),
         new(AlmostSure, "Rounds for 99%", "How many rounds it takes to reach all nodes 99% of the time.",
             "rounds"),
-        new(Contacts, "Contacts per round", "How many peers a node contacts in a round, at most.", "contacts"),
+        new(Contacts, "Contacts per round", "How many peers a node contacts per round, at most.", "contacts"),
     ];
 
     /// <inheritdoc/>
@@ -114,7 +114,7 @@ public sealed class GossipScenario : IScenario
     [
         new("How many rounds does it take, on average, until all nodes know?", ExpectedRounds, []),
         new("After how many rounds do all nodes know in at least 99% of runs?", AlmostSure, []),
-        new("How many peers does one node contact in a round, at most?", Contacts, []),
+        new("How many peers does one node contact per round, at most?", Contacts, []),
     ];
 
     /// <inheritdoc/>
@@ -151,12 +151,12 @@ public sealed class GossipScenario : IScenario
                 $"min({settings.Whole(Fanout)}, {nodes} - 1) = {contacts}"))
             .Verdict(
                 InTime, isInTime,
-                $"After {ProseNumber.Count(deadline, "round")}, all nodes know with a chance of "
+                $"After {ProseNumber.Count(deadline, "round")}, all nodes know with probability "
                 + $"{FormatChance(chance)}; 99% takes {ProseNumber.Count(roundsNeeded, "round")}, and the mean is "
                 + $"{Figure.Format(mean.Value, 2)}.")
             .Verdict(
                 LoadConstant, holds: true,
-                $"Each of the {nodes} nodes contacts at most {contacts} in a round; that number does not grow with the "
+                $"Each of the {nodes} nodes contacts at most {contacts} per round; that number does not grow with the "
                 + "group.")
             .Build(GossipTrace.Build(rumor, [.. spread.Select(round => round.Learned)], deadline, isInTime));
     }

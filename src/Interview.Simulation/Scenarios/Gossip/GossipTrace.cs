@@ -88,7 +88,7 @@ internal sealed class GossipTrace
                 _trace.Add(
                     SourceLane, TraceEventKind.Local,
                     $"After round {round + 1}, {known} of {_rumor.LiveNodes} nodes know; "
-                    + $"{contacts - learnt.Length} of {ProseNumber.Count(contacts, "contact")} brought no news.");
+                    + $"{contacts - learnt.Length} of {ProseNumber.Count(contacts, "contact")} had no effect.");
             }
         }
     }
@@ -110,7 +110,7 @@ internal sealed class GossipTrace
             // This run reached every node, but the promise is about 99% of runs (GossipScenario.TargetProbability).
             _trace.Add(
                 SourceLane, TraceEventKind.Violation,
-                $"This time, {ProseNumber.Count(deadline, "round")} will do, but not in 99 of 100 cases.");
+                $"This time, {ProseNumber.Count(deadline, "round")} will do, but not in 99% of runs.");
         }
     }
 

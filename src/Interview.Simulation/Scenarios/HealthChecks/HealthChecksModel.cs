@@ -83,7 +83,7 @@ internal sealed class HealthChecksModel
     public string Reason => $"The dead server is sent {FormatCount(Failed, "request")} in the "
         + $"{Figure.Format(Detection)} s "
         + $"until it is removed. Clients see {FormatCount(Visible, "error")}, {ErrorShareText} of the "
-        + $"{ProseNumber.Of((long)Rate * SecondsPerHour)} requests in the hour: {(Holds ? "not more" : "more")} than "
+        + $"{ProseNumber.Of((long)Rate * SecondsPerHour)} requests in the hour: {(Holds ? "within" : "more than")} "
         + $"the {Percent(_objective)} allowed.";
 
     private string ErrorShareText => ErrorShare.ToDouble() is > 0 and < MinShareShown

@@ -69,21 +69,21 @@ internal sealed class HealthChecksTrace
         {
             var errors = HealthChecksModel.FormatCount(_model.Visible, "error");
             _trace.Add(
-                Clients, TraceEventKind.Violation, $"Clients have seen {errors}, more than the hour may have.");
+                Clients, TraceEventKind.Violation, $"Clients have seen {errors}, more than the hourly budget allows.");
         }
     }
 
     private void Request()
     {
         var sent = _trace.Add(Clients, TraceEventKind.Send, "A client sends a request.");
-        _trace.Receive(Balancer, sent, "The balancer chooses S1, which it takes for alive.");
+        _trace.Receive(Balancer, sent, "The balancer chooses S1, which it believes is healthy.");
         var passed = _trace.Add(Balancer, TraceEventKind.Send, "The balancer passes the request to S1.");
         _trace.Drop(Dead, passed, "S1 refuses the connection.");
         var refused = _trace.Add(Balancer, TraceEventKind.Send, "The balancer reports the failure.");
-        _trace.Receive(Clients, refused, "The request of the client has failed.");
+        _trace.Receive(Clients, refused, "The client's request has failed.");
         if (_model.Retries)
         {
-            var again = _trace.Add(Clients, TraceEventKind.Send, "The client sends it once more, to S2.");
+            var again = _trace.Add(Clients, TraceEventKind.Send, "The client retries on S2.");
             _trace.Receive(Alive, again, "S2 handles the request.");
             var answered = _trace.Add(Alive, TraceEventKind.Send, "S2 answers.");
             _trace.Receive(Clients, answered, "The client has its answer and sees no error.");

@@ -96,7 +96,7 @@ internal sealed class HeartbeatsModel
         run.Verdict(
             HeartbeatsScenario.DeadFound, FindsDead,
             $"A node that dies right after a heartbeat is suspected {DetectionText} s later, "
-            + $"{(FindsDead ? "not more" : "more")} than the {Target} s allowed.");
+            + $"{(FindsDead ? "within" : "more than")} the {Target} s allowed.");
         run.Verdict(HeartbeatsScenario.LiveKept, KeepsLive, LiveReason());
     }
 
@@ -124,8 +124,8 @@ internal sealed class HeartbeatsModel
         }
 
         var period = ProseTime.Format(between.Value.ToDouble() * Interval);
-        var comparison = AlarmsTooOften ? "more" : "not more";
-        return $"With a loss of {Text((double)_loss)}%, {LostHeartbeatsText} lost once in {period} on average, "
-            + $"{comparison} often than once a day.";
+        var comparison = AlarmsTooOften ? "more often than" : "within the limit of";
+        return $"With a loss rate of {Text((double)_loss)}%, {LostHeartbeatsText} lost once in {period} on average, "
+            + $"{comparison} once a day.";
     }
 }

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Interview.Simulation.Scenarios.Heartbeats;
 
 /// <summary>A scenario that shows a failure detector's trade-off between detection time and false alarms.</summary>
-public sealed class HeartbeatsScenario : IScenario
+public sealed class HeartbeatsScenario : IScenario, IHasDisplayNames
 {
     internal const string Interval = "interval";
     internal const string Loss = "loss";
@@ -125,6 +125,9 @@ public sealed class HeartbeatsScenario : IScenario
         new("If a live node pauses for the given time, is it suspected?", PauseSuspected, ["yes", "no"]),
         new("After how many seconds of silence does phi reach its threshold?", PhiTime, []),
     ];
+
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+        [("live", "Node A"), ("paused", "Node B"), ("dead", "Node C")];
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)

@@ -36,7 +36,7 @@ internal sealed class HeartbeatsTrace
             run.Heartbeat(node);
         }
 
-        run._trace.Add(Dead, TraceEventKind.Crash, "The dead node crashes right after its heartbeat.");
+        run._trace.Add(Dead, TraceEventKind.Crash, "Node C crashes right after its heartbeat.");
         run.PlanPause();
         run.PlanLosses();
         run.Plan(model.Detection, run.FindDead);
@@ -59,16 +59,16 @@ internal sealed class HeartbeatsTrace
         }
 
         Plan(0, () => _trace.Add(
-            Paused, TraceEventKind.Pause, $"The paused node stops for {HeartbeatsModel.Text(_model.Pause)} s without "
+            Paused, TraceEventKind.Pause, $"Node B stops for {HeartbeatsModel.Text(_model.Pause)} s without "
                 + "knowing it."));
         if (_model.SuspectsPause)
         {
-            Plan(_model.Detection, () => Suspect("paused", "it was only paused"));
+            Plan(_model.Detection, () => Suspect(Paused, "it was only paused"));
         }
 
         Plan(_model.Pause, () =>
         {
-            _trace.Add(Paused, TraceEventKind.Resume, "The paused node goes on as if nothing had happened.");
+            _trace.Add(Paused, TraceEventKind.Resume, "Node B resumes as if nothing had happened.");
             Heartbeat(Paused);
         });
     }
@@ -91,7 +91,7 @@ internal sealed class HeartbeatsTrace
 
         if (_model.AlarmsTooOften)
         {
-            Plan(_model.Detection, () => Suspect("live", "its heartbeats were only lost"));
+            Plan(_model.Detection, () => Suspect(Live, "its heartbeats were only lost"));
         }
         else
         {
@@ -113,20 +113,20 @@ internal sealed class HeartbeatsTrace
 
     private void Heartbeat(int node)
     {
-        var sent = _trace.Add(node, TraceEventKind.Send, $"The {Name(node)} node sends a heartbeat.");
-        _trace.Receive(Watcher, sent, $"The watcher hears the {Name(node)} node.");
+        var sent = _trace.Add(node, TraceEventKind.Send, $"{Name(node)} sends a heartbeat.");
+        _trace.Receive(Watcher, sent, $"The watcher hears from {Name(node)}.");
     }
 
     private void Lose()
     {
-        var sent = _trace.Add(Live, TraceEventKind.Send, "The live node sends a heartbeat.");
+        var sent = _trace.Add(Live, TraceEventKind.Send, "Node A sends a heartbeat.");
         _trace.Drop(Watcher, sent, "The heartbeat is lost.");
     }
 
-    private void Suspect(string node, string truth) => _trace.Add(
+    private void Suspect(int node, string truth) => _trace.Add(
         Watcher, TraceEventKind.Violation,
-        $"The watcher suspects the {node} node after {_model.DetectionText} s of silence, but {truth}.",
-        new StateChange(node, "suspected"));
+        $"The watcher suspects {Name(node)} after {_model.DetectionText} s of silence, but {truth}.",
+        new StateChange(node == Live ? "live" : "paused", "suspected"));
 
     private void FindDead()
     {
@@ -135,10 +135,10 @@ internal sealed class HeartbeatsTrace
         _trace.Add(
             Watcher,
             kind,
-            $"The watcher suspects the dead node after {_model.DetectionText} s of silence, {comparison} the "
+            $"The watcher suspects Node C after {_model.DetectionText} s of silence, {comparison} the "
             + $"{_model.Target} s allowed.",
             new StateChange("dead", "suspected"));
     }
 
-    private static string Name(int node) => node switch { Live => "live", Paused => "paused", _ => "dead" };
+    private static string Name(int node) => node switch { Live => "Node A", Paused => "Node B", _ => "Node C" };
 }

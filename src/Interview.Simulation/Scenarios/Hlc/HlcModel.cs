@@ -65,17 +65,17 @@ internal sealed class HlcModel
         {
             if (Wrong.IsEmpty)
             {
-                return $"In all {Causes.Length} pairs of a cause and an effect the stamp of the effect is larger.";
+                return $"In all {Causes.Length} cause-and-effect pairs, the effect's timestamp is larger.";
             }
 
-            return $"In {Wrong.Length} of {Causes.Length} pairs of a cause and an effect the stamp of the effect is "
+            return $"In {Wrong.Length} of {Causes.Length} cause-and-effect pairs, the effect's timestamp is "
                 + $"not larger. {Mistake}";
         }
     }
 
     public string NearReason => _isHybrid
-        ? $"l is ahead of the physical clock by {Lead} at most, and the clocks met differ by {Skew}."
-        : "A stamp is the reading of the physical clock itself.";
+        ? $"l is ahead of the physical clock by {Lead} at most, and the observed clock skew is {Skew}."
+        : "Each timestamp is just the physical clock's reading.";
 
     private IEnumerable<int> Indexes => Enumerable.Range(0, _script.Events.Length);
 

@@ -56,7 +56,7 @@ internal static class HotKeyTrace
         {
             var how = model.Remedy == "local-cache"
                 ? "from the cache"
-                : "with the answer to an equal request in flight";
+                : "with the answer to an identical request in flight";
             trace.Add(Front, TraceEventKind.Local, $"The router answers {key} {how}.");
             return;
         }

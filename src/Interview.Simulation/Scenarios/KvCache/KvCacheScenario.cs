@@ -99,8 +99,8 @@ internal sealed class KvCacheScenario : IScenario
             return $"The cache holds at most {ProseNumber.Of(peak)} of {ProseNumber.Of(model.Memory)} tokens.";
         }
 
-        var answers = ProseNumber.Count(model.Preempted, "answer");
-        return $"The cache runs full, and {answers} must stop until there's room again.";
+        var answers = ProseNumber.Count(model.Preempted, "response");
+        return $"The cache fills up, and {answers} must stop until there's room again.";
     }
 
     private static FactValue Seconds(int steps) => Number.ToFactValue(steps * KvCacheModel.SecondsPerStep, 2);
@@ -135,11 +135,11 @@ internal sealed class KvCacheScenario : IScenario
             trace.Add(
                 QueueLane,
                 TraceEventKind.Local,
-                $"Preempted requests are back in line, {worst.Paused} at the worst moment.");
+                $"Preempted requests are back in line, {worst.Paused} at the peak.");
         }
 
         trace.AtMicroseconds = model.Steps * MicrosecondsPerStep;
-        trace.Add(GpuLane, TraceEventKind.Local, "The last answer is complete.", RunningCount(model.States[^1]));
+        trace.Add(GpuLane, TraceEventKind.Local, "The last response is complete.", RunningCount(model.States[^1]));
         return trace.Build();
     }
 

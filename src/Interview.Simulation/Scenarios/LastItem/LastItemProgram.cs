@@ -83,7 +83,7 @@ internal static class LastItemProgram
             (LastItemScenario.LostReplyWithKey, 1, ThreadEnd.NoRow) when isFirst =>
                 new("A learns that this order has been served: it has its item."),
             (_, _, ThreadEnd.NoRow or ThreadEnd.CheckFailed) =>
-                new($"{(char)('A' + happened.Thread)} is told that there is no item left."),
+                new($"{(char)('A' + happened.Thread)} is told that it's sold out."),
             _ => null,
         };
     }
@@ -100,6 +100,6 @@ internal static class LastItemProgram
             return FormattableString.Invariant($"Buyer A has ordered 1 item, and has {First(state)}.");
         }
 
-        return "Buyer A has its item, and is told that there is none.";
+        return "Buyer A has its item, and is told that it's sold out.";
     }
 }

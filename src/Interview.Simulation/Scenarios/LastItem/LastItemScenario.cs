@@ -8,7 +8,7 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Scenarios.LastItem;
 
 /// <summary>A scenario in which concurrent buyers check and then decrement stock, and can oversell it.</summary>
-public sealed class LastItemScenario : IPlayableScenario
+public sealed class LastItemScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Stock = "stock";
     internal const string Buyers = "buyers";
@@ -121,6 +121,22 @@ public sealed class LastItemScenario : IPlayableScenario
             system.InTheEnd("told-right", state => !LastItemProgram.IsWronglyRejected(state)));
     }
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+    [
+        ("qty", "stock"),
+        ("q", "seen"),
+        ("first", ""),
+        ("key", "order key"),
+        ("read qty -> q", "reads the stock"),
+        ("read qty -> q for update", "locks and reads the stock"),
+        ("require q >= 1", "checks that a ticket is left"),
+        ("update qty = qty - 1", "takes a ticket"),
+        ("update qty = qty - 1 when qty >= 1", "takes a ticket if one is left"),
+        ("update sold = sold + 1", ""),
+        ("update first = first + 1", ""),
+        ("update key = 1 when key = 0", "records the order's key if it's new"),
+    ];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -152,11 +168,11 @@ public sealed class LastItemScenario : IPlayableScenario
                 new FractionValue(share),
                 [new FormulaStep("The share of interleavings that oversell.", $"{oversold} / {space.Total} = {share}")],
                 space.Sample(Trials, new Xoshiro256(seed), state => LastItemProgram.Sold(state) > stock))
-            .Verdict("not-oversold", oversold.IsZero, Share(oversold, space.Total, "sell more than there were"))
+            .Verdict("not-oversold", oversold.IsZero, Share(oversold, space.Total, "sell more than were in stock"))
             .Verdict("one-per-order", doubled.IsZero, Share(doubled, space.Total, "take two items for one order"))
             .Verdict(
                 "told-right", rejected.IsZero,
-                Share(rejected, space.Total, "tell buyer A that there is none, although it has an item"));
+                Share(rejected, space.Total, "tell buyer A that it's sold out, although it has an item"));
         var run = space.ShortestWrong() is { } wrong
             ? ProgramRun.Of(system, wrong.Turns)
             : ProgramRun.InTurn(system);
@@ -177,6 +193,6 @@ public sealed class LastItemScenario : IPlayableScenario
         new FormulaStep("Every interleaving is counted.", $"#({name}) = {count}"));
 
     private static string Share(BigInteger count, BigInteger total, string outcome) => count.IsZero
-        ? $"None of {total} schedules would {outcome}."
-        : $"{count} of {total} schedules would {outcome}.";
+        ? $"None of {total} interleavings would {outcome}."
+        : $"{count} of {total} interleavings would {outcome}.";
 }

@@ -8,7 +8,7 @@ namespace Interview.Simulation.Scenarios.LeaseAndFence;
 /// A scenario in which a leaseholder pauses past its lease's expiry, and fencing tokens let storage reject its late
 /// write.
 /// </summary>
-public sealed class LeaseAndFenceScenario : IPlayableScenario
+public sealed class LeaseAndFenceScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Ttl = "ttl";
     internal const string PauseStart = "pause-start";
@@ -108,6 +108,9 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario
         new("Does storage accept A's write?", "a-accepted", ["yes", "no"]),
     ];
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+        [("value", "writer"), ("lease of A ends", ""), ("has read", "")];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -162,18 +165,18 @@ public sealed class LeaseAndFenceScenario : IPlayableScenario
     {
         { GivesUp: true } => "A learns that its lease has expired, and doesn't write.",
         { AppliesSmallerAfterLarger: true } =>
-            $"A writes at {Text(story.WriteOfAMs)} s with token 33 over the write of B at {Text(story.WriteOfBMs)} s "
+            $"A writes at {Text(story.WriteOfAMs)} s with token 33 over the write from B at {Text(story.WriteOfBMs)} s "
             + "with token 34.",
         { StepOfA.Applied: false } =>
-            $"A comes at {Text(story.WriteOfAMs)} s with token 33 and is refused: storage has seen token 34.",
+            $"A arrives at {Text(story.WriteOfAMs)} s with token 33 and is rejected: storage has seen token 34.",
         _ => $"A writes at {Text(story.WriteOfAMs)} s, before storage has applied a write with token 34.",
     };
 
     private static string ExplainLoss(LeaseStory story) => story.Lost switch
     {
-        "A" => $"B read at {Text(story.ReadOfBMs)} s, A wrote at {Text(story.WriteOfAMs)} s, and B wrote over it at "
+        "A" => $"B read at {Text(story.ReadOfBMs)} s, A wrote at {Text(story.WriteOfAMs)} s, and B overwrote it at "
             + $"{Text(story.WriteOfBMs)} s without knowing it.",
         "B" => $"A wrote at {Text(story.WriteOfAMs)} s over what B had written at {Text(story.WriteOfBMs)} s.",
-        _ => "Each client that wrote over a value had read it.",
+        _ => "Each client that overwrote a value had read it.",
     };
 }

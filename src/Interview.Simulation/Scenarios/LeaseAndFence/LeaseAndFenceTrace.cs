@@ -30,7 +30,7 @@ internal sealed class LeaseAndFenceTrace
         var run = new LeaseAndFenceTrace(story);
         run.Grant(A, LeaseStory.TokenOfA);
         var leaseRequest = run._trace.Add(B, TraceEventKind.Send, "B asks for the lease.");
-        run._trace.Receive(Locks, leaseRequest, "The lock service lets B wait.");
+        run._trace.Receive(Locks, leaseRequest, "The lock service makes B wait.");
         run.AddEvents();
         return run._trace.Build();
     }
@@ -52,9 +52,9 @@ internal sealed class LeaseAndFenceTrace
         if (_story.WriteOfAMs > _story.PausedAtMs && !_story.GivesUp)
         {
             events.Add(
-                (_story.PausedAtMs, () => _trace.Add(A, TraceEventKind.Pause, "A stops running, unaware of it.")));
+                (_story.PausedAtMs, () => _trace.Add(A, TraceEventKind.Pause, "A pauses without knowing it.")));
             events.Add((_story.WriteOfAMs, () => _trace.Add(
-                A, TraceEventKind.Resume, "A goes on as if no time had passed and does not look at the lease.")));
+                A, TraceEventKind.Resume, "A resumes as if no time had passed and does not check the lease.")));
         }
 
         if (_story.GrantOfBMs <= _story.HorizonMs)
@@ -70,7 +70,7 @@ internal sealed class LeaseAndFenceTrace
         }
 
         _trace.AtMicroseconds = 1000 * _story.HorizonMs;
-        _trace.Add(Storage, TraceEventKind.Local, $"At the end, storage has the value of {_story.Stored}.");
+        _trace.Add(Storage, TraceEventKind.Local, $"At the end, storage has the value from {_story.Stored}.");
     }
 
     private void Grant(int client, long token)
@@ -79,7 +79,7 @@ internal sealed class LeaseAndFenceTrace
         _trace.AtMicroseconds ??= 0;
         if (client == B)
         {
-            _trace.Add(Locks, TraceEventKind.Timer, "The lease of A is over.");
+            _trace.Add(Locks, TraceEventKind.Timer, "A's lease expires.");
             if (_story.Precaution == LeaseAndFenceScenario.Revoke)
             {
                 _trace.Add(Locks, TraceEventKind.Local, "The lock service revokes token 33. Storage never asks it.");
@@ -95,7 +95,7 @@ internal sealed class LeaseAndFenceTrace
     {
         var sent = _trace.Add(A, TraceEventKind.Send, "A renews its lease.");
         _trace.SetData(new LeaseEvent.Renewal());
-        _trace.Receive(Locks, sent, "The lock service counts the time to live of A from now.");
+        _trace.Receive(Locks, sent, "The lock service resets A's TTL.");
     }
 
     private void Recheck()
@@ -134,7 +134,7 @@ internal sealed class LeaseAndFenceTrace
         {
             _trace.Add(
                 Storage, TraceEventKind.Violation,
-                $"The write of {lost} is gone: {name} wrote without having read it.");
+                $"The write from {lost} is gone: {name} wrote without having read it.");
         }
     }
 
@@ -154,9 +154,9 @@ internal sealed class LeaseAndFenceTrace
 
     private static string Answer(StorageStep step, string name) => step switch
     {
-        { Kind: StorageStepKind.Announce } => "Storage notes the token.",
+        { Kind: StorageStepKind.Announce } => "Storage records the token.",
         { Kind: StorageStepKind.Read } => $"Storage shows {name} {LeaseText.ValueOf(step.Before.Value)}.",
-        { Applied: true } => $"Storage applies the write of {name}.",
-        _ => $"Storage refuses token {step.Token}: it has seen token {step.Before.HighestToken}.",
+        { Applied: true } => $"Storage applies the write from {name}.",
+        _ => $"Storage rejects token {step.Token}: it has seen token {step.Before.HighestToken}.",
     };
 }

@@ -1,4 +1,5 @@
 using Interview.Simulation.Kernel.Commands;
+using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.LeaseAndFence;
 
@@ -7,6 +8,7 @@ namespace Interview.Simulation.Scenarios.LeaseAndFence;
 /// <param name="Kind">The type of request.</param>
 internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
 {
+    private const int A = 1;
     private const int B = 2;
     private const int Storage = 3;
 
@@ -17,8 +19,8 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
     private string Description => Kind switch
     {
         StorageStepKind.Announce => $"token {Token}",
-        StorageStepKind.Read => $"the question of {Name}",
-        _ => $"the write of {Name}",
+        StorageStepKind.Read => $"{Name}'s read",
+        _ => $"the write from {Name}",
     };
 
     private bool AwaitsAnswer => Kind != StorageStepKind.Write;
@@ -42,9 +44,9 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         var name = (Kind, accepts) switch
         {
             (StorageStepKind.Read, _) => $"storage shows {Name} {LeaseText.ValueOf(state.Storage.Value)}",
-            (_, false) => $"storage refuses token {Token}: it has seen token {state.Storage.HighestToken}",
-            (StorageStepKind.Announce, _) => $"storage notes token {Token}",
-            _ => $"storage applies the write of {Name}, token {Token}",
+            (_, false) => $"storage rejects token {Token}: it has seen token {state.Storage.HighestToken}",
+            (StorageStepKind.Announce, _) => $"storage records token {Token}",
+            _ => $"storage applies the write from {Name}, token {Token}",
         };
         var next = Kind switch
         {
@@ -57,7 +59,7 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
             writer.Receive(Storage, Name, Sentence(name));
             if (AwaitsAnswer)
             {
-                writer.Send(Storage, "answer", "Storage answers B.");
+                writer.Send(Storage, B, "answer", "Storage answers B.");
                 writer.Receive(B, "answer", "B gets the answer.");
             }
             else
@@ -74,7 +76,11 @@ internal sealed record LeaseRequest(bool IsOfA, StorageStepKind Kind)
         var name = $"{Description} is lost on its way to storage";
         if (state.Faults == 0)
         {
-            return new(name, "This run allows only one fault.", state, _ => { });
+            return new(name, "This run allows only one fault.", state, _ => { })
+            {
+                Lane = IsOfA ? A : B,
+                Kind = TraceEventKind.Drop,
+            };
         }
 
         var next = WithSenderAt(state, AwaitsAnswer ? HolderStep.Stuck : HolderStep.Done) with { Faults = 0 };

@@ -22,6 +22,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
     private const int Locks = 0;
     private const int A = 1;
     private const int B = 2;
+    private const int Storage = 3;
 
     private readonly LeaseTimes _times = new(story);
 
@@ -35,17 +36,17 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         new(
             "no-lost-write",
             state => state.Lost is null,
-            state => $"The write of {state.Lost} is gone: it was overwritten by a client that had not read it."),
+            state => $"The write from {state.Lost} is gone: it was overwritten by a client that had not read it."),
     ];
 
     public override long? TimeOf(LeaseState before, LeaseState after) => 1000 * after.AtMs;
 
     public override void Begin(TraceWriter writer)
     {
-        writer.Send(Locks, "grant", $"The lock service grants the lease to A, token {LeaseStory.TokenOfA}.");
+        writer.Send(Locks, A, "grant", $"The lock service grants the lease to A, token {LeaseStory.TokenOfA}.");
         writer.Receive(A, "grant", "A has the lease.");
-        writer.Send(B, "wait", "B asks for the lease.");
-        writer.Receive(Locks, "wait", "The lock service lets B wait.");
+        writer.Send(B, Locks, "wait", "B asks for the lease.");
+        writer.Receive(Locks, "wait", "The lock service makes B wait.");
     }
 
     public override IEnumerable<StateChange> Shown(LeaseState state, int lane) => lane switch
@@ -93,7 +94,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         if (state is { A: HolderStep.Written, Faults: > 0 })
         {
             var next = state with { A = HolderStep.Delayed, HasDelay = true, Faults = 0 };
-            yield return Can("the network holds up the write of A", next, A, TraceEventKind.Local);
+            yield return Can("the network holds up the write from A", next, A, TraceEventKind.Local);
         }
         else if (state.A == HolderStep.Delayed)
         {
@@ -108,17 +109,17 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
             case HolderStep.Works when now.AtMs < story.PausedAtMs:
                 yield return Can("A renews its lease", now with { Renewals = now.Renewals + 1 }, writer =>
                 {
-                    writer.Send(A, "renewal", "A renews its lease.");
+                    writer.Send(A, Locks, "renewal", "A renews its lease.");
                     writer.SetData(new LeaseEvent.Renewal());
-                    writer.Receive(Locks, "renewal", "The lock service counts the time to live of A from now.");
+                    writer.Receive(Locks, "renewal", "The lock service resets A's TTL.");
                 });
                 break;
             case HolderStep.Paused:
                 yield return Can(
-                    "A goes on, unaware of its pause", now with { A = HolderStep.Resumed }, A, TraceEventKind.Resume);
+                    "A resumes, unaware of its pause", now with { A = HolderStep.Resumed }, A, TraceEventKind.Resume);
                 break;
             case HolderStep.Resumed:
-                yield return Write(now, "A writes without looking at its lease again");
+                yield return Write(now, "A writes without rechecking its lease");
                 break;
             default:
                 foreach (var command in Decide(now))
@@ -133,7 +134,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
     /// <summary>Returns A's options when it's ready to write: pause first, or write now.</summary>
     private IEnumerable<GuardedCommand<LeaseState>> Decide(LeaseState now)
     {
-        const string WriteName = "A looks at its lease and writes";
+        const string WriteName = "A checks its lease and writes";
         if (story.Rechecks && now.AtMs >= _times.EndOfLease(now))
         {
             var stopped = now with { A = HolderStep.Done };
@@ -150,13 +151,14 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         var isPauseZero = story.WriteOfAMs == story.PausedAtMs;
         yield return now.AtMs < _times.EndOfLease(now) || isPauseZero
             ? Write(now, WriteName)
-            : Cannot(WriteName, now, $"A sees that its lease ended at {LeaseText.Time(_times.EndOfLease(now))}.");
+            : Cannot(WriteName, now, $"A sees that its lease ended at {LeaseText.Time(_times.EndOfLease(now))}.", A);
     }
 
     private static GuardedCommand<LeaseState> Write(LeaseState now, string name) =>
         Can(name, now with { A = HolderStep.Written }, writer =>
         {
-            writer.Send(A, "A", $"{name}, token {LeaseStory.TokenOfA}.");
+            writer.Send(A, Storage, "A", $"{name}, token {LeaseStory.TokenOfA}.");
+            writer.SetMessageLabel("write");
             writer.SetData(new LeaseEvent.Request(StorageStepKind.Write, LeaseStory.TokenOfA));
         });
 
@@ -168,24 +170,25 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
             var name = $"B acquires the lease with token {LeaseStory.TokenOfB}";
             yield return Can(name, now with { B = first }, writer =>
             {
-                writer.AddEvent(Locks, TraceEventKind.Timer, "The lease of A is over.");
-                writer.Send(Locks, "grant", $"The lock service grants the lease to B, token {LeaseStory.TokenOfB}.");
+                writer.AddEvent(Locks, TraceEventKind.Timer, "A's lease expires.");
+                writer.Send(Locks, B, "grant", $"The lock service grants the lease to B, token {LeaseStory.TokenOfB}.");
                 writer.Receive(B, "grant", "B has the lease.");
             });
         }
         else
         {
-            var (name, next, kind) = now.B switch
+            var (name, next, kind, label) = now.B switch
             {
                 HolderStep.Announces =>
-                    ("B shows its token to storage", HolderStep.Announced, StorageStepKind.Announce),
-                HolderStep.Reads => ("B reads from storage", HolderStep.Asked, StorageStepKind.Read),
-                _ => ("B writes to storage", HolderStep.Written, StorageStepKind.Write),
+                    ("B shows its token to storage", HolderStep.Announced, StorageStepKind.Announce, ""),
+                HolderStep.Reads => ("B reads from storage", HolderStep.Asked, StorageStepKind.Read, "read"),
+                _ => ("B writes to storage", HolderStep.Written, StorageStepKind.Write, "write"),
             };
             yield return Can(name, now with { B = next }, writer =>
             {
-                writer.Send(B, "B", $"{name}, token {LeaseStory.TokenOfB}.");
+                writer.Send(B, Storage, "B", $"{name}, token {LeaseStory.TokenOfB}.");
                 writer.SetData(new LeaseEvent.Request(kind, LeaseStory.TokenOfB));
+                writer.SetMessageLabel(label);
             });
         }
     }
@@ -202,7 +205,7 @@ internal sealed class LeaseSystem(LeaseStory story) : GuardedSystem<LeaseState>(
         var name = client == A ? "A crashes" : "B crashes";
         if (state.Faults == 0)
         {
-            yield return Cannot(name, state, "This run allows only one fault.");
+            yield return Cannot(name, state, "This run allows only one fault.", client, TraceEventKind.Crash);
             yield break;
         }
 

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.LockOrder;
 /// When counting executions, a blocked lock request isn't a step, and an execution ends when no step is possible.
 /// Counting blocked requests as steps would give 8 executions and 4 deadlocks for AB vs. BA, and 6 and 0 for AB vs. AB.
 /// </remarks>
-public sealed class LockOrderScenario : IPlayableScenario
+public sealed class LockOrderScenario : IPlayableScenario, IHasDisplayNames
 {
     private const string First = "t1";
     private const string Second = "t2";
@@ -80,6 +80,18 @@ public sealed class LockOrderScenario : IPlayableScenario
     /// <inheritdoc/>
     public IModel Model(Settings settings) => BuildSystem(settings).ToModel("all-end");
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+    [
+        ("a", "account A"),
+        ("b", "account B"),
+        ("committed", "transfers"),
+        ("lock a", "locks account A"),
+        ("lock b", "locks account B"),
+        ("unlock a", "commits"),
+        ("unlock b", "releases both locks"),
+        ("count committed", ""),
+    ];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -107,8 +119,9 @@ public sealed class LockOrderScenario : IPlayableScenario
                 "all-end",
                 deadlocks.IsZero,
                 deadlocks.IsZero
-                    ? $"Both transactions end in all {space.Total} executions, in {aborts} of them after an abort."
-                    : $"In {deadlocks} of {space.Total} executions each transaction waits for a lock of the other.")
+                    ? $"Both transactions finish in all {space.Total} executions, in {aborts} of them after an abort."
+                    : $"In {deadlocks} of {space.Total} executions each transaction waits for a lock that the other "
+                        + "holds.")
             .Build(run.Trace);
     }
 
@@ -122,7 +135,10 @@ public sealed class LockOrderScenario : IPlayableScenario
                 $"mutex a\nmutex b\ncounter committed\npromise committed = 2\n{string.Concat(threads)}"),
             counting,
             settings.IsOn(Detector),
-            _ => "Deadlock: T1 waits for the lock that T2 holds, and T2 for the one that T1 holds.");
+            _ => "Deadlock: T1 waits for the lock that T2 holds, and T2 for the one that T1 holds.")
+        {
+            DescribeStatement = executed => executed.Statement is Count ? "completes the transfer" : null,
+        };
     }
 
     private static FormulaStep ExplainCount(string what, string count) =>

@@ -81,11 +81,11 @@ internal sealed class LogicalClocksModel
         {
             if (Wrong.IsEmpty)
             {
-                return $"None of the {Concurrent.Length} concurrent pairs is taken for a cause and its effect.";
+                return $"None of the {Concurrent.Length} concurrent pairs is mistaken for cause and effect.";
             }
 
             return $"{Wrong.Length} of the {Concurrent.Length} concurrent pairs "
-                + $"{(Wrong.Length == 1 ? "is" : "are")} taken for a cause and its effect. {Mistake(Wrong[0])}";
+                + $"{(Wrong.Length == 1 ? "is" : "are")} mistaken for cause and effect. {Mistake(Wrong[0])}";
         }
     }
 
@@ -135,7 +135,8 @@ internal sealed class LogicalClocksModel
 
         foreach (var sent in Diagram.ListOutgoing(index))
         {
-            writer.Send(process, sent.Name, $"{FormatActor(index)} sends {sent.Name}.");
+            writer.Send(process, Script.Events[sent.To].Process, sent.Name, $"{FormatActor(index)} sends {sent.Name}.");
+            writer.SetMessageLabel(sent.Name);
             writer.SetData(Diagram.Events[index]);
         }
     }
@@ -153,7 +154,7 @@ internal sealed class LogicalClocksModel
             return $"{FormatActor(index)} sends {sent.Name}";
         }
 
-        return $"{FormatActor(index)} does something by itself";
+        return $"{FormatActor(index)} does local work";
     }
 
     public DiagramMessage? FindReceived(int index) =>

@@ -4,7 +4,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.LogicalClocks;
 
 /// <summary>A scenario that compares what Lamport timestamps and vector clocks reveal about causality.</summary>
-public sealed class LogicalClocksScenario : IPlayableScenario
+public sealed class LogicalClocksScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Script = "script";
     internal const string Infer = "infer";
@@ -81,6 +81,9 @@ public sealed class LogicalClocksScenario : IPlayableScenario
         new("How many of the 36 pairs of events are concurrent?", "concurrent", []),
         new("How many concurrent pairs have different Lamport timestamps?", "misleading", []),
     ];
+
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+        [("L", "Lamport"), ("V", "vector")];
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)

@@ -82,7 +82,7 @@ internal sealed class ScriptSystem : GuardedSystem<ScriptState>
         var model = GetModel(state);
         if (model.FindReceived(index) is { } received && !IsInFlight(state, received))
         {
-            return Cannot(model.Describe(index), state, $"{received.Name} has not been sent.");
+            return Cannot(model.Describe(index), state, $"{received.Name} has not been sent.", process);
         }
 
         var next = state with { Done = state.Done.With(process, state.Done[process] + 1) };

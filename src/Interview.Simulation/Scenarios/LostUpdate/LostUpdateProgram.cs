@@ -26,7 +26,10 @@ internal static class LostUpdateProgram
             $"shared {Counter} = 0\ncounter {Acknowledged}\npromise {Counter} = {Acknowledged}",
             settings.Whole(LostUpdateScenario.Clients),
             _ => body);
-        return new ProgramSystem(program, broken: DescribeViolation);
+        return new ProgramSystem(program, broken: DescribeViolation)
+        {
+            DescribeStatement = executed => executed.Statement is Count ? "reports success" : null,
+        };
     }
 
     /// <summary>Returns each client's isolation level, or null if it has no transaction.</summary>

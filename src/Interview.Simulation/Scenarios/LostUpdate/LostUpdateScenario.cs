@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.LostUpdate;
 /// <summary>
 /// A scenario in which concurrent clients read, increment, and write a counter, and can lose updates.
 /// </summary>
-public sealed class LostUpdateScenario : IPlayableScenario
+public sealed class LostUpdateScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Clients = "clients";
     internal const string Steps = "steps";
@@ -126,6 +126,20 @@ public sealed class LostUpdateScenario : IPlayableScenario
     /// <inheritdoc/>
     public IModel Model(Settings settings) => LostUpdateProgram.Build(settings).ToModel("value-is-acknowledged");
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+    [
+        ("x", "counter"),
+        ("v", "copy"),
+        ("acknowledged", "saved"),
+        ("read x -> v", "reads the counter"),
+        ("read x -> v for update", "locks and reads the counter"),
+        ("write x = v + 1", "writes its copy plus 1"),
+        ("update x = x + 1", "adds 1 in one statement"),
+        ("compute w = v + 1", "adds 1 to its copy"),
+        ("compare-and-set x from v to v + 1 or retry", "writes its copy plus 1 if the counter is unchanged"),
+        ("count acknowledged", ""),
+    ];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -156,10 +170,10 @@ public sealed class LostUpdateScenario : IPlayableScenario
     {
         if (first is null)
         {
-            return $"All {ProseNumber.Of((long)space.Total)} schedules end with the value that was acknowledged.";
+            return $"All {ProseNumber.Of((long)space.Total)} interleavings end with the value that was acknowledged.";
         }
 
-        return $"{ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules lose an "
+        return $"{ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} interleavings lose an "
             + $"acknowledged increment; the first of them is {ScheduleText.Print(space.System.Program, first.Turns)}.";
     }
 }

@@ -53,7 +53,7 @@ internal sealed class LsmTreeModel
     {
         get
         {
-            var disk = $"The disk has to write {Figure.Grouped(Needed, 1)} MB a second, and it can do "
+            var disk = $"The disk has to write {Figure.Grouped(Needed, 1)} MB a second, and it can handle "
                 + Figure.Grouped(Disk, 0);
             if (StallSeconds is { } seconds)
             {

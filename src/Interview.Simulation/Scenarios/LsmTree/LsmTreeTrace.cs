@@ -24,7 +24,7 @@ internal static class LsmTreeTrace
         };
         trace.Deliver(
             Writers, Memory, $"The service writes {Figure.Grouped(model.Rate, 0)} MB a second.",
-            "Each write goes to the table in memory.");
+            "Each write goes to the memtable.");
         trace.Deliver(
             Memory, NewFiles, "Whenever memory is full, it's written to a new file.", Total(model, 0),
             new StateChange("written", Speed(model.Rate)));

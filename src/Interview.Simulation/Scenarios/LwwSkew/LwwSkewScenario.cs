@@ -6,7 +6,7 @@ namespace Interview.Simulation.Scenarios.LwwSkew;
 /// <summary>
 /// A scenario that shows which write survives last write wins when the first writer's clock is skewed.
 /// </summary>
-public sealed class LwwSkewScenario : IPlayableScenario
+public sealed class LwwSkewScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Skew = "skew";
     internal const string Delay = "delay";
@@ -103,6 +103,9 @@ public sealed class LwwSkewScenario : IPlayableScenario
         new("For how long after A's write is a write by B lost?", "loss-window", []),
     ];
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+        [("value", "writer")];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -162,7 +165,7 @@ public sealed class LwwSkewScenario : IPlayableScenario
         var writes = $"B writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A. A's write is stamped "
             + $"{model.StampA} and B's {model.StampB}";
         return model.AreEqual
-            ? $"{writes}; they are equal, and by the tie rule {model.Survivor}'s write survives."
+            ? $"{writes}; they are equal, and by the tiebreaker {model.Survivor}'s write survives."
             : $"{writes}, so {model.Survivor}'s write survives.";
     }
 }

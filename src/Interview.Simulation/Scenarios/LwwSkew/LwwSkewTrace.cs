@@ -28,10 +28,10 @@ internal static class LwwSkewTrace
         var writeOfBMicroseconds = (long)(model.Delay * MicrosecondsPerSecond);
         var trace = new TraceBuilder(LanesOf(model)) { AtMicroseconds = 0 };
         Write(
-            trace, model, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at true time 0 s.");
+            trace, model, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at real time 0 s.");
         if (model.HasHeard)
         {
-            var message = trace.Add(A, TraceEventKind.Send, "A sends B a message that carries its stamp.");
+            var message = trace.Add(A, TraceEventKind.Send, "A sends B a message that carries its timestamp.");
             trace.AtMicroseconds = writeOfBMicroseconds;
             trace.Receive(B, message, "B receives it before it writes.");
         }
@@ -41,7 +41,7 @@ internal static class LwwSkewTrace
             trace,
             model,
             B,
-            $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the true time.");
+            $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the real time.");
         Merge(trace, model);
         foreach (var attempt in model.Tries.Skip(1))
         {
@@ -67,7 +67,7 @@ internal static class LwwSkewTrace
         trace.Add(B, TraceEventKind.Local, $"{writes}, which beats A's stamp.", [.. written]);
         trace.SetData(attempt);
         var sent = trace.Add(B, TraceEventKind.Send, "B sends that write to A.");
-        trace.Receive(A, sent, "A keeps the write of B.", [.. written]);
+        trace.Receive(A, sent, "A keeps the write from B.", [.. written]);
     }
 
     /// <summary>Adds a write, timestamped by the local clock or versioned by the key's owner.</summary>
@@ -82,7 +82,7 @@ internal static class LwwSkewTrace
             return;
         }
 
-        var asked = trace.Add(node, TraceEventKind.Send, $"{name} sends its write to the owner of the key.");
+        var asked = trace.Add(node, TraceEventKind.Send, $"{name} sends its write to the key's owner.");
         trace.Receive(Owner, asked, $"The owner numbers it: {stamp}.", new StateChange("newest", stamp));
         var answered = trace.Add(Owner, TraceEventKind.Send, $"The owner answers {name}: {stamp}.");
         trace.Receive(node, answered, $"{name} stores its write as {stamp}.", [.. written]);
@@ -98,8 +98,8 @@ internal static class LwwSkewTrace
         // The messages take a second, but always arrive before B's next try.
         var seconds = model.Tries.Length > 1 ? Math.Min(1, model.Delay / 2) : 1;
         trace.AtMicroseconds += (long)(seconds * MicrosecondsPerSecond);
-        trace.Receive(A, fromB, $"A keeps the write of {model.Survivor}.", [.. merged]);
-        trace.Receive(B, fromA, $"B keeps the write of {model.Survivor}.", [.. merged]);
+        trace.Receive(A, fromB, $"A keeps the write from {model.Survivor}.", [.. merged]);
+        trace.Receive(B, fromA, $"B keeps the write from {model.Survivor}.", [.. merged]);
         if (!model.LaterSurvives)
         {
             trace.Add(B, TraceEventKind.Violation, "B's write was made later, was acknowledged, and is gone.");

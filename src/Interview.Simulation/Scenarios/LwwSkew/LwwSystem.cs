@@ -102,20 +102,20 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         writer =>
         {
             TraceWrite(
-                writer, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at true time 0 s.");
-            writer.Send(A, StampMessage, "A sends B a message that carries its stamp.");
+                writer, A, $"A writes; its clock shows {LwwSkewModel.FormatSeconds(model.Skew)} s at real time 0 s.");
+            writer.Send(A, B, StampMessage, "A sends B a message that carries its timestamp.");
         });
 
     private GuardedCommand<LwwState> DeliverMessage(LwwState state)
     {
-        const string Name = "the message of A reaches B";
+        const string Name = "the message from A reaches B";
         if (!model.HasHeard)
         {
-            return Cannot(Name, state, "With these settings, it arrives too late, after B's write.");
+            return Cannot(Name, state, "With these settings, it arrives too late, after B's write.", A);
         }
 
         return Can(Name, state with { HasHeard = true }, writer =>
-            writer.Receive(B, StampMessage, "B receives the message of A before it writes."));
+            writer.Receive(B, StampMessage, "B receives the message from A before it writes."));
     }
 
     private GuardedCommand<LwwState> WriteB(LwwState state)
@@ -123,18 +123,18 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         var name = $"B writes, stamped {model.StampB}";
         if (!state.HasWrittenA)
         {
-            return Cannot(name, state, $"It writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A.");
+            return Cannot(name, state, $"It writes {LwwSkewModel.FormatSeconds(model.Delay)} s after A.", B);
         }
 
         if (model.HasHeard && !state.HasHeard)
         {
-            return Cannot(name, state, "With these settings, it hears from A first.");
+            return Cannot(name, state, "With these settings, it hears from A first.", B);
         }
 
         return Can(name, state with { HasWrittenB = true }, writer => TraceWrite(
             writer,
             B,
-            $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the true time."));
+            $"B writes; its clock shows {LwwSkewModel.FormatSeconds(model.Delay)} s, which is the real time."));
     }
 
     /// <summary>Adds a write, timestamped by the local clock or versioned by the key's owner.</summary>
@@ -149,7 +149,7 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
         var name = node == A ? "A" : "B";
         var stamp = node == A ? model.StampA : model.StampB;
         writer.Call(node, Owner, (
-            $"{name} sends its write to the owner of the key.", $"The owner numbers it: {stamp}.",
+            $"{name} sends its write to the key's owner.", $"The owner numbers it: {stamp}.",
             $"The owner answers {name}: {stamp}.", $"{name} stores its write as {stamp}."));
     }
 
@@ -157,23 +157,27 @@ internal sealed class LwwSystem(LwwSkewModel model) : GuardedSystem<LwwState>(Lw
     {
         var from = to == A ? B : A;
         var name = Lanes[to].Id;
-        var write = $"the write of {Lanes[from].Id}";
+        var write = $"the write from {Lanes[from].Id}";
         LwwState After(LwwTransfer next) => to == A ? state with { ToA = next } : state with { ToB = next };
         if (transfer == LwwTransfer.Unsent)
         {
             yield return Can($"{Lanes[from].Id} sends its write to {name}", After(LwwTransfer.Sent), writer =>
-                writer.Send(from, name, $"{Lanes[from].Id} sends its write to {name}."));
+            {
+                writer.Send(from, to, name, $"{Lanes[from].Id} sends its write to {name}.");
+                writer.SetMessageLabel("write");
+            });
         }
         else if (transfer == LwwTransfer.Sent)
         {
             yield return Can(
-                $"{name} receives {write} and keeps that of {model.Survivor}",
+                $"{name} receives {write} and keeps the one from {model.Survivor}",
                 After(LwwTransfer.Arrived),
-                writer => writer.Receive(to, name, $"{name} receives {write} and keeps that of {model.Survivor}."));
+                writer =>
+                    writer.Receive(to, name, $"{name} receives {write} and keeps the one from {model.Survivor}."));
             var lost = $"{write} is lost on its way to {name}";
             if (state.Losses == 0)
             {
-                yield return Cannot(lost, state, "This run can lose only one message.");
+                yield return Cannot(lost, state, "This run can lose only one message.", from, TraceEventKind.Drop);
                 yield break;
             }
 

@@ -27,7 +27,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         new(
             MonotonicReadsScenario.NeverBack,
             state => state.Seen >= state.Highest,
-            state => $"The client saw {state.Highest} and now sees {state.Seen}: back in time."),
+            state => $"The client saw {state.Highest} and now sees {state.Seen}: the count went backward."),
     ];
 
     private bool CanFail =>
@@ -64,7 +64,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         {
             yield return CanFail
                 ? Can(CrashName, state with { IsDown = true }, LaneOfA, TraceEventKind.Crash)
-                : Cannot(CrashName, state, "With this routing, A stays up.");
+                : Cannot(CrashName, state, "With this routing, A stays up.", LaneOfA, TraceEventKind.Crash);
         }
     }
 
@@ -91,7 +91,7 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         var isRoutedElsewhere = !CanPickReplica && RouteOf(state) != replica;
         if (isDown || isRoutedElsewhere)
         {
-            yield return Cannot(name, state, isDown ? "A is down." : WhyNot(replica));
+            yield return Cannot(name, state, isDown ? "A is down." : WhyNot(replica), Client);
             yield break;
         }
 
@@ -109,20 +109,22 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         {
             TraceRead(writer, replica, forwards, value);
             writer.Receive(Client, string.Empty, $"The client sees {value}.");
+            writer.SetData(new CountSeen(value));
         });
 
         var lost = $"{name}, and the answer is lost";
         if (state.Losses == 0)
         {
-            yield return Cannot(lost, state, "This run can lose only one response.");
+            yield return Cannot(lost, state, "This run can lose only one response.", Client, TraceEventKind.Drop);
             yield break;
         }
 
-        yield return Can(lost, state with { Read = state.Read + 1, Losses = 0 }, writer =>
+        var loss = Can(lost, state with { Read = state.Read + 1, Losses = 0 }, writer =>
         {
             TraceRead(writer, replica, forwards, value);
             writer.Drop(Client, string.Empty, "The answer does not reach the client.");
         });
+        yield return loss with { Kind = TraceEventKind.Drop };
     }
 
     private string WhyNot(int replica) => model.Routing == MonotonicReadsScenario.Alternate
@@ -139,9 +141,9 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
         if (forwards)
         {
             writer.Exchange(
-                replica + 1, responder + 1, $"{asked} passes the read on to {other}.", $"{other} looks up the count.");
+                replica + 1, responder + 1, $"{asked} forwards the read to {other}.", $"{other} looks up the count.");
         }
 
-        writer.Send(responder + 1, string.Empty, $"{Name(responder)} answers {value}.");
+        writer.Send(responder + 1, Client, string.Empty, $"{Name(responder)} answers {value}.");
     }
 }

@@ -29,7 +29,8 @@ internal static class MonotonicReadsTrace
                 trace.Add(
                     Client,
                     TraceEventKind.Violation,
-                    $"The client saw {model.Shown[breach.Earlier].Value} and now sees {read.Value}: back in time.");
+                    $"The client saw {model.Shown[breach.Earlier].Value} and now sees {read.Value}: the count went "
+                    + "backward.");
             }
         }
 
@@ -46,13 +47,14 @@ internal static class MonotonicReadsTrace
             var count = read.Second - model.LagOf(read.Asked);
             trace.Receive(
                 Lane(read.Asked), sent, $"{asked} is at {count}, behind what the client has seen.", CountChange(count));
-            sent = trace.Add(Lane(read.Asked), TraceEventKind.Send, $"{asked} passes the read on to {responder}.");
+            sent = trace.Add(Lane(read.Asked), TraceEventKind.Send, $"{asked} forwards the read to {responder}.");
         }
 
         trace.Receive(Lane(read.Answers), sent, $"{responder} looks up the count.", CountChange(read.Value));
         var answered = trace.Add(Lane(read.Answers), TraceEventKind.Send, $"{responder} answers {read.Value}.");
         trace.Receive(
             Client, answered, $"The client sees {read.Value}.", new StateChange("seen", CountChange(read.Value).Value));
+        trace.SetData(new CountSeen(read.Value));
     }
 
     private static StateChange CountChange(int count) => new("count", count.ToString(CultureInfo.InvariantCulture));

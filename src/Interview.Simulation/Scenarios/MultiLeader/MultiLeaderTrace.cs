@@ -48,16 +48,18 @@ internal sealed class MultiLeaderTrace
         SetTime(0);
         Write(ClientWest, West, "eggs");
         var toEast = _trace.Add(West, TraceEventKind.Send, "The west sends eggs to the east.");
+        _trace.SetData(MultiLeaderEvent.CopyOfEggs);
         SetTime(_gapMicroseconds);
         Write(ClientEast, East, "milk");
         var toWest = _trace.Add(East, TraceEventKind.Send, "The east sends milk to the west.");
+        _trace.SetData(MultiLeaderEvent.CopyOfMilk);
         SetTime(_delayMicroseconds);
         Receive(East, toEast, own: "milk", ConflictPolicies.Resolve(policy, incoming: "eggs", latest: "milk"));
         SetTime(_gapMicroseconds + _delayMicroseconds);
         Receive(West, toWest, own: "eggs", ConflictPolicies.Resolve(policy, incoming: "milk", latest: "milk"));
         var (kind, ending) = policy switch
         {
-            ConflictPolicies.Merge => (TraceEventKind.Local, "Both regions have the same value, and no write is gone."),
+            ConflictPolicies.Merge => (TraceEventKind.Local, "Both regions have the same value, and no write is lost."),
             ConflictPolicies.LastArrival =>
                 (TraceEventKind.Violation, "Each region has lost its own write, and nothing is left to send."),
             _ => (TraceEventKind.Violation, "The write of eggs was acknowledged and is gone; no client has been told."),
@@ -71,6 +73,7 @@ internal sealed class MultiLeaderTrace
         if (result == own)
         {
             _trace.Receive(region, message, $"The {name} discards it: {own} has the later timestamp.");
+            _trace.SetData(MultiLeaderEvent.Discarded);
         }
         else if (result.Contains(own, StringComparison.Ordinal))
         {
@@ -88,15 +91,17 @@ internal sealed class MultiLeaderTrace
         Write(ClientWest, West, "eggs");
         SetTime(_gapMicroseconds);
         var asked = _trace.Add(ClientEast, TraceEventKind.Send, "C2 asks the east to write milk.");
-        _trace.Receive(East, asked, "The east is not the home of the key.");
-        var forwarded = _trace.Add(East, TraceEventKind.Send, "The east passes the write of milk on to the west.");
+        _trace.Receive(East, asked, "The east isn't the key's home region.");
+        var forwarded = _trace.Add(East, TraceEventKind.Send, "The east forwards the write of milk to the west.");
+        _trace.SetData(MultiLeaderEvent.CopyOfMilk);
         SetTime(_gapMicroseconds + _delayMicroseconds);
         _trace.Receive(West, forwarded, "The west orders milk after eggs.", Value("milk"));
         var done = _trace.Add(West, TraceEventKind.Send, "The west answers that milk follows eggs.");
+        _trace.SetData(MultiLeaderEvent.Order);
         SetTime(_gapMicroseconds + (2 * _delayMicroseconds));
         _trace.Receive(East, done, "The east learns the order of both writes.", Value("milk"));
         var ack = _trace.Add(East, TraceEventKind.Send, "The east acknowledges milk to C2.");
-        _trace.Receive(ClientEast, ack, "C2 knows that its write came after that of eggs.");
+        _trace.Receive(ClientEast, ack, "C2 knows that its write came after the write of eggs.");
     }
 
     private void Write(int client, int region, string value)
@@ -106,7 +111,7 @@ internal sealed class MultiLeaderTrace
         var asked = _trace.Add(client, TraceEventKind.Send, $"{clientName} asks the {regionName} to write {value}.");
         _trace.Receive(region, asked, $"The {regionName} stores {value}.", Value(value));
         var done = _trace.Add(region, TraceEventKind.Send, $"The {regionName} acknowledges {value}.");
-        _trace.Receive(client, done, $"{clientName} counts on its write of {value}.");
+        _trace.Receive(client, done, $"{clientName} gets the acknowledgment for its write of {value}.");
     }
 
     private void SetTime(long microseconds) => _trace.AtMicroseconds = microseconds;

@@ -111,8 +111,14 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
                 client, region, $"{clientName} asks the {regionName} to write {item}.",
                 $"The {regionName} stores {item}.");
             writer.Exchange(
-                region, client, $"The {regionName} acknowledges {item}.", $"{clientName} counts on its write.");
-            writer.Send(region, item, $"The {regionName} sends {item} to the {Lanes[otherRegion].Id}.");
+                region,
+                client,
+                $"The {regionName} acknowledges {item}.",
+                $"{clientName} gets the acknowledgment for its write.");
+            writer.SetData(MultiLeaderEvent.Saved);
+            writer.Send(region, otherRegion, item, $"The {regionName} sends {item} to the {Lanes[otherRegion].Id}.");
+            writer.SetData(region == West ? MultiLeaderEvent.CopyOfEggs : MultiLeaderEvent.CopyOfMilk);
+            writer.SetMessageLabel(item);
         });
     }
 
@@ -121,7 +127,7 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
     {
         if (state.IsCut)
         {
-            return Cannot(name, state, "The key's home region, the west, is unreachable.");
+            return Cannot(name, state, "The key's home region, the west, is unreachable.", ClientEast);
         }
 
         var knewEggs = state.Eggs != CopyStep.None;
@@ -134,15 +140,18 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
         return Can(name, next, writer =>
         {
             writer.Exchange(
-                ClientEast, East, "C2 asks the east to write milk.", "The east is not the home of the key.");
-            writer.Exchange(East, West, "The east passes milk on to the west.", "The west orders milk last.");
+                ClientEast, East, "C2 asks the east to write milk.", "The east isn't the key's home region.");
+            writer.Exchange(East, West, "The east forwards milk to the west.", "The west orders milk last.");
+            writer.SetMessageData(MultiLeaderEvent.CopyOfMilk);
             if (state.Eggs == CopyStep.UnderWay)
             {
                 writer.Receive(East, "eggs", "The east receives eggs, which come before milk.");
             }
 
             writer.Exchange(West, East, "The west sends the order of both writes.", "The east stores it.");
-            writer.Exchange(East, ClientEast, "The east acknowledges milk.", "C2 counts on its write.");
+            writer.Exchange(
+                East, ClientEast, "The east acknowledges milk.", "C2 gets the acknowledgment for its write.");
+            writer.SetData(MultiLeaderEvent.Saved);
         });
     }
 
@@ -154,7 +163,7 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
         var name = $"the {Lanes[to].Id} receives {item}";
         if (state.IsCut)
         {
-            return Cannot(name, state, "The link is cut.");
+            return Cannot(name, state, "The link is cut.", to);
         }
 
         return Can(name, next, writer => writer.Receive(
@@ -163,8 +172,9 @@ internal sealed class TwoLeaderSystem(string policy) : GuardedSystem<TwoLeaderSt
 
     private static GuardedCommand<TwoLeaderState> CutOrHealLink(TwoLeaderState state) => state switch
     {
-        { IsCut: true } => Can("the link works again", state with { IsCut = false }, West, TraceEventKind.Heal),
-        { Cuts: 0 } => Cannot("the link is cut", state, "The link can only be cut once per run."),
+        { IsCut: true } => Can("the link is restored", state with { IsCut = false }, West, TraceEventKind.Heal),
+        { Cuts: 0 } => Cannot(
+            "the link is cut", state, "The link can only be cut once per run.", lane: null, TraceEventKind.Partition),
         _ => Can("the link is cut", state with { IsCut = true, Cuts = 0 }, West, TraceEventKind.Partition),
     };
 }

@@ -91,7 +91,7 @@ internal sealed class CommitTrace
         {
             OutboxRelayScenario.ByNumber => $"events with a number above {highestPublished}",
             OutboxRelayScenario.Horizon => "events from before the oldest open transaction",
-            _ => "everything that's been committed since its last look",
+            _ => "everything that's been committed since its last poll",
         };
         var numbers = found.IsEmpty ? "no event" : $"event {string.Join(", ", found)}";
         Ask(Relay, $"The relay asks for {asked}.", $"It finds {numbers}.", $"The database returns {numbers}.");
@@ -99,7 +99,7 @@ internal sealed class CommitTrace
         if (_isCrashPending && !found.IsEmpty)
         {
             _isCrashPending = false;
-            _trace.Add(Relay, TraceEventKind.Crash, "The relay crashes before it notes what it has published.");
+            _trace.Add(Relay, TraceEventKind.Crash, "The relay crashes before it records what it has published.");
             _trace.Add(Relay, TraceEventKind.Restart, "The relay restarts, and finds the same events again.");
             Publish(found);
         }

@@ -60,7 +60,7 @@ public sealed class OutboxRelayScenario : IPlayableScenario
     /// <inheritdoc/>
     public ImmutableArray<Invariant> Invariants { get; } =
     [
-        new(InOrder, "The events of a payment arrive in the order in which they happened."),
+        new(InOrder, "The events for a payment arrive in the order in which they happened."),
         new(NothingSkipped, "Every committed event is published."),
     ];
 
@@ -150,10 +150,10 @@ public sealed class OutboxRelayScenario : IPlayableScenario
     {
         if (publishing.Wrong == 0)
         {
-            return "One relay publishes all events of a payment, oldest first.";
+            return "One relay publishes all events for a payment, oldest first.";
         }
 
-        return $"In {ProseNumber.Of(publishing.Wrong)} of {ProseNumber.Of(publishing.Orders)} orders, a relay "
+        return $"In {ProseNumber.Of(publishing.Wrong)} of {ProseNumber.Of(publishing.Orders)} interleavings, a relay "
             + "overtakes another one with a later event.";
     }
 
@@ -161,10 +161,11 @@ public sealed class OutboxRelayScenario : IPlayableScenario
     {
         if (commits.Skipped == 0)
         {
-            return $"In all {ProseNumber.Of(commits.Orders)} orders, the relay publishes each event that's committed.";
+            return $"In all {ProseNumber.Of(commits.Orders)} interleavings, the relay publishes each event that's "
+                + "committed.";
         }
 
-        return $"In {ProseNumber.Of(commits.Skipped)} of {ProseNumber.Of(commits.Orders)} orders, an event is "
+        return $"In {ProseNumber.Of(commits.Skipped)} of {ProseNumber.Of(commits.Orders)} interleavings, an event is "
             + "committed behind one that's been published.";
     }
 }

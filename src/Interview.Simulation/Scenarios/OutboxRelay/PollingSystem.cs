@@ -82,7 +82,7 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
         }
 
         return Can($"{transaction} commits", state with { Committed = state.Committed.Add(number) }, writer =>
-            writer.Exchange(lane, Outbox, $"{transaction} commits.", $"Event {number} can be seen now."));
+            writer.Exchange(lane, Outbox, $"{transaction} commits.", $"Event {number} is visible now."));
     }
 
     private GuardedCommand<PollingState> Poll(PollingState state)
@@ -102,7 +102,7 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
             var reason = waiting.Length == 0
                 ? "It would find no new event."
                 : $"It waits for the open transaction that has event {oldestOpen}.";
-            return Cannot(Name, state, reason);
+            return Cannot(Name, state, reason, Relay);
         }
 
         var noun = found.Length == 1 ? "event" : "events";
@@ -110,7 +110,7 @@ internal sealed class PollingSystem(string relay, int transactions) : GuardedSys
         return Can(Name, state with { Published = [.. state.Published, .. found] }, writer =>
         {
             writer.Exchange(Outbox, Relay, $"The outbox shows {events}.", $"Relay A reads {events}.");
-            writer.Exchange(Relay, Broker, $"Relay A publishes {events}.", $"The broker gets {events}.");
+            writer.Exchange(Relay, Broker, $"Relay A publishes {events}.", $"The broker gets {events}.", label: events);
         });
     }
 }

@@ -31,7 +31,7 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
     private int Broker => relays + 1;
 
     public override void Begin(TraceWriter writer) =>
-        writer.AddEvent(Outbox, $"The outbox has {relays} events of a payment.");
+        writer.AddEvent(Outbox, $"The outbox has {relays} events for a payment.");
 
     public override IEnumerable<StateChange> Shown(PublishingState state, int lane)
     {
@@ -88,16 +88,18 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
         var name = $"relay {Lanes[relay].Id} takes event {number}";
         if (!isShared && relay > RelayA)
         {
-            yield return Cannot(name, state, "All events of this payment belong to relay A.");
+            yield return Cannot(name, state, "All events of this payment belong to relay A.", relay);
             yield break;
         }
 
         yield return Can(name, state with { Held = state.Held.With(relay, number) }, writer =>
         {
             writer.Call(relay, Outbox, (
-                $"{relayName} asks for the oldest free row.", $"The outbox locks event {number}.",
+                $"{relayName} asks for the oldest unclaimed row.", $"The outbox locks event {number}.",
                 $"The outbox answers with event {number}.", Sentence(name)));
-            writer.Send(relay, $"{relay}", $"{relayName} publishes event {number}.");
+            writer.SetMessageLabel($"event {number}");
+            writer.Send(relay, Broker, $"{relay}", $"{relayName} publishes event {number}.");
+            writer.SetMessageLabel($"event {number}");
         });
     }
 
@@ -112,7 +114,11 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
         var afterLoss = state.HasLost ? null : state with { HasLost = true };
         yield return Resent($"event {number}", state, afterLoss, (From: relay, To: Broker, Message: $"{relay}"));
         yield return Cannot(
-            $"relay {Lanes[relay].Id} crashes", state, "Here, a relay crashes only after the broker has its event.");
+            $"relay {Lanes[relay].Id} crashes",
+            state,
+            "Here, a relay crashes only after the broker has its event.",
+            relay,
+            TraceEventKind.Crash);
     }
 
     private IEnumerable<GuardedCommand<PublishingState>> Mark(PublishingState state, int relay)
@@ -126,11 +132,12 @@ internal sealed class PublishingSystem(bool isShared, int relays, bool mayCrash)
             writer.Exchange(relay, Outbox, Sentence(marks), $"The outbox is done with event {number}."));
         if (!mayCrash)
         {
-            yield return Cannot(crashes, state, "With these settings, no relay crashes.");
+            yield return Cannot(crashes, state, "With these settings, no relay crashes.", relay, TraceEventKind.Crash);
         }
         else if (state.HasCrashed)
         {
-            yield return Cannot(crashes, state, "This run has had one crash, and that's its limit.");
+            yield return Cannot(
+                crashes, state, "This run has had one crash, and that's its limit.", relay, TraceEventKind.Crash);
         }
         else
         {

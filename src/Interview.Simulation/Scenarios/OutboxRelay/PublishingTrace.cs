@@ -65,7 +65,7 @@ internal sealed class PublishingTrace
     {
         for (var relay = 0; relay < _relays; relay++)
         {
-            Take(relay, "the oldest free row", Quote([Events[relay]]));
+            Take(relay, "the oldest unclaimed row", Quote([Events[relay]]));
         }
 
         for (var relay = _relays - 1; relay >= 0; relay--)
@@ -82,10 +82,10 @@ internal sealed class PublishingTrace
     private void TakeAll()
     {
         ImmutableArray<string> events = [.. Events.Take(_relays)];
-        Take(0, "the rows of its payments", Quote(events));
+        Take(0, "the rows for its payments", Quote(events));
         for (var relay = 1; relay < _relays; relay++)
         {
-            Take(relay, "the rows of its payments", "nothing");
+            Take(relay, "the rows for its payments", "nothing");
         }
 
         Publish(0, events);
@@ -96,7 +96,7 @@ internal sealed class PublishingTrace
         var name = Name(relay);
         _trace.Deliver(
             FirstRelay + relay, Outbox, $"Relay {name} asks for {rows}.",
-            _isShared ? $"The oldest free row is {found}, and now it's locked." : $"It finds {found}.");
+            _isShared ? $"The oldest unclaimed row is {found}, and now it's locked." : $"It finds {found}.");
         _trace.Deliver(
             Outbox, FirstRelay + relay, $"The outbox returns {found}.", $"Relay {name} has {found}.",
             new StateChange("has", found));

@@ -83,11 +83,13 @@ internal sealed record PartitionModel(
             if (OnlyMajority)
             {
                 var votesBySide = string.Join(" + ", Sides.Select((_, side) => VotesOf(side)));
-                var outcome = Progresses ? $"side {Name(Writers[0])} goes on" : "no side goes on";
+                var outcome = Progresses ? $"side {Name(Writers[0])} keeps serving" : "no side keeps serving";
                 return $"The sides have {votesBySide} of {Votes} votes, and {Majority} are needed: {outcome}.";
             }
 
-            return Policy == PartitionScenario.OldLeader ? "The old leader's side goes on." : "Every side answers.";
+            return Policy == PartitionScenario.OldLeader
+                ? "The old leader's side keeps serving."
+                : "Every side answers.";
         }
     }
 

@@ -56,7 +56,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
     public override IEnumerable<StateChange> Shown(PartitionState state, int lane) =>
         _representatives.Select(_model.KeyOf).Distinct().Select(key =>
-            new StateChange($"k{key + 1}", Text(state.Values[(_model.SideOf(lane) * _model.Keys) + key])));
+            new StateChange(GetKeyName(key), Text(state.Values[(_model.SideOf(lane) * _model.Keys) + key])));
 
     public override IEnumerable<GuardedCommand<PartitionState>> Commands(PartitionState state) =>
     [
@@ -74,6 +74,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
     private int ValueAt(PartitionState state, int client) => state.Values[GetIndex(_model.SideOf(client), client)];
 
+    private string GetClientName(int client) => $"client {PartitionModel.Name(_model.SideOf(client))}";
+
+    private string GetKeyName(int key) => _model.Keys == 1 ? "x" : $"k{key + 1}";
+
     private int GetIndex(int side, int client) => (side * _model.Keys) + _model.KeyOf(client);
 
     private bool Answers(PartitionState state, int client) =>
@@ -82,7 +86,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
     private GuardedCommand<PartitionState> Write(PartitionState state, int client)
     {
         var key = _model.KeyOf(client);
-        var name = $"client {client + 1} writes k{key + 1} = {client + 1}";
+        var name = $"{GetClientName(client)} writes {GetKeyName(key)} = {client + 1}";
         var side = _model.SideOf(client);
         var afterRequest = state with { Written = SetBit(state.Written, client) };
         if (!Answers(state, client))
@@ -123,10 +127,11 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
             }
 
             var peer = Lanes[node].Id;
-            writer.Send(client, peer, $"{Lanes[client].Id} sends the write to {peer}.");
+            writer.Send(client, node, peer, new BroadcastSentence($"{Lanes[client].Id} sends the write to"));
+            writer.SetMessageLabel("write");
             if (isSplit && _model.SideOf(node) != _model.SideOf(client))
             {
-                writer.Drop(node, peer, $"The write does not reach {peer} across the split.");
+                writer.Drop(node, peer, new BroadcastSentence("The write does not reach", " across the split."));
             }
             else
             {
@@ -139,7 +144,7 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
     private GuardedCommand<PartitionState> Read(PartitionState state, int client)
     {
-        var name = $"client {client + 1} reads k{_model.KeyOf(client) + 1}";
+        var name = $"{GetClientName(client)} reads {GetKeyName(_model.KeyOf(client))}";
         var afterRequest = state with { Read = SetBit(state.Read, client) };
         if (state.Link == LinkState.Split && !_model.AnswersReads(_model.SideOf(client)))
         {
@@ -177,23 +182,30 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
         var name = $"the network splits into {_model.Sizes}";
         if (_model.Sides.Length == 1)
         {
-            return Cannot(name, state, "The settings put all nodes on one side.");
+            return Cannot(name, state, "The settings put all nodes on one side.", lane: null, TraceEventKind.Partition);
         }
 
         return state.Link switch
         {
-            LinkState.Whole => Can(name, state with { Link = LinkState.Split }, 0, TraceEventKind.Partition),
-            LinkState.Split => Cannot(name, state, "The network is already partitioned."),
-            _ => Cannot(name, state, "The network can only be partitioned once per run."),
+            LinkState.Whole => Can(name, state with { Link = LinkState.Split }, writer =>
+            {
+                var sides = Enumerable.Range(0, _model.Nodes).GroupBy(_model.SideOf);
+                writer.AddEvent(0, TraceEventKind.Partition, Sentence(name));
+                writer.SetData(new NetworkSplit([.. sides.Select(side => side.ToArray())]));
+            }),
+            LinkState.Split => Cannot(
+                name, state, "The network is already partitioned.", lane: null, TraceEventKind.Partition),
+            _ => Cannot(
+                name, state, "The network can only be partitioned once per run.", lane: null, TraceEventKind.Partition),
         };
     }
 
     private GuardedCommand<PartitionState> Heal(PartitionState state)
     {
-        const string Name = "the network is whole again";
+        const string Name = "the network heals";
         if (state.Link != LinkState.Split)
         {
-            return Cannot(Name, state, "The network isn't partitioned.");
+            return Cannot(Name, state, "The network isn't partitioned.", lane: null);
         }
 
         var values = state.Values;
@@ -205,10 +217,10 @@ internal sealed class PartitionSystem : GuardedSystem<PartitionState>
 
         return Can(Name, state with { Link = LinkState.Healed, Values = values }, writer =>
         {
-            writer.AddEvent(0, TraceEventKind.Heal, "The network is whole again.");
+            writer.AddEvent(0, TraceEventKind.Heal, "The network heals.");
             for (var node = 0; node < _model.Nodes; node++)
             {
-                writer.AddEvent(node, $"{Lanes[node].Id} takes over the newest values.");
+                writer.AddEvent(node, $"{Lanes[node].Id} catches up on the latest values.");
             }
         });
     }

@@ -47,18 +47,19 @@ internal sealed class PartitionTrace
             run.Read(node);
         }
 
-        run._trace.Add(0, TraceEventKind.Heal, $"After {model.Seconds} s the network is whole again.");
+        run._trace.Add(0, TraceEventKind.Heal, $"After {model.Seconds} s the network heals.");
         run.End();
         return run._trace.Build();
     }
 
-    private string KeyOf(int client) => $"k{_model.KeyOf(client) + 1}";
+    private string KeyOf(int client) => $"key {_model.KeyOf(client) + 1}";
 
     private void Write(int node)
     {
         var name = $"S{node + 1}";
         var side = _model.SideOf(node);
         _trace.Add(node, TraceEventKind.Invoke, $"Client {node + 1} writes {KeyOf(node)} = {node + 1} at {name}.");
+        _trace.SetData(new PartitionWrite(_model.KeyOf(node), node + 1, _model.Answers(side)));
         for (var other = 0; other < _model.Nodes; other++)
         {
             if (other != node)
@@ -109,7 +110,7 @@ internal sealed class PartitionTrace
         if (_model.OnlyMajority)
         {
             var sent = _trace.Add(other, TraceEventKind.Send, $"{name} answers.");
-            _trace.Receive(node, sent, $"S{node + 1} has the vote of {name}.");
+            _trace.Receive(node, sent, $"S{node + 1} has a vote from {name}.");
         }
     }
 
@@ -152,7 +153,7 @@ internal sealed class PartitionTrace
             _trace.Add(
                 0,
                 TraceEventKind.Violation,
-                $"k{_key + 1} has {values} acknowledged values, and all but one must go or be merged.");
+                $"Key {_key + 1} has {values} acknowledged values, and all but one must be discarded or merged.");
         }
         else if (!_model.Progresses)
         {

@@ -63,7 +63,7 @@ internal sealed class PaxosModel
 
     /// <summary>A description of the promises that report X, such as <c>1 of 2 promises tells of X</c>.</summary>
     public string PromisesWithX =>
-        $"{AnswersWithX} of {Answers} promises {(AnswersWithX == 1 ? "tells" : "tell")} of X";
+        $"{AnswersWithX} of {Answers} promises {(AnswersWithX == 1 ? "reports" : "report")} X";
 
     /// <summary>The maximum number of acceptors that can accept X in round 1, given the round 2 promises.</summary>
     public int MaxWithX => Acceptors - Answers + AnswersWithX;

@@ -113,7 +113,7 @@ public sealed class PaxosScenario : IPlayableScenario
     private static string ReasonForOne(PaxosModel model) => model switch
     {
         { IsMajority: false } =>
-            $"{model.Answers} {(model.Answers == 1 ? "acceptor is" : "acceptors are")} no majority of "
+            $"{model.Answers} {(model.Answers == 1 ? "acceptor isn't" : "acceptors aren't")} a majority of "
             + $"{model.Acceptors}: proposer 2 proposes nothing.",
         { Adopts: true, AnswersWithX: > 0 } =>
             $"{model.PromisesWithX}, so proposer 2 proposes X too.",
@@ -123,21 +123,23 @@ public sealed class PaxosScenario : IPlayableScenario
             $"Proposer 2 ignores X and gets Y chosen by {model.Answers} acceptors, and X can be accepted in round 1 by "
             + $"{model.MaxWithX} of {model.Acceptors}, a majority too.",
         { AnswersWithX: > 0 } =>
-            $"Proposer 2 breaks the rule when it ignores X, but all goes well by luck: at most {model.MaxWithX} of "
-            + $"{model.Acceptors} acceptors can accept X in round 1, fewer than the {model.Majority} of a majority.",
+            $"Proposer 2 breaks the rule when it ignores X, but gets lucky: at most {model.MaxWithX} of "
+            + $"{model.Acceptors} acceptors can accept X in round 1, fewer than the {model.Majority} needed for a "
+            + "majority.",
         _ => $"At most {model.MaxWithX} of {model.Acceptors} acceptors can accept X in round 1, fewer than the "
-            + $"{model.Majority} of a majority: proposer 2 may propose what it likes.",
+            + $"{model.Majority} needed for a majority: proposer 2 may propose any value.",
     };
 
     private static string ReasonForDecision(PaxosModel model) => model switch
     {
-        { Duel: false } => "A proposer that is refused gives up, so there is no duel.",
+        { Duel: false } => "A proposer that's rejected gives up, so there is no duel.",
         { DuelIsEndless: true } =>
-            "Each Prepare makes the acceptors refuse the other's Accept, and neither proposer ever waits.",
-        { BackOff: true } => "After a refusal a proposer waits for a random time, in which the other one can finish.",
+            "Each Prepare makes the acceptors reject the other's Accept, and neither proposer ever waits.",
+        { BackOff: true } =>
+            "After a rejection, a proposer waits for a random time, in which the other one can finish.",
         { IsChosen: true } =>
             $"{model.AcceptedBy} of {model.Acceptors} acceptors have accepted X, so it is chosen already; a duel can "
-            + "only put off that the proposers learn it.",
+            + "only delay when the proposers learn it.",
         _ => $"Proposer 2 has {model.Answers} of the {model.Majority} promises that it needs and goes no further, so "
             + "proposer 1 is not outbid again.",
     };

@@ -50,7 +50,7 @@ internal sealed class PaxosTrace
         return _run.Trace.With(
             higher,
             TraceEventKind.Violation,
-            $"Rounds 1 to {RefusalsShown + 2} have been begun, nothing is chosen, and this can go on forever.");
+            $"Rounds 1 to {RefusalsShown + 2} have started, nothing is chosen, and this can go on forever.");
     }
 
     /// <summary>Runs the proposer's Prepare phase, and then its Accept phase.</summary>

@@ -165,7 +165,7 @@ public sealed class PbsScenario : IScenario
         var r = model.System.ReadQuorum;
         if (model.System.Overlap.Value > 0)
         {
-            return $"W + R = {w + r}, more than N = {n}: every read meets the newest write.";
+            return $"W + R = {w + r}, more than N = {n}: every read sees the latest write.";
         }
 
         if (!model.CanMiss)

@@ -89,6 +89,7 @@ internal static class PbsTrace
             var sent = trace.Add(reader, TraceEventKind.Send, $"The reader asks S{replica}.");
             trace.Receive(replica, sent, $"S{replica} looks up its version.");
             var answered = trace.Add(replica, TraceEventKind.Send, $"S{replica} answers with the {version} version.");
+            trace.SetData(new PbsReply(IsNew: holders.Contains(replica)));
             trace.Receive(reader, answered, $"The reader gets the {version} version from S{replica}.");
         }
 

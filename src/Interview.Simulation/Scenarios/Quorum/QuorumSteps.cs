@@ -56,7 +56,8 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
 
         for (var lane = 1; lane <= _replicas + InitialStandIns; lane++)
         {
-            writer.Send(Writer, $"write {lane}", $"The writer sends the new value to {Lanes[lane].Id}.");
+            writer.Send(Writer, lane, $"write {lane}", new BroadcastSentence("The writer sends the new value to"));
+            writer.SetMessageLabel("new value");
         }
     }
 
@@ -159,7 +160,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         var next = withoutMessage with { Stored = With(state.Stored, lane) };
         if (Has(state.Down, lane))
         {
-            yield return Cannot(name, state, $"{node} is down.");
+            yield return Cannot(name, state, $"{node} is down.", lane);
         }
         else
         {
@@ -187,7 +188,11 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
             var write = Write(state, lane).First();
             yield return Can(write.Name, write.Next, writer =>
             {
-                writer.Send(Writer, $"write {lane}", $"Too few replicas are up, so the writer asks {Lanes[lane].Id}.");
+                writer.Send(
+                    Writer,
+                    lane,
+                    $"write {lane}",
+                    new BroadcastSentence("Too few replicas are up, so the writer asks"));
                 write.Narrate(writer);
             });
         }
@@ -198,14 +203,14 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         const string Name = "the reader asks the replicas";
         if (!IsSaved(state))
         {
-            return Cannot(Name, state, "The invariant is about reads that begin after the write is saved.");
+            return Cannot(Name, state, "The invariant is about reads that begin after the write is saved.", Reader);
         }
 
         return Can(Name, state with { HasAsked = true, Reads = LaneRange(1, _replicas) }, writer =>
         {
             for (var lane = 1; lane <= _replicas; lane++)
             {
-                writer.Send(Reader, $"read {lane}", $"The reader asks {Lanes[lane].Id}.");
+                writer.Send(Reader, lane, $"read {lane}", new BroadcastSentence("The reader asks"));
             }
         });
     }
@@ -220,7 +225,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         var next = withoutMessage with { Answers = state.Answers + 1, HasSeen = state.HasSeen || hasNewValue };
         if (Has(state.Down, lane))
         {
-            yield return Cannot(name, state, $"{node} is down.");
+            yield return Cannot(name, state, $"{node} is down.", lane);
         }
         else
         {
@@ -234,7 +239,7 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
             });
         }
 
-        yield return Lost($"the read of {node} is lost", withoutMessage, lane, $"read {lane}");
+        yield return Lost($"the read request to {node} is lost", withoutMessage, lane, $"read {lane}");
     }
 
     private static GuardedCommand<QuorumState> Lost(string name, QuorumState next, int lane, string message) =>
@@ -247,7 +252,12 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         {
             if (lane > _live && !IsSaved(state))
             {
-                return Cannot($"{node} restarts", state, "With these settings, it's down until the write is saved.");
+                return Cannot(
+                    $"{node} restarts",
+                    state,
+                    "With these settings, it's down until the write is saved.",
+                    lane,
+                    TraceEventKind.Restart);
             }
 
             var restarted = state with { Down = Without(state.Down, lane) };
@@ -257,7 +267,8 @@ internal sealed class QuorumSteps(Settings settings) : GuardedSystem<QuorumState
         var mayNeedStandIn = _isSloppy && !IsSaved(state);
         if (state.Crashes == 0 && !mayNeedStandIn)
         {
-            return Cannot($"{node} crashes", state, "This run has reached its limit on crashes.");
+            return Cannot(
+                $"{node} crashes", state, "This run has reached its limit on crashes.", lane, TraceEventKind.Crash);
         }
 
         var crashed = state with { Down = With(state.Down, lane), Crashes = Math.Max(0, state.Crashes - 1) };

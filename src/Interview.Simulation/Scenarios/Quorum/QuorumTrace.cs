@@ -67,7 +67,7 @@ internal sealed class QuorumTrace
                 lane,
                 "the new value",
                 isStandIn ? "keeps the new value as a hint for a replica that is down" : "stores the new value",
-                "an acknowledgement");
+                "an acknowledgment");
         }
 
         _trace.Add(

@@ -11,20 +11,21 @@ internal static class QuorumVerdict
     private static string Explain(QuorumPlacement placement) => placement switch
     {
         { Outcome: QuorumOutcome.WriteRefused } =>
-            $"Nothing is promised: a write needs {ProseNumber.Count(placement.System.WriteQuorum, "replica")} "
+            $"No guarantee applies: a write needs {ProseNumber.Count(placement.System.WriteQuorum, "replica")} "
             + $"and finds {placement.Live}, so none is acknowledged.",
         { Outcome: QuorumOutcome.Misses, HoldersDown: > 0 } =>
             $"{DescribeSum(placement)}: the read can be answered by replicas that don't have the write.",
         { Outcome: QuorumOutcome.Misses, HaveReturned: false } =>
-            $"{DescribeSum(placement)}: {DescribeMisses(placement.WhileDown!, "among the replicas that are up")}.",
+            $"{DescribeSum(placement)}: "
+            + $"{DescribeMisses(placement.WhileDown!, "read quorum", " among the replicas that are up")}.",
         { Outcome: QuorumOutcome.Misses } =>
             $"{DescribeSum(placement)}: once the replicas that were down are back, and before the write is "
-            + $"handed to them, {DescribeMisses(placement.AfterReturn!, "among all")}.",
+            + $"handed to them, {DescribeMisses(placement.AfterReturn!, "possible read quorum")}.",
         { Outcome: QuorumOutcome.ReadRefused } =>
             $"{DescribeSum(placement)}. Now no read works: it needs "
             + $"{ProseNumber.Count(placement.System.ReadQuorum, "replica")} and finds {placement.LiveAtRead}. Once "
-            + "the others are back, every read set meets the write.",
-        _ => $"{DescribeSum(placement)}: every read set meets the write.",
+            + "the others are back, every read quorum sees the write.",
+        _ => $"{DescribeSum(placement)}: every read quorum sees the write.",
     };
 
     private static string DescribeSum(QuorumPlacement placement)
@@ -42,7 +43,7 @@ internal static class QuorumVerdict
             + compared;
     }
 
-    private static string DescribeMisses(ReadSetCount sets, string among) =>
-        $"of {ProseNumber.Count(sets.Missing + sets.Seeing, "read set")} {among}, "
+    private static string DescribeMisses(ReadSetCount sets, string noun, string among = "") =>
+        $"of {ProseNumber.Count(sets.Missing + sets.Seeing, noun)}{among}, "
         + $"{sets.Missing} {(sets.Missing == 1 ? "misses" : "miss")} the write";
 }

@@ -117,13 +117,23 @@ internal sealed class InversionNode(InversionRules rules)
         return new(self == FirstReader ? "reader 1" : "reader 2", "client");
     }
 
+    public string Mention(int self) => self == Writer ? "the writer" : Lane(self).Id;
+
     public string Describe(in InversionMessage message) => message.Kind switch
     {
-        InversionMessageKind.Store => "the new value to store",
-        InversionMessageKind.Stored => "an acknowledgement",
+        InversionMessageKind.Store => "the new value",
+        InversionMessageKind.Stored => "an acknowledgment",
         InversionMessageKind.Ask => "a read request",
         InversionMessageKind.Word => $"word that it has read the {Value(message.IsNew)} value",
         _ => $"the {Value(message.IsNew)} value",
+    };
+
+    public string Label(in InversionMessage message) => message.Kind switch
+    {
+        InversionMessageKind.Stored => "acknowledgment",
+        InversionMessageKind.Ask => "read request",
+        InversionMessageKind.Word => "",
+        _ => $"{Value(message.IsNew)} value",
     };
 
     public void Describe(int self, in InversionProcess state, ICollection<StateChange> into)
@@ -142,7 +152,7 @@ internal sealed class InversionNode(InversionRules rules)
     public string DescribeOperation(long operation) => operation == Write ? "its write" : "its read";
 
     public string DescribeResult(long operation, long result) =>
-        operation == Write ? "all acknowledgements that it needs" : $"the {Value(result == 1)} value";
+        operation == Write ? "enough acknowledgments" : $"the {Value(result == 1)} value";
 
     public string WhyIgnored(int self, in InversionProcess state, in Input<InversionMessage> input) =>
         "It already has enough responses.";

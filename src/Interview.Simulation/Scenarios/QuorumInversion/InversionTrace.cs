@@ -76,8 +76,8 @@ internal sealed class InversionTrace
 
         var ending = (firstIsNew, secondIsNew) switch
         {
-            (true, _) => "Reader 2 also gets the new value: reads don't go back.",
-            (_, true) => "Reader 1 had the old value, and reader 2 gets the new one: reads don't go back.",
+            (true, _) => "Reader 2 also gets the new value: reads don't go backward.",
+            (_, true) => "Reader 1 had the old value, and reader 2 gets the new one: reads don't go backward.",
             _ => "Both reads return the old value: the write hasn't reached them yet.",
         };
         return trace.With(node.SecondReader, TraceEventKind.Local, ending);

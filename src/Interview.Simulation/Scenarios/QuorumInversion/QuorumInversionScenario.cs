@@ -149,5 +149,6 @@ public sealed class QuorumInversionScenario : IPlayableScenario
             + $"{(model.Inverted.Length == 1 ? "reads" : "read")} the new value and then the old.";
     }
 
-    private static string FormatPairs(int pairs) => pairs == 1 ? "1 pair of read sets" : $"{pairs} pairs of read sets";
+    private static string FormatPairs(int pairs) =>
+        pairs == 1 ? "1 pair of read quorums" : $"{pairs} pairs of read quorums";
 }

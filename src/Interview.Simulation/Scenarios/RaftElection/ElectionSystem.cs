@@ -107,10 +107,10 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
 
     private GuardedCommand<ElectionState> StartElection(ElectionState state, int server)
     {
-        var name = $"{RaftElectionModel.Name(server)} times out and stands in term {_term}";
+        var name = $"{RaftElectionModel.Name(server)} times out and starts an election for term {_term}";
         if (WhyNotStartElection(state, server) is { } reason)
         {
-            return Cannot(name, state, reason);
+            return Cannot(name, state, reason, server);
         }
 
         var others = model.Up.Where(voter => voter != server).ToArray();
@@ -131,10 +131,10 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
             writer.AddEvent(server, TraceEventKind.Timer, Sentence(name));
             foreach (var voter in others)
             {
-                writer.Send(
-                    server,
-                    Key(server, voter),
-                    $"{RaftElectionModel.Name(server)} asks {RaftElectionModel.Name(voter)} for its vote.");
+                var sentence = new BroadcastSentence(
+                    $"{RaftElectionModel.Name(server)} asks", " for its vote.", " for their votes.");
+                writer.Send(server, voter, Key(server, voter), sentence);
+                writer.SetMessageLabel("vote");
             }
         });
     }
@@ -197,8 +197,8 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
         var refusal = WhyNotVote(state, candidate, voter);
         if (refusal is not null)
         {
-            yield return Can($"{to} refuses its vote to {from}: {refusal}", withoutRequest, writer =>
-                writer.Receive(voter, Key(candidate, voter), $"{to} refuses its vote to {from}: {refusal}."));
+            yield return Can($"{to} turns down {from}: {refusal}", withoutRequest, writer =>
+                writer.Receive(voter, Key(candidate, voter), $"{to} turns down {from}: {refusal}."));
         }
         else
         {
@@ -209,14 +209,14 @@ internal sealed class ElectionSystem(RaftElectionModel model) : GuardedSystem<El
                     ? $"{from} leads term {_term} with {next.Count(candidate)} of {model.Servers} votes."
                     : $"{from} has {next.Count(candidate)} of {model.Majority} votes.";
                 writer.Receive(voter, Key(candidate, voter), $"{to} votes for {from}.");
-                writer.Exchange(voter, candidate, $"{to} sends its vote.", tally);
+                writer.Exchange(voter, candidate, $"{to} sends its vote.", tally, label: "vote");
             });
         }
 
-        var lost = $"the request of {from} to {to} is lost";
+        var lost = $"the request from {from} to {to} is lost";
         if (state.Losses == 0)
         {
-            yield return Cannot(lost, state, "This run can lose only one request.");
+            yield return Cannot(lost, state, "This run can lose only one request.", candidate, TraceEventKind.Drop);
             yield break;
         }
 

@@ -101,7 +101,8 @@ internal sealed class RaftElectionTrace
         _trace.Add(
             candidate,
             TraceEventKind.Timer,
-            $"{name} has heard no leader for {when} ms, stands in term {_term} and votes for itself.",
+            $"{name} hasn't heard from a leader for {when} ms, starts an election for term {_term} and votes for "
+            + "itself.",
             new StateChange("term", $"{_term}"),
             new StateChange("vote", name));
         foreach (var voter in GetShownVoters(candidate))
@@ -129,7 +130,7 @@ internal sealed class RaftElectionTrace
         {
             var why = _model.VotesFor(voter, candidate)
                 ? $"it has voted for {RaftElectionModel.Name(_round.Votes[voter])} in this term"
-                : $"its log {_model.Logs[voter]} ends after {_model.Logs[candidate]}";
+                : $"its log {_model.Logs[voter]} is more up to date than {_model.Logs[candidate]}";
             _trace.Receive(voter, request, $"{voterName} refuses {candidateName}: {why}.");
         }
     }

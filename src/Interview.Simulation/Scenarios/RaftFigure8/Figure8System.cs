@@ -43,7 +43,7 @@ internal sealed class Figure8System : RaftGroupSystem
             "committed-stays",
             group => RaftSafety.HasCompleteLeaders(group.Processes.AsSpan())
                 && RaftSafety.AgreesOnCommitted(group.Processes.AsSpan()),
-            group => $"{Name(Leader(group))} leads term {LastTerm} without an entry that S1 had called committed."),
+            group => $"{Name(Leader(group))} leads term {LastTerm} without an entry that S1 had committed."),
     ];
 
     public override IEnumerable<GuardedCommand<RaftGroup>> Commands(RaftGroup state) =>
@@ -99,7 +99,7 @@ internal sealed class Figure8System : RaftGroupSystem
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
         if (WhyNotSendCommand(group) is { } refusal)
         {
-            return Cannot(Name, group, refusal);
+            return Cannot(Name, group, refusal, S1);
         }
 
         return Can(Name, group with { Servers = Calls.Submit(group.Servers, S1, command), Asked = S1 }, writer =>
@@ -136,18 +136,24 @@ internal sealed class Figure8System : RaftGroupSystem
         const string Name = "S1 crashes";
         if (!group.IsUp(S1))
         {
-            return Cannot(Name, group, "It's already down.");
+            return Cannot(Name, group, "It's already down.", S1, TraceEventKind.Crash);
         }
 
         if (_copiesOldEntry && !Has(group, S3, OldEntryIndex))
         {
-            return Cannot(Name, group, "With these settings, S1 copies the term 2 entry to S3 first.");
+            return Cannot(
+                Name, group, "With these settings, S1 copies the term 2 entry to S3 first.", S1, TraceEventKind.Crash);
         }
 
         var isNewEntryCopied = Has(group, S2, NewEntryIndex) && Has(group, S3, NewEntryIndex);
         if (_copiesNewEntry && !isNewEntryCopied)
         {
-            return Cannot(Name, group, "With these settings, the term 4 entry reaches S2 and S3 first.");
+            return Cannot(
+                Name,
+                group,
+                "With these settings, the term 4 entry reaches S2 and S3 first.",
+                S1,
+                TraceEventKind.Crash);
         }
 
         return Can(Name, group.With(S1, isUp: false), S1, TraceEventKind.Crash);
@@ -158,12 +164,12 @@ internal sealed class Figure8System : RaftGroupSystem
         const string Name = "S5 is back";
         if (group.IsUp(S5))
         {
-            return Cannot(Name, group, "It is up.");
+            return Cannot(Name, group, "It is up.", S5, TraceEventKind.Restart);
         }
 
         if (group.IsUp(S1))
         {
-            return Cannot(Name, group, "It comes back after S1 crashes.");
+            return Cannot(Name, group, "It comes back after S1 crashes.", S5, TraceEventKind.Restart);
         }
 
         return Can(Name, group.With(S5, isUp: true), S5, TraceEventKind.Restart);

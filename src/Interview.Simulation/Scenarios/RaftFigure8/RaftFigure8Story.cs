@@ -44,13 +44,14 @@ internal sealed record RaftFigure8Story(
 
     public string Why => (IsCommitted, IsReplaced) switch
     {
-        (true, true) => $"S1 counts {Copies} of {Servers} copies of the entry of term 2 and calls it committed; then "
-            + $"S5 wins with {Voters.Length} votes and its entry of term 3 replaces it.",
-        (true, false) => $"S1 calls the entry of term 2 committed, and S5 gets {Voters.Length} of {Servers} votes, too "
+        (true, true) => $"S1 counts {Copies} of {Servers} copies of the entry from term 2 and commits it; then "
+            + $"S5 wins with {Voters.Length} votes and its entry from term 3 replaces it.",
+        (true, false) =>
+            $"S1 calls the entry from term 2 committed, and S5 gets {Voters.Length} of {Servers} votes, too "
             + "few to replace it.",
-        (false, true) => $"S5 wins with {Voters.Length} votes and replaces the entry of term 2, which no leader called "
-            + $"committed although {Copies} of {Servers} have it.",
-        _ => $"No leader called the entry of term 2 committed, and S5 gets {Voters.Length} of {Servers} votes.",
+        (false, true) => $"S5 wins with {Voters.Length} votes and replaces the entry from term 2, which no leader had "
+            + $"committed, although {Copies} of {Servers} have it.",
+        _ => $"No leader called the entry from term 2 committed, and S5 gets {Voters.Length} of {Servers} votes.",
     };
 
     public static RaftFigure8Story Run(Settings settings)
@@ -164,7 +165,7 @@ internal sealed record RaftFigure8Story(
         var violation = new TraceEvent(
             Server2,
             TraceEventKind.Violation,
-            "S2 has lost the entry of term 2, which S1 had called committed.",
+            "S2 has lost the entry from term 2, which S1 had committed.",
             Cause: null,
             stamp.SetItem(Server2, stamp[Server2] + 1));
         return Trace with { Events = Trace.Events.Add(violation) };

@@ -37,11 +37,12 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
         new(
             "acknowledged-survives",
             group => !group.IsAnswered || NextLeader(group) is not { } next || HasCommand(group, next),
-            group => $"{Name(NextLeader(group)!.Value)} leads without the command that the client knows to be done."),
+            group => $"{Name(NextLeader(group)!.Value)} leads without the command that the client saw acknowledged."),
         new(
             "runs-once",
             group => group.Servers.All(server => server.Register.Value <= 1),
-            group => $"The command \"add 1\" has run {group.Servers.Max(server => server.Register.Value)} times."),
+            group => $"The command \"add 1\" has run "
+                + $"{ProseNumber.Times(group.Servers.Max(server => server.Register.Value))}."),
     ];
 
     public override IEnumerable<GuardedCommand<RaftGroup>> Commands(RaftGroup state) =>
@@ -88,48 +89,48 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
         var name = $"C1 sends \"add 1\" to {targetName}";
         if (group.IsAnswered)
         {
-            return Cannot(name, group, "It has its answer.");
+            return Cannot(name, group, "It has its answer.", Client);
         }
 
         if (target is not { } server)
         {
-            return Cannot(name, group, group.IsUp(S1) ? "It's waiting for S1." : "There's no leader.");
+            return Cannot(name, group, group.IsUp(S1) ? "It's waiting for S1." : "There's no leader.", Client);
         }
 
         if (group.Asked == server)
         {
-            return Cannot(name, group, "It has already sent the command to this leader.");
+            return Cannot(name, group, "It has already sent the command to this leader.", Client);
         }
 
         var command = Calls.Node.Options.Clients[0].Operations[0] with { Client = Client, Serial = 1 };
         var servers = Calls.Submit(group.Servers, server, command);
         var entry = servers[server].Log.LastIndex;
         return Can(name, group with { Servers = servers, Asked = server }, writer => writer.Exchange(
-            Client, server, Sentence(name), $"{Name(server)} stores it as entry {entry}."));
+            Client, server, Sentence(name), $"{Name(server)} stores it as entry {entry}.", label: "add 1"));
     }
 
     private GuardedCommand<RaftGroup> Answer(RaftGroup group)
     {
         var leader = group.Asked < 0 ? S1 : group.Asked;
-        var name = $"C1 gets the answer of {Name(leader)}";
+        var name = $"C1 gets a response from {Name(leader)}";
         if (group.IsAnswered)
         {
-            return Cannot(name, group, "It has its answer.");
+            return Cannot(name, group, "It has its answer.", Client);
         }
 
         if (!group.IsUp(leader))
         {
-            return Cannot(name, group, $"{Name(leader)} is down.");
+            return Cannot(name, group, $"{Name(leader)} is down.", Client);
         }
 
         if (group.Servers[leader].Register.Find(Client) is null)
         {
-            return Cannot(name, group, $"{Name(leader)} has not committed the command.");
+            return Cannot(name, group, $"{Name(leader)} has not committed the command.", Client);
         }
 
         if (leader == S1 && !_isAcknowledged)
         {
-            return Cannot(name, group, "With these settings, S1 crashes before it answers.");
+            return Cannot(name, group, "With these settings, S1 crashes before it answers.", Client);
         }
 
         return Can(name, group with { IsAnswered = true }, writer => writer.Exchange(
@@ -141,19 +142,21 @@ internal sealed class LeaderCrashSystem : RaftGroupSystem
         const string Name = "S1 crashes";
         if (!group.IsUp(S1))
         {
-            return Cannot(Name, group, "It's down for the rest of this run.");
+            return Cannot(Name, group, "It's down for the rest of this run.", S1, TraceEventKind.Crash);
         }
 
         var stored = Enumerable.Range(0, _copies).Count(server => group.Servers[server].Log.LastIndex >= CommandIndex);
         if (stored < _copies)
         {
             var servers = ProseNumber.Count(_copies, "server");
-            return Cannot(Name, group, $"With these settings, {servers} must store the command first.");
+            return Cannot(
+                Name, group, $"With these settings, {servers} must store the command first.", S1, TraceEventKind.Crash);
         }
 
         if (_isAcknowledged && !group.IsAnswered)
         {
-            return Cannot(Name, group, "With these settings, the client gets its response first.");
+            return Cannot(
+                Name, group, "With these settings, the client gets its response first.", S1, TraceEventKind.Crash);
         }
 
         return Can(Name, group.With(S1, isUp: false), S1, TraceEventKind.Crash);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Clusters.Protocols.Raft;
+using Interview.Simulation.Formulas;
 
 namespace Interview.Simulation.Scenarios.RaftLeaderCrash;
 
@@ -42,18 +43,18 @@ internal sealed record RaftLeaderCrashModel(
         {
             if (IsAcknowledged)
             {
-                return "The client got its answer and does not ask again.";
+                return "The client got its answer and does not retry.";
             }
 
             if (MaxRuns > 1)
             {
-                return "The client asks again, and where the next leader has the command already "
-                    + $"({Names(Keepers)}) it runs {MaxRuns} times.";
+                return "The client retries, and if the next leader already has the command "
+                    + $"({Names(Keepers)}) it runs {ProseNumber.Times(MaxRuns)}.";
             }
 
             return HasSerial
-                ? "The client asks again with the same serial number, and the command runs once."
-                : "The client asks again, and no possible leader has the command yet: it runs once.";
+                ? "The client retries with the same serial number, and the command runs once."
+                : "The client retries, and no possible leader has the command yet: it runs once.";
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Interview.Simulation.Clusters.Protocols.Raft;
+using Interview.Simulation.Formulas;
 using Interview.Simulation.Traces;
 
 namespace Interview.Simulation.Scenarios.RaftLeaderCrash;
@@ -120,7 +121,7 @@ internal sealed record RaftLeaderCrashStory(
             Events = trace.Events.Add(new TraceEvent(
                 leader,
                 TraceEventKind.Violation,
-                $"The command \"add 1\" has run {runs} times: the value is {runs}.",
+                $"The command \"add 1\" has run {ProseNumber.Times(runs)}: the value is {runs}.",
                 Cause: null,
                 stamp.SetItem(leader, stamp[leader] + 1))),
         };

@@ -62,10 +62,10 @@ internal sealed class RateLimitModel
     {
         get
         {
-            var counters = Counters == 1 ? "One counter lets" : $"{Counters} counters, each with the whole limit, let";
+            var counters = Counters == 1 ? "One counter lets" : $"{Counters} counters, each with the full limit, let";
             var comparison = Holds ? "not more" : "more";
             return $"{counters} up to {ProseNumber.Count(BoundMinute, "request")} through in a minute: "
-                + $"{comparison} than the limit of {ProseNumber.Of(Limit)} and {_tolerancePercent}%.";
+                + $"{comparison} than the limit of {ProseNumber.Of(Limit)} plus {_tolerancePercent}%.";
         }
     }
 
@@ -95,7 +95,7 @@ internal sealed class RateLimitModel
         run.Fact(
             RateLimitScenario.OneWindow,
             Number.ToFactValue((long)Counters * Limit),
-            new FormulaStep("Each counter allows the whole limit.", $"{Counters} x {Limit} = {Counters * Limit}"));
+            new FormulaStep("Each counter allows the full limit.", $"{Counters} x {Limit} = {Counters * Limit}"));
         run.Verdict(RateLimitScenario.AtMostLimit, Holds, Reason);
     }
 

@@ -29,7 +29,7 @@ internal static class RateLimitTrace
         {
             trace.Add(
                 Clients, TraceEventKind.Violation,
-                $"A minute can bring {ProseNumber.Of(model.BoundMinute)} requests, and the limit is "
+                $"One minute can admit {ProseNumber.Of(model.BoundMinute)} requests, and the limit is "
                 + $"{ProseNumber.Of(model.Limit)}.");
         }
 

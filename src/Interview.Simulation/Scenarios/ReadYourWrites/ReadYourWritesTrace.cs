@@ -75,7 +75,9 @@ internal sealed class ReadYourWritesTrace
 
         var answered = _trace.Add(Leader, TraceEventKind.Send, "The leader acknowledges write 1.");
         _trace.Receive(
-            Client, answered, _model.HasToken ? "The client keeps position 1 as its token." : "The client is told so.");
+            Client,
+            answered,
+            _model.HasToken ? "The client keeps position 1 as its token." : "The client gets the acknowledgment.");
         for (var i = 0; i < _model.Replicas; i++)
         {
             _replicationMessages[i] = _trace.Add(Leader, TraceEventKind.Send, $"The leader sends write 1 to R{i + 1}.");
@@ -114,7 +116,7 @@ internal sealed class ReadYourWritesTrace
         if (isPassedOn)
         {
             _trace.Receive(replica, asked, $"{NameOf(replica)} is at position 0, behind the token.");
-            asked = _trace.Add(replica, TraceEventKind.Send, $"{NameOf(replica)} passes the read on to the leader.");
+            asked = _trace.Add(replica, TraceEventKind.Send, $"{NameOf(replica)} forwards the read to the leader.");
         }
 
         var isStale = _model.StaleReads.Contains(second);
@@ -122,6 +124,7 @@ internal sealed class ReadYourWritesTrace
         var profile = isStale ? "the old profile" : "the new profile";
         var answered = _trace.Add(server, TraceEventKind.Send, $"{Capitalize(serverName)} answers with {profile}.");
         _trace.Receive(Client, answered, $"The client sees {profile}.");
+        _trace.SetData(new ProfileSeen(isStale));
         if (isStale)
         {
             var delay = second == 0 ? "right" : $"{second} s";

@@ -28,17 +28,29 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
 
     public override void Begin(TraceWriter writer)
     {
-        writer.Exchange(Client, Leader, "The client sends its new profile.", "The leader stores it as write 1.");
+        writer.Exchange(
+            Client,
+            Leader,
+            "The client sends its new profile.",
+            "The leader stores it as write 1.",
+            label: "new profile");
         if (model.IsSemiSync)
         {
-            writer.Exchange(Leader, FirstReplica, "The leader sends its log to R1, and waits.", "R1 stores the log.");
+            writer.Exchange(
+                Leader, FirstReplica, "The leader sends its log to R1, and waits.", "R1 stores the log.", label: "log");
             writer.Exchange(FirstReplica, Leader, "R1 confirms that it has the log.", "The leader stops waiting.");
         }
 
-        writer.Exchange(Leader, Client, "The leader acknowledges write 1.", "The client is told so.");
+        writer.Exchange(
+            Leader,
+            Client,
+            "The leader acknowledges write 1.",
+            "The client gets the acknowledgment.",
+            label: "write 1");
         for (var replica = 0; replica < model.Replicas; replica++)
         {
-            writer.Send(Leader, Name(replica), $"The leader sends write 1 to {Name(replica)}.");
+            writer.Send(Leader, LaneOf(replica), Name(replica), new BroadcastSentence("The leader sends write 1 to"));
+            writer.SetMessageLabel("write 1");
         }
     }
 
@@ -88,7 +100,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         var name = $"{DescribeCopy(replica)} write 1";
         if (state.Down == replica)
         {
-            return Cannot(name, state, $"{Name(replica)} is down.");
+            return Cannot(name, state, $"{Name(replica)} is down.", LaneOf(replica));
         }
 
         return Can(
@@ -102,7 +114,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         var name = $"the client reads from {Name(replica)}";
         if (WhyNotRead(state, replica) is { } reason)
         {
-            return Cannot(name, state, reason);
+            return Cannot(name, state, reason, Client);
         }
 
         var passesOn = model.HasToken && !state.Has(replica);
@@ -116,13 +128,13 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
             {
                 writer.Exchange(
                     Client, lane, Sentence(name),
-                    $"{replicaName} is at position 0, behind the token, and asks the leader.");
-                writer.Exchange(lane, Leader, $"{replicaName} passes the read on.", "The leader looks up the profile.");
+                    $"{replicaName} is at position 0, behind the token, and asks the leader.", label: "read");
+                writer.Exchange(lane, Leader, $"{replicaName} forwards the read.", "The leader looks up the profile.");
                 Answer(writer, Leader, isFresh);
             }
             else
             {
-                writer.Exchange(Client, lane, Sentence(name), $"{replicaName} looks up the profile.");
+                writer.Exchange(Client, lane, Sentence(name), $"{replicaName} looks up the profile.", label: "read");
                 Answer(writer, lane, isFresh);
             }
         });
@@ -161,12 +173,12 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         {
             return Can(Read, state with { Second = state.Second + 1 }, writer =>
             {
-                writer.Exchange(Client, Leader, Sentence(Read), "The leader looks up the profile.");
+                writer.Exchange(Client, Leader, Sentence(Read), "The leader looks up the profile.", label: "read");
                 Answer(writer, Leader, isFresh: true);
             });
         }
 
-        return Cannot(Read, state, "Replicas answer this read.");
+        return Cannot(Read, state, "Replicas answer this read.", Client);
     }
 
     private void Answer(TraceWriter writer, int lane, bool isFresh)
@@ -187,7 +199,7 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         {
             var name = $"the client waits until second {until}";
             yield return FindOverdueReplica(state) is { } overdue
-                ? Cannot(name, state, DescribeOverdue(overdue))
+                ? Cannot(name, state, DescribeOverdue(overdue), Client)
                 : Can(name, state with { Second = until }, Client, TraceEventKind.Local);
         }
     }
@@ -197,7 +209,12 @@ internal sealed class ReplicaReadSystem(ReadYourWritesModel model)
         var name = $"{Name(replica)} crashes";
         if (state.Down >= 0)
         {
-            return Cannot(name, state, $"{Name(state.Down)} is down, and only one replica may crash.");
+            return Cannot(
+                name,
+                state,
+                $"{Name(state.Down)} is down, and only one replica may crash.",
+                LaneOf(replica),
+                TraceEventKind.Crash);
         }
 
         return Can(name, state with { Down = replica }, LaneOf(replica), TraceEventKind.Crash);

@@ -32,7 +32,7 @@ internal static class ReconnectStormFacts
         }
 
         var phones = ProseNumber.Count(model.FirstMinute[^1].Left, "phone");
-        return $"After a minute, {phones} are still offline, and keep each other out.";
+        return $"After a minute, {phones} are still offline, and keep crowding each other out.";
     }
 
     public static string PeakReason(ReconnectStormModel model) =>

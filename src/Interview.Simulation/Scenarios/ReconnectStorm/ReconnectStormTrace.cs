@@ -43,7 +43,7 @@ internal sealed class ReconnectStormTrace
     {
         _trace.Add(
             Server, TraceEventKind.Local,
-            "The server leaves the load balancer, and sends its phones away in small groups.");
+            "The server leaves the load balancer, and disconnects its phones in small groups.");
         _trace.Name("drains");
         Exchange(_model.FirstMinute[0]);
         _trace.Add(Server, TraceEventKind.Crash, "The server restarts. No phone is connected to it anymore.");

@@ -6,7 +6,7 @@ using Numbers = Interview.Simulation.Formulas.Leases.Redlock;
 namespace Interview.Simulation.Scenarios.Redlock;
 
 /// <summary>A scenario that shows how Redlock's majority-based lock fails when a server loses a key.</summary>
-public sealed class RedlockScenario : IPlayableScenario
+public sealed class RedlockScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Servers = "n";
     internal const string Down = "down";
@@ -116,6 +116,9 @@ public sealed class RedlockScenario : IPlayableScenario
 
     /// <inheritdoc/>
     public IModel Model(Settings settings) => new RedlockSystem(RedlockModel.Of(settings)).ToModel();
+
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+        [("key", "holder")];
 
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)

@@ -124,7 +124,9 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
     {
         for (var server = 1; server <= model.Live; server++)
         {
-            writer.Send(LaneOf(client), $"{client} {server}", $"Client {client} asks S{server} for the lock.");
+            var sentence = new BroadcastSentence($"Client {client} asks", " for the lock.");
+            writer.Send(LaneOf(client), server, $"{client} {server}", sentence);
+            writer.SetMessageLabel("lock");
         }
     }
 
@@ -136,7 +138,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         var next = state with { HasAsked = true, Keys = keys, Pending = state.Pending.With(1, AllLive) };
         if (!IsFirstAttemptOver(state))
         {
-            return Cannot(Name, state, "Client 1 is still collecting its answers.");
+            return Cannot(Name, state, "Client 1 is still collecting its answers.", LaneOf(2));
         }
 
         return Can(Name, next, writer =>
@@ -162,7 +164,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             var name = $"S{server} answers client {client}";
             if (IsDown(state, server))
             {
-                yield return Cannot(name, state, $"S{server} is down.");
+                yield return Cannot(name, state, $"S{server} is down.", server);
             }
             else
             {
@@ -170,10 +172,15 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
                 yield return Answer(name, withoutRequest, (client, server), isLate);
             }
 
-            var lost = $"the request of client {client} to S{server} is lost";
+            var lost = $"the request from client {client} to S{server} is lost";
             if (client == 1 && model.ReachesAll)
             {
-                yield return Cannot(lost, state, "With these settings, client 1 reaches every server that's up.");
+                yield return Cannot(
+                    lost,
+                    state,
+                    "With these settings, client 1 reaches every server that's up.",
+                    LaneOf(client),
+                    TraceEventKind.Drop);
             }
             else
             {
@@ -196,7 +203,8 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             return Can(name, state, writer =>
             {
                 writer.Receive(server, $"{client} {server}", $"S{server} refuses client {client}: {refusal}.");
-                writer.Exchange(server, LaneOf(client), $"S{server} answers no.", DescribeGrants(state, client));
+                writer.Exchange(
+                    server, LaneOf(client), $"S{server} answers no.", DescribeGrants(state, client), label: "no");
             });
         }
 
@@ -208,7 +216,8 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         return Can(name, granted, writer =>
         {
             writer.Receive(server, $"{client} {server}", $"S{server} grants the lock to client {client}.");
-            writer.Exchange(server, LaneOf(client), $"S{server} answers yes.", DescribeGrants(granted, client));
+            writer.Exchange(
+                server, LaneOf(client), $"S{server} answers yes.", DescribeGrants(granted, client), label: "yes");
         });
     }
 
@@ -216,12 +225,12 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
     {
         if (state.Crashed == server && model.Restart == "delayed")
         {
-            return "it stays out after its restart";
+            return "it stays offline after its restart";
         }
 
         if (state.Keys[server] != 0)
         {
-            return $"it has the key of client {state.Keys[server]}";
+            return $"it has the key for client {state.Keys[server]}";
         }
 
         return null;
@@ -251,7 +260,7 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
             var keys = forgets ? state.Keys.With(server, 0) : state.Keys;
             var how = model.Restart switch
             {
-                "delayed" => "and stays out until every key that it had has expired",
+                "delayed" => "and stays offline until every key that it had has expired",
                 "with-fsync" => "with the keys that it had written to disk",
                 _ => "without the keys that it had in memory",
             };
@@ -264,12 +273,13 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         var name = $"S{server} crashes";
         if (model.Restart == "none")
         {
-            return Cannot(name, state, "With these settings, no server restarts.");
+            return Cannot(name, state, "With these settings, no server restarts.", server, TraceEventKind.Crash);
         }
 
         if (state.Crashed != 0)
         {
-            return Cannot(name, state, "This run has had one crash, and that's its limit.");
+            return Cannot(
+                name, state, "This run has had one crash, and that's its limit.", server, TraceEventKind.Crash);
         }
 
         return Can(name, state with { Crashed = server }, server, TraceEventKind.Crash);
@@ -281,10 +291,10 @@ internal sealed class RedlockSystem(RedlockModel model) : GuardedSystem<RedlockS
         var keys = expires ? state.Keys.With(server, 0) : state.Keys;
         var outcome = expires ? "and the key expires early" : "which isn't enough for the key to expire";
         var next = state with { HasJumped = true, Keys = keys };
-        return Can($"the clock of S{server} jumps ahead", next, writer => writer.AddEvent(
+        return Can($"the clock on S{server} jumps ahead", next, writer => writer.AddEvent(
             server,
             TraceEventKind.Timer,
-            $"The clock of S{server} jumps {ProseNumber.Of(model.JumpMs)} ms ahead, {outcome}."));
+            $"The clock on S{server} jumps {ProseNumber.Of(model.JumpMs)} ms ahead, {outcome}."));
     }
 }
 

@@ -58,7 +58,7 @@ internal sealed class RedlockTrace
         _trace.AtMicroseconds = 1000L * _model.ElapsedMs;
         var result = _model.FirstHolds
             ? $"C1 holds the lock: {grants} of {servers} servers, {_model.TimeLeft}."
-            : $"C1 does not get the lock ({grants} of {servers} servers, {_model.TimeLeft}) and takes its keys back.";
+            : $"C1 does not get the lock ({grants} of {servers} servers, {_model.TimeLeft}) and releases its keys.";
         _trace.Add(FirstClient, TraceEventKind.Local, result);
         _trace.Name("counts its grants");
     }
@@ -72,16 +72,16 @@ internal sealed class RedlockTrace
             {
                 "without-fsync" => "S1 is back and has lost the writes that were not on disk.",
                 "with-fsync" => "S1 is back and has read every write from its disk.",
-                _ => $"S1 is back and takes no request for {ProseNumber.Of(_model.TtlMs)} ms.",
+                _ => $"S1 is back and accepts no requests for {ProseNumber.Of(_model.TtlMs)} ms.",
             });
         }
 
         if (_model.JumpMs > 0 && _model.FirstHolds)
         {
-            var jump = $"The clock of S2 jumps forward by {ProseNumber.Of(_model.JumpMs)} ms";
+            var jump = $"The clock on S2 jumps forward by {ProseNumber.Of(_model.JumpMs)} ms";
             _trace.Add(S2Lane, TraceEventKind.Local, _model.JumpForgets
-                ? $"{jump}, so the key seems to be over and is dropped."
-                : $"{jump}, which is less than what the key has left.");
+                ? $"{jump}, so the key appears to have expired and is dropped."
+                : $"{jump}, which is less than the key's remaining TTL.");
             _trace.Name("has a clock jump");
         }
     }
@@ -91,7 +91,7 @@ internal sealed class RedlockTrace
         for (var server = 0; server < _model.Servers; server++)
         {
             var isDown = server >= _model.Live;
-            var whyNot = isDown ? "is down" : "takes no request yet";
+            var whyNot = isDown ? "is down" : "accepts no requests yet";
             if (_model.SecondGrants.Contains(server))
             {
                 Ask(SecondClient, server, grants: true, whyNot);
@@ -104,7 +104,7 @@ internal sealed class RedlockTrace
             else
             {
                 var asked = _trace.Add(SecondClient, TraceEventKind.Send, $"C2 asks {_names[server]} for the lock.");
-                _trace.Receive(server + 1, asked, $"{_names[server]} has the key of C1 and refuses.");
+                _trace.Receive(server + 1, asked, $"{_names[server]} has the key for C1 and refuses.");
             }
         }
 
@@ -130,7 +130,10 @@ internal sealed class RedlockTrace
         if (grants)
         {
             _trace.Receive(
-                server + 1, asked, $"{serverName} stores the key of {clientName}.", new StateChange("key", clientName));
+                server + 1,
+                asked,
+                $"{serverName} stores the key for {clientName}.",
+                new StateChange("key", clientName));
         }
         else
         {
@@ -143,6 +146,6 @@ internal sealed class RedlockTrace
         var clientName = client == FirstClient ? "C1" : "C2";
         var serverName = _names[server];
         var granted = _trace.Add(server + 1, TraceEventKind.Send, $"{serverName} grants the lock.");
-        _trace.Receive(client, granted, $"{clientName} has the grant of {serverName}.");
+        _trace.Receive(client, granted, $"{clientName} has a grant from {serverName}.");
     }
 }

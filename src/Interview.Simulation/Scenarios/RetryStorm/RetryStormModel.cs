@@ -85,7 +85,7 @@ internal sealed class RetryStormModel
 
             if (!Recovers)
             {
-                return $"After the dip the {Load} requests come with their retries as {FormatCalls(StormLoad)} calls, "
+                return $"After the dip the {Load} requests and their retries add up to {FormatCalls(StormLoad)} calls, "
                     + $"more than the capacity of {Capacity}: all of them fail and are retried, so the goodput stays 0 "
                     + "although the cause is gone.";
             }
@@ -98,7 +98,7 @@ internal sealed class RetryStormModel
 
             if (_sheds)
             {
-                return $"The server sheds what is over its capacity, so all {Load} requests get an answer as soon as "
+                return $"The server sheds the excess load, so all {Load} requests get an answer as soon as "
                     + "the dip is over, and the retries end.";
             }
 

@@ -54,9 +54,9 @@ internal static class RetryStormTrace
     {
         var text = step.Number switch
         {
-            0 => $"The server can answer {step.Capacity} calls a step.",
-            RetryStormModel.DipFrom => $"The dip begins: the server can answer {step.Capacity} calls a step.",
-            _ => $"The dip is over: the server can answer {step.Capacity} calls a step again.",
+            0 => $"The server can answer {step.Capacity} calls per step.",
+            RetryStormModel.DipFrom => $"The dip begins: the server can answer {step.Capacity} calls per step.",
+            _ => $"The dip is over: the server can answer {step.Capacity} calls per step again.",
         };
         trace.Add(Server, TraceEventKind.Local, text, new StateChange("capacity", $"{step.Capacity}"));
     }

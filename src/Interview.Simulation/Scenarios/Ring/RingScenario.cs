@@ -124,6 +124,6 @@ public sealed class RingScenario : IScenario
         }
 
         return $"{ProseNumber.Of(movement.Needless)} of {ProseNumber.Of(movement.Keys)} sample keys move between nodes "
-            + "that were there before and after.";
+            + "that didn't change.";
     }
 }

@@ -60,8 +60,8 @@ internal static class RingTrace
     }
 
     private static string Announcement(RingPlacement placement) => placement.Adds
-        ? $"The router learns that n{placement.Changed} has been added to {placement.NodesBefore} nodes."
-        : $"The router learns that n{placement.Numbers[^1]} is to leave the {placement.NodesBefore} nodes.";
+        ? $"The router learns that n{placement.Changed} has been added to the {placement.NodesBefore}-node cluster."
+        : $"The router learns that n{placement.Numbers[^1]} is leaving the {placement.NodesBefore}-node cluster.";
 
     private static void Move(TraceBuilder trace, RingPlacement placement, int key, Func<int, int> laneOf)
     {
@@ -87,8 +87,8 @@ internal static class RingTrace
             trace.Add(
                 Router,
                 TraceEventKind.Violation,
-                $"{ProseNumber.Of(movement.Needless)} of them have moved between nodes that were there before and "
-                + "after.");
+                $"{ProseNumber.Of(movement.Needless)} of them have moved between nodes that didn't "
+                + "change.");
         }
 
         AddImbalance(trace, placement);

@@ -6,7 +6,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.RowLockReaders;
 
 /// <summary>A scenario in which one transaction locks a row while another reads or updates it.</summary>
-public sealed class RowLockReadersScenario : IPlayableScenario
+public sealed class RowLockReadersScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Writer = "writer";
     internal const string Reader = "reader";
@@ -92,6 +92,19 @@ public sealed class RowLockReadersScenario : IPlayableScenario
             system.InTheEnd("no-lost-update", system.KeepsPromise));
     }
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+    [
+        ("x", "value"),
+        ("seen", "copy"),
+        ("added", ""),
+        ("read x -> seen", "reads the row"),
+        ("read x -> seen for update", "locks and reads the row"),
+        ("write x = seen + 10", "adds 10"),
+        ("update x = x + 1", "adds 1"),
+        ("update added = added + 1", ""),
+        ("update added = added + 10", ""),
+    ];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -99,7 +112,7 @@ public sealed class RowLockReadersScenario : IPlayableScenario
         var end = times.Start + times.WaitSeconds;
         var readReason = times.Seen is { } value
             ? Invariant($"T2 sees {value} at {end} s, and T1 commits at {times.Commit} s.")
-            : "T2 is refused and sees nothing.";
+            : "T2 is rejected and sees nothing.";
         return new RunBuilder(this, settings, seed)
             .Fact("waits", new WholeValue(times.WaitSeconds), WaitStep(times))
             .Fact("ends-at", new WholeValue(end), new FormulaStep(

@@ -117,15 +117,15 @@ internal sealed class SagaRuns
         {
             var text = string.Create(
                 CultureInfo.InvariantCulture,
-                $"The compensation of step {_options.FailingStep - 1} is not tried again: "
-                + $"{InForce} in force, although the saga has failed.");
+                $"The compensation of step {_options.FailingStep - 1} isn't retried: "
+                + $"{InForce} in effect, although the saga has failed.");
             return (EndMicroseconds, Orchestrator, text);
         }
 
         if (IsMisled)
         {
             var readerLane = _options.Steps + 1;
-            return (EndMicroseconds, readerLane, "The reader acted on what step 1 did, and that is undone.");
+            return (EndMicroseconds, readerLane, "The reader acted on the result of step 1, which was then undone.");
         }
 
         return null;

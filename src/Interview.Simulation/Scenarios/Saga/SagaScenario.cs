@@ -6,7 +6,7 @@ using Interview.Simulation.Kernel.Runs;
 namespace Interview.Simulation.Scenarios.Saga;
 
 /// <summary>A scenario in which a saga's step fails and the earlier steps are compensated.</summary>
-public sealed class SagaScenario : IPlayableScenario
+public sealed class SagaScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Steps = "n";
     internal const string Failing = "k";
@@ -126,6 +126,9 @@ public sealed class SagaScenario : IPlayableScenario
             SagaPromises.IsIsolated with { Name = "no-dirty-read" });
     }
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+        [("saga", "")];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -133,11 +136,11 @@ public sealed class SagaScenario : IPlayableScenario
         var builder = new RunBuilder(this, settings, seed);
         new SagaFacts(settings, runs).AddFacts(builder, seed);
         var outcomeReason = runs.IsClean
-            ? $"Also in the worst run the outcome is: {runs.Outcome}."
-            : $"A failed compensation is not tried again: up to {runs.InForce} in force.";
+            ? $"Even in the worst run the outcome is: {runs.Outcome}."
+            : $"A failed compensation isn't retried: up to {runs.InForce} in effect.";
         var readerReason = runs.IsMisled
-            ? "The reader acts on what step 1 did while later steps are missing, and step 1 is undone."
-            : "No reader acts on what is undone.";
+            ? "The reader acts on what step 1 did while later steps are unfinished, and step 1 is undone."
+            : "No reader acts on a state that is undone.";
         return builder
             .Verdict("all-or-nothing", runs.IsClean, outcomeReason)
             .Verdict("no-dirty-read", !runs.IsMisled, readerReason)

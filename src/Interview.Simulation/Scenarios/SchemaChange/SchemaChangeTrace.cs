@@ -78,14 +78,24 @@ internal sealed class SchemaChangeTrace
         _steps.Add((attempt.EndMs * MicrosecondsPerMs, () => End(attempt)));
     }
 
-    private void EndReport() =>
+    private void EndReport()
+    {
         Exchange(Report, Table, "The report is done.", "The table is free for the next request in line.");
+        _trace.SetData(MigrationEvent.TableFreed);
+    }
 
-    private void Start(MigrationAttempt attempt) => Exchange(
-        Migration, Table, "The migration runs ALTER TABLE. It needs the table for itself.",
-        attempt.StartMs < _model.ReportMs
-            ? "The report is still reading, so ALTER TABLE waits."
-            : "No one else is using it, so ALTER TABLE gets its lock.");
+    private void Start(MigrationAttempt attempt)
+    {
+        const string Request = "The migration runs ALTER TABLE. It needs an exclusive lock.";
+        if (attempt.StartMs < _model.ReportMs)
+        {
+            Exchange(Migration, Table, Request, "The report is still reading, so ALTER TABLE waits.");
+            return;
+        }
+
+        Exchange(Migration, Table, Request, "No one else is using it, so ALTER TABLE gets its lock.");
+        _trace.SetData(MigrationEvent.LockGranted);
+    }
 
     private void Request(int number) => Exchange(
         App, Table, $"Request {number} wants to use the table.", "It has to wait behind ALTER TABLE.",
@@ -111,8 +121,9 @@ internal sealed class SchemaChangeTrace
         else
         {
             Exchange(
-                Table, Migration, $"The lock timeout is over, after {ProseNumber.Of(_model.TimeoutMs)} ms.",
+                Table, Migration, $"The lock timeout expires, after {ProseNumber.Of(_model.TimeoutMs)} ms.",
                 "The migration gives up, and tries again later.");
+            _trace.SetData(MigrationEvent.GaveUp);
         }
 
         if (attempt.Waiting > 0)
@@ -120,7 +131,7 @@ internal sealed class SchemaChangeTrace
             var answered = _trace.Add(
                 Table,
                 TraceEventKind.Send,
-                $"The line moves: {ProseNumber.Count(attempt.Waiting, "request")} in one go.");
+                $"The queue clears: {ProseNumber.Count(attempt.Waiting, "request")} in one go.");
             _trace.Receive(App, answered, "The app has all its answers.", new StateChange("waiting", "0"));
         }
     }

@@ -84,13 +84,13 @@ public sealed record StaleLeaderModel(
             + $"{ProseNumber.Of(CommittedAt)} ms.",
         (OldValue, false) =>
             $"The old value is right at {ProseNumber.Of(ReadAt)} ms: nothing newer was acknowledged by then.",
-        _ => $"The isolation ended at {ProseNumber.Of(HealsAt)} ms, S1 has stepped down, and the new leader answers.",
+        _ => $"The partition healed at {ProseNumber.Of(HealsAt)} ms, S1 has stepped down, and the new leader answers.",
     };
 
     /// <summary>A phrase that explains why the old leader can't serve the read.</summary>
     public string WhyNot => UsesLease
-        ? Text($"its lease of {Lease} ms has ended, for its clock has moved on by {LocalTime:#,0.###} ms")
-        : "no majority confirms that it leads";
+        ? Text($"its lease of {Lease} ms has ended, because its clock has advanced by {LocalTime:#,0.###} ms")
+        : "no majority confirms that it's the leader";
 
     /// <summary>Whether there are five servers instead of three: S4 is on S1's side, and S5 on the other.</summary>
     internal bool HasFiveServers { get; init; }

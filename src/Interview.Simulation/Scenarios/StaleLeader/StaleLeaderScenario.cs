@@ -34,8 +34,8 @@ public sealed class StaleLeaderScenario : IPlayableScenario
     [
         new OneOf(
             Mode, "How it reads",
-            "From its memory; after a majority has confirmed that it leads (ReadIndex); or while its lease lasts, by "
-            + "an exact clock or by a slow one.",
+            "From its memory; after a majority has confirmed that it's the leader (ReadIndex); or while its lease "
+            + "lasts, by an exact clock or by a slow one.",
             [Local, ReadIndex, Lease, SlowLease]),
         new WholeNumber(
             Isolation, "Isolation", "How long the old leader S1 is cut off; its last heartbeat was answered at 0.",

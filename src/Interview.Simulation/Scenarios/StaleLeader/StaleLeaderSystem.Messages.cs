@@ -18,10 +18,11 @@ internal sealed partial class StaleLeaderSystem
                 writer.Receive(S3, "message", "S3 gets the request and votes for S2.");
                 if (model.HasFiveServers)
                 {
-                    writer.Exchange(S5, S2, "S5 votes for S2, too.", "S2 gets the vote of S5.");
+                    writer.Exchange(S5, S2, "S5 votes for S2, too.", "S2 gets the vote of S5.", label: "vote");
                 }
 
-                writer.Exchange(S3, S2, "S3 sends its vote.", $"S2 leads term 2 with {model.WinningVotes}.");
+                writer.Exchange(
+                    S3, S2, "S3 sends its vote.", $"S2 leads term 2 with {model.WinningVotes}.", label: "vote");
             }),
             StaleLeaderMessage.Write => Can(
                 $"{name} stores the new value with a majority",
@@ -29,7 +30,7 @@ internal sealed partial class StaleLeaderSystem
                 writer => Store(writer, state, leader)),
             _ => Can("the writer learns that its write is done", delivered with { IsAcknowledged = true }, writer =>
             {
-                writer.Receive(Writer, "message", "The writer gets the acknowledgement.");
+                writer.Receive(Writer, "message", "The writer gets the acknowledgment.");
                 writer.AddEvent(Writer, TraceEventKind.Return, "The write is done.");
             }),
         };
@@ -49,25 +50,26 @@ internal sealed partial class StaleLeaderSystem
                     leader,
                     other,
                     $"{name} sends the new value to {Lanes[other].Id}.",
-                    $"{Lanes[other].Id} stores it.");
+                    $"{Lanes[other].Id} stores it.", label: "new value");
             }
         }
 
-        writer.Send(leader, "message", $"{name} has a majority and acknowledges the write.");
+        writer.Send(leader, Writer, "message", $"{name} has a majority and acknowledges the write.");
+        writer.SetMessageLabel("write");
     }
 
     private static GuardedCommand<StaleLeaderState> Lose(StaleLeaderState state)
     {
         var (what, lane) = state.UnderWay switch
         {
-            StaleLeaderMessage.VoteRequest => ("the request of S2 for a vote", S3),
+            StaleLeaderMessage.VoteRequest => ("the vote request from S2", S3),
             StaleLeaderMessage.Write => ("the write", state.NewLeads ? S2 : S1),
-            _ => ("the acknowledgement", Writer),
+            _ => ("the acknowledgment", Writer),
         };
         var name = $"{what} is lost";
         if (state.Losses == 0)
         {
-            return Cannot(name, state, "This run can lose only one message.");
+            return Cannot(name, state, "This run can lose only one message.", lane, TraceEventKind.Drop);
         }
 
         return Can(name, state with { UnderWay = StaleLeaderMessage.None, Losses = 0 }, writer =>

@@ -90,7 +90,11 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
 
     private GuardedCommand<StaleLeaderState>[] Begin(StaleLeaderState now) =>
     [
-        Can($"S1 is cut off from {model.MajoritySide}", now with { IsCut = true }, S1, TraceEventKind.Partition),
+        Can($"S1 is cut off from {model.MajoritySide}", now with { IsCut = true }, writer =>
+        {
+            writer.AddEvent(S1, TraceEventKind.Partition, $"S1 is cut off from {model.MajoritySide}.");
+            writer.SetData(new NetworkSplit([S1], model.HasFiveServers ? [S2, S3, S5] : [S2, S3]));
+        }),
         Can($"S1 stays in touch with {model.MajoritySide}", now, S1, TraceEventKind.Local),
     ];
 
@@ -98,23 +102,27 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
     {
         if (!now.IsCut)
         {
-            return Can("S2 hears S1 and does not stand", now, S2, TraceEventKind.Local);
+            return Can("S2 hears from S1 and doesn't start an election", now, S2, TraceEventKind.Local);
         }
 
         var next = now with { UnderWay = StaleLeaderMessage.VoteRequest };
-        return Can("S2 stands and asks S3 for its vote", next, writer =>
+        return Can("S2 starts an election and asks S3 for its vote", next, writer =>
         {
-            writer.AddEvent(S2, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands.");
-            writer.Send(S2, "message", "S2 asks S3 for its vote in term 2.");
+            writer.AddEvent(
+                S2,
+                TraceEventKind.Timer,
+                $"S2 hasn't heard from a leader for {model.ElectedAt} ms and starts an election.");
+            writer.Send(S2, S3, "message", "S2 asks S3 for its vote in term 2.");
+            writer.SetMessageLabel("vote");
         });
     }
 
     private static GuardedCommand<StaleLeaderState> Heal(StaleLeaderState now)
     {
-        const string Name = "S1 hears the others again";
+        const string Name = "S1 can reach the others again";
         if (!now.IsCut)
         {
-            return Can("S1 has heard the others all the time", now, S1, TraceEventKind.Local);
+            return Can("S1 never lost contact with the others", now, S1, TraceEventKind.Local);
         }
 
         return Can(Name, now with { IsCut = false }, writer =>
@@ -122,7 +130,7 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
             writer.AddEvent(S1, TraceEventKind.Heal, Sentence(Name));
             if (now.NewLeads)
             {
-                writer.Exchange(S2, S1, "S2 sends S1 a heartbeat of term 2.", "S1 steps down.");
+                writer.Exchange(S2, S1, "S2 sends S1 a heartbeat for term 2.", "S1 steps down.");
             }
         });
     }
@@ -141,7 +149,8 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
             writer =>
             {
                 writer.AddEvent(Writer, TraceEventKind.Invoke, "The writer writes the new value.");
-                writer.Send(Writer, "message", $"The writer sends the new value to {leader}.");
+                writer.Send(Writer, now.NewLeads ? S2 : S1, "message", $"The writer sends the new value to {leader}.");
+                writer.SetMessageLabel("new value");
             });
     }
 
@@ -165,8 +174,8 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
         {
             writer.AddEvent(Reader, TraceEventKind.Invoke, "The reader reads.");
             var reaction = S1BelievesItLeads(now)
-                ? "S1 believes that it leads."
-                : "S1 knows that it no longer leads, and asks S2.";
+                ? "S1 believes that it's the leader."
+                : "S1 knows that it's no longer the leader, and asks S2.";
             writer.Exchange(Reader, S1, "The reader asks S1 for the value.", reaction);
             if (answer == StaleLeaderModel.NoAnswer)
             {
@@ -174,7 +183,8 @@ internal sealed partial class StaleLeaderSystem(StaleLeaderModel model)
             }
             else
             {
-                writer.Exchange(S1, Reader, $"S1 answers with the {answer}.", $"The reader gets the {answer}.");
+                writer.Exchange(
+                    S1, Reader, $"S1 answers with the {answer}.", $"The reader gets the {answer}.", label: answer);
             }
         });
     }

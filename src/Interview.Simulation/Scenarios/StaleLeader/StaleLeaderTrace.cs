@@ -67,7 +67,10 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
 
     private void Elect()
     {
-        _trace.Add(S2, TraceEventKind.Timer, $"S2 has heard no leader for {model.ElectedAt} ms and stands in term 2.");
+        _trace.Add(
+            S2,
+            TraceEventKind.Timer,
+            $"S2 hasn't heard from a leader for {model.ElectedAt} ms and starts an election in term 2.");
         Exchange(S2, S3, "S2 asks S3 for its vote.", "S3 gets the request and votes for S2.", "S3 sends its vote.");
         if (model.HasFiveServers)
         {
@@ -83,8 +86,8 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
 
     private void Heal()
     {
-        _trace.Add(S1, TraceEventKind.Heal, $"After {ProseNumber.Of(model.HealsAt)} ms S1 hears the others again.");
-        var sent = _trace.Add(S2, TraceEventKind.Send, "S2 sends S1 a heartbeat of term 2.");
+        _trace.Add(S1, TraceEventKind.Heal, $"After {ProseNumber.Of(model.HealsAt)} ms S1 can reach the others again.");
+        var sent = _trace.Add(S2, TraceEventKind.Send, "S2 sends S1 a heartbeat for term 2.");
         _trace.Receive(
             S1, sent, "S1 learns of term 2 and steps down.", new StateChange("role", "follower"));
     }
@@ -101,7 +104,7 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
         }
 
         var done = _trace.Add(S2, TraceEventKind.Send, "S2 has a majority and acknowledges the write.");
-        _trace.Receive(Writer, done, "The writer gets the acknowledgement.");
+        _trace.Receive(Writer, done, "The writer gets the acknowledgment.");
         _trace.Add(Writer, TraceEventKind.Return, "The write is done.");
     }
 
@@ -109,7 +112,7 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
     {
         _trace.Add(Reader, TraceEventKind.Invoke, "The reader reads.");
         var asked = _trace.Add(Reader, TraceEventKind.Send, "The reader asks S1 for the value.");
-        _trace.Receive(S1, asked, $"S1 gets the question. {DescribeOldLeaderReaction()}");
+        _trace.Receive(S1, asked, $"S1 gets the read. {DescribeOldLeaderReaction()}");
         if (model.Answer == StaleLeaderModel.NoAnswer)
         {
             _trace.Add(Reader, TraceEventKind.Return, $"The reader gets no answer: {model.WhyNot}.");
@@ -119,8 +122,8 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
         var speaker = S1;
         if (model.IsHealed)
         {
-            var passedOn = _trace.Add(S1, TraceEventKind.Send, "S1 passes the question on to S2.");
-            _trace.Receive(S2, passedOn, "S2 gets the question.");
+            var passedOn = _trace.Add(S1, TraceEventKind.Send, "S1 forwards the read to S2.");
+            _trace.Receive(S2, passedOn, "S2 gets the read.");
             speaker = S2;
         }
 
@@ -145,22 +148,22 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
     {
         if (model.IsHealed)
         {
-            return "It knows that it no longer leads.";
+            return "It knows that it's no longer the leader.";
         }
 
         if (model.Mode == StaleLeaderScenario.Local)
         {
-            return "It believes that it leads and looks into its memory.";
+            return "It believes that it's the leader and reads its local state.";
         }
 
         if (model.Mode == StaleLeaderScenario.ReadIndex)
         {
-            return $"It asks {model.MajoritySide} to confirm that it leads, and hears nothing.";
+            return $"It asks {model.MajoritySide} to confirm that it's the leader, and hears nothing.";
         }
 
         return model.LeaseLasts
-            ? Text($"By its clock {model.LocalTime:#,0.###} of {model.Lease} ms of its lease are over.")
-            : "Its lease is over.";
+            ? Text($"By its clock {model.LocalTime:#,0.###} of {model.Lease} ms of its lease have elapsed.")
+            : "Its lease has expired.";
     }
 
     private void Exchange(int from, int to, string sends, string receives, string answers)
@@ -168,6 +171,6 @@ internal sealed class StaleLeaderTrace(StaleLeaderModel model)
         var sent = _trace.Add(from, TraceEventKind.Send, sends);
         _trace.Receive(to, sent, receives);
         var answered = _trace.Add(to, TraceEventKind.Send, answers);
-        _trace.Receive(from, answered, $"S{from + 1} gets the answer of {ListLanes(model)[to].Id}.");
+        _trace.Receive(from, answered, $"S{from + 1} gets a response from {ListLanes(model)[to].Id}.");
     }
 }

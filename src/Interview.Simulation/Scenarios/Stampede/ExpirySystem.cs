@@ -96,11 +96,12 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
         var after = state with { Requests = state.Requests + 1 };
         if (state.Requests == ModeledRequests || state.HasOthers)
         {
-            yield return Cannot("another request comes", state, "No more requests arrive before the value is cached.");
+            yield return Cannot(
+                "another request comes", state, "No more requests arrive before the value is cached.", lane: null);
         }
         else if (!state.IsExpired && !RefreshesEarly)
         {
-            yield return Cannot($"{request} computes the value", state, "The value is in the cache.");
+            yield return Cannot($"{request} computes the value", state, "The value is in the cache.", lane: null);
         }
         else
         {
@@ -145,7 +146,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
 
     private GuardedCommand<ExpiryState> Others(ExpiryState state)
     {
-        const string Name = "all other requests come, for other keys too";
+        const string Name = "all other requests arrive, for other keys too";
         var computing = model.Policy == StampedeScenario.None ? (int)Math.Min(int.MaxValue, model.Misses.Value) : 1;
         return Can(
             Name,
@@ -158,7 +159,7 @@ internal sealed class ExpirySystem(StampedeModel model) : GuardedSystem<ExpirySt
         const string Name = "the store answers with the value";
         if (state.Computing == 0)
         {
-            return Cannot(Name, state, "No request is computing the value.");
+            return Cannot(Name, state, "No request is computing the value.", Store);
         }
 
         return Can(Name, state with { IsFresh = true }, writer => writer.Exchange(

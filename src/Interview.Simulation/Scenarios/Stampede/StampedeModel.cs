@@ -160,16 +160,16 @@ internal sealed class StampedeModel
     private string ExplainRecomputes() => Policy switch
     {
         StampedeScenario.None when !IsComputedOnce =>
-            $"The value takes {RecomputeTimeText} to compute, and all {MissesText} requests that come meanwhile "
+            $"The value takes {RecomputeTimeText} to compute, and all {MissesText} requests that arrive in that time "
             + "compute it too.",
         StampedeScenario.XFetch when !IsComputedOnce =>
             $"Early refresh needs no lock, so while one request refreshes others decide to as well: "
             + $"{FormatCount(Recomputes)} recomputations on average instead of {MissesText}.",
         StampedeScenario.SingleFlight =>
-            $"One request computes the value, and in these {RecomputeTimeText}, "
+            $"One request computes the value, and during those {RecomputeTimeText}, "
             + $"{ProseNumber.Count(Misses.Value - 1, "other request")} must wait for it.",
         StampedeScenario.StaleWhileRefresh =>
-            $"One request refreshes the value, and in these {RecomputeTimeText}, "
+            $"One request refreshes the value, and during those {RecomputeTimeText}, "
             + $"{ProseNumber.Count(Misses.Value, "request")} can use the stale one.",
         _ => $"No second request comes in the {RecomputeTimeText} that the value takes to compute.",
     };
@@ -182,7 +182,7 @@ internal sealed class StampedeModel
         var comparison = Survives ? "not more" : "more";
         return $"{expiries}, with {each} each: the store computes "
             + $"{qualifier}{ProseNumber.Count(FormatCount(StoreLoad), "value")} "
-            + $"at the same time, {comparison} than the {ProseNumber.Of(Store)} it can.";
+            + $"at the same time, {comparison} than the {ProseNumber.Of(Store)} it can handle.";
     }
 
     private string DescribeExpiries()

@@ -78,7 +78,7 @@ public sealed class StampedeScenario : IPlayableScenario
     public ImmutableArray<Fix> Fixes { get; } =
     [
         new(
-            "Single flight: one request computes, the others wait",
+            "Single flight",
             "A lease or lock for each key lets the first miss compute and the rest wait for its result. Those requests "
             + "are slower, and if the one that computes dies, its lease has to expire before another can take over.",
             "policy=single-flight"),

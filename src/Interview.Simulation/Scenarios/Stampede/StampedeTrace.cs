@@ -39,7 +39,7 @@ internal sealed class StampedeTrace
             run._trace.Add(
                 Store, TraceEventKind.Violation,
                 $"With all keys, the store computes {model.FormatCount(model.StoreLoad)} values at "
-                + "the worst moment; it can "
+                + "the peak; it can "
                 + $"compute {ProseNumber.Of(model.Store)}.");
         }
 
@@ -49,7 +49,7 @@ internal sealed class StampedeTrace
     private void Expire()
     {
         var computing = _model.Policy == StampedeScenario.None ? _model.Misses.Value : 1;
-        _trace.Add(Cache, TraceEventKind.Timer, "The value of the key expires.", new StateChange("value", "expired"));
+        _trace.Add(Cache, TraceEventKind.Timer, "The cached value expires.", new StateChange("value", "expired"));
         for (var i = 0L; i < Math.Min(MaxShown, computing); i++)
         {
             _trace.AtMicroseconds = i * 1_000_000 / _model.Rate;

@@ -142,7 +142,7 @@ internal sealed class CommitRun
         return (
             RecoveredAt - 1,
             _waiting[0],
-            $"Until the coordinator is back, {names} can neither commit nor abort, and the locks stay.");
+            $"Until the coordinator is back, {names} can neither commit nor abort, and the locks stay held.");
     }
 
     /// <summary>Runs until the coordinator is back.</summary>

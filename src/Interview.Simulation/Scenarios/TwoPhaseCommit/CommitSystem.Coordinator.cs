@@ -1,4 +1,5 @@
 using System.Numerics;
+using Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 using Interview.Simulation.Kernel.Commands;
 using Interview.Simulation.Traces;
 
@@ -18,13 +19,13 @@ internal sealed partial class CommitSystem
         if (HasNoVote(state))
         {
             var aborted = state with { Decision = CommitPart.Aborted };
-            yield return Can("C decides to abort and logs it", aborted, Coordinator, TraceEventKind.Local);
+            yield return Log("C decides to abort and logs it", aborted);
             yield break;
         }
 
         yield return state.Votes == AllParticipantsMask
-            ? Can(Name, state with { Decision = CommitPart.Committed }, Coordinator, TraceEventKind.Local)
-            : Cannot(Name, state, "Not all votes have arrived.");
+            ? Log(Name, state with { Decision = CommitPart.Committed })
+            : Cannot(Name, state, "Not all votes have arrived.", Coordinator);
     }
 
     private bool HasNoVote(CommitState state) => (state.Votes & _noVoterMask) != 0;
@@ -34,7 +35,7 @@ internal sealed partial class CommitSystem
         const string Name = "C crashes";
         if (state.HasCrashed)
         {
-            return Cannot(Name, state, "It can only crash once per run.");
+            return Cannot(Name, state, "It can only crash once per run.", Coordinator, TraceEventKind.Crash);
         }
 
         if (IsAtPoint(state))
@@ -44,10 +45,11 @@ internal sealed partial class CommitSystem
 
         if (_crashPoint == TwoPhaseCommitScenario.NoCrash)
         {
-            return Cannot(Name, state, "With these settings, it never crashes.");
+            return Cannot(Name, state, "With these settings, it never crashes.", Coordinator, TraceEventKind.Crash);
         }
 
-        return Cannot(Name, state, $"With these settings, it only crashes {PointInWords}.");
+        return Cannot(
+            Name, state, $"With these settings, it only crashes {PointInWords}.", Coordinator, TraceEventKind.Crash);
     }
 
     private string PointInWords => _crashPoint switch
@@ -81,18 +83,31 @@ internal sealed partial class CommitSystem
             .Where(item => IsDecided(item.Item) || state.Mail[item.Index] == CommitMail.Decision)
             .Sum(item => BitOf(item.Index));
         var next = state with { IsDown = false, Decision = decision, Told = notifiedMask };
-        var who = _isReplicated ? "another coordinator takes over" : "C starts again";
+        var who = _isReplicated ? "another coordinator takes over" : "C restarts";
         var log = state.Decision switch
         {
-            CommitPart.Committed => "finds the decision to commit",
-            CommitPart.Aborted => "finds the decision to abort",
-            _ => "finds no decision and aborts",
+            CommitPart.Committed => " and finds the decision to commit",
+            CommitPart.Aborted => " and finds the decision to abort",
+            _ => ", finds no decision, and aborts",
         };
-        return Can($"{who}, {log}", next, Coordinator, TraceEventKind.Restart);
+        return Can($"{who}{log}", next, Coordinator, TraceEventKind.Restart);
     }
 
     private static GuardedCommand<CommitState> SendDecision(CommitState state, int i) => Can(
         $"C tells {Name(i)} the decision",
         WithMail(state, i, CommitMail.Decision) with { Told = state.Told | BitOf(i) },
-        writer => writer.Send(Coordinator, Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}."));
+        writer =>
+        {
+            writer.Send(Coordinator, LaneOf(i), Name(i), $"C tells {Name(i)} the decision: {Word(state.Decision)}.");
+            writer.SetData(new CommitMessage(CommitMessageKind.Decide, ToDecision(state.Decision)));
+        });
+
+    private static GuardedCommand<CommitState> Log(string name, CommitState decided) => Can(name, decided, writer =>
+    {
+        writer.AddEvent(Coordinator, Sentence(name));
+        writer.SetData(ToDecision(decided.Decision));
+    });
+
+    private static CommitDecision ToDecision(CommitPart outcome) =>
+        outcome == CommitPart.Committed ? CommitDecision.Commit : CommitDecision.Abort;
 }

@@ -1,3 +1,4 @@
+using Interview.Simulation.Clusters.Protocols.TwoPhaseCommit;
 using Interview.Simulation.Kernel.Commands;
 using Interview.Simulation.Traces;
 
@@ -13,7 +14,11 @@ internal sealed partial class CommitSystem
         {
             case CommitMail.None when state is { IsDown: false, Decision: CommitPart.Working }:
                 yield return Can($"C asks {name} for its vote", WithMail(state, i, CommitMail.Question), writer =>
-                    writer.Send(Coordinator, name, $"C asks {name} for its vote."));
+                {
+                    writer.Send(Coordinator, LaneOf(i), name, $"C asks {name} for its vote.");
+                    writer.SetData(new CommitMessage(CommitMessageKind.Prepare));
+                    writer.SetMessageLabel("vote");
+                });
                 break;
             case CommitMail.Question:
                 yield return Vote(state, i);
@@ -52,8 +57,11 @@ internal sealed partial class CommitSystem
             WithMail(state, i, CommitMail.Vote) with { Parts = state.Parts.With(i, part) },
             writer =>
             {
-                writer.Receive(LaneOf(i), name, $"{name} is asked, and {effect}.");
-                writer.Send(LaneOf(i), name, $"{name} votes {vote}.");
+                writer.Receive(LaneOf(i), name, $"{name} is asked to vote, and {effect}.");
+                writer.Send(LaneOf(i), Coordinator, name, $"{name} votes {vote}.");
+                writer.SetData(
+                    new CommitMessage(part == CommitPart.InDoubt ? CommitMessageKind.Yes : CommitMessageKind.No));
+                writer.SetMessageLabel(vote);
             });
     }
 
@@ -62,14 +70,14 @@ internal sealed partial class CommitSystem
         var name = Name(i);
         if (state.IsDown)
         {
-            return Can($"the vote of {name} finds C down", WithMail(state, i, CommitMail.Answered), writer =>
-                writer.Drop(Coordinator, name, $"The vote of {name} finds C down."));
+            return Can($"the vote from {name} finds C down", WithMail(state, i, CommitMail.Answered), writer =>
+                writer.Drop(Coordinator, name, $"The vote from {name} finds C down."));
         }
 
         return Can(
-            $"C receives the vote of {name}",
+            $"C receives the vote from {name}",
             WithMail(state, i, CommitMail.Answered) with { Votes = state.Votes | BitOf(i) },
-            writer => writer.Receive(Coordinator, name, $"C receives the vote of {name}."));
+            writer => writer.Receive(Coordinator, name, $"C receives the vote from {name}."));
     }
 
     private static CommitState WithMail(CommitState state, int i, CommitMail mail) =>
@@ -92,7 +100,7 @@ internal sealed partial class CommitSystem
         }
         else if (state.Parts[i] == CommitPart.InDoubt)
         {
-            yield return Cannot(abortName, state, "It has voted yes: only the decision can free its locks.");
+            yield return Cannot(abortName, state, "It has voted yes: only the decision can free its locks.", LaneOf(i));
             yield return AskPeers(state, i);
         }
     }
@@ -102,7 +110,7 @@ internal sealed partial class CommitSystem
         var name = $"{Name(i)} asks the other participants";
         if (!_peersTalk)
         {
-            return Cannot(name, state, "With these settings, participants can't contact each other.");
+            return Cannot(name, state, "With these settings, participants can't contact each other.", LaneOf(i));
         }
 
         var peers = Enumerable.Range(0, _participantCount)
@@ -110,7 +118,7 @@ internal sealed partial class CommitSystem
             .ToArray();
         if (peers.Length == 0)
         {
-            return Cannot(name, state, "All are in doubt, so no participant can help.");
+            return Cannot(name, state, "All are in doubt, so no participant can help.", LaneOf(i));
         }
 
         // The enum's order prefers a peer that has aborted or committed to one that hasn't voted.
@@ -122,9 +130,11 @@ internal sealed partial class CommitSystem
                 ? $"{Name(peer)} has not voted, and aborts."
                 : $"{Name(peer)} knows the decision.";
             writer.Exchange(LaneOf(i), LaneOf(peer), $"{Name(i)} asks {Name(peer)}.", reaction);
+            writer.SetMessageData(new CommitMessage(CommitMessageKind.Ask));
             writer.Exchange(
                 LaneOf(peer), LaneOf(i), $"{Name(peer)} answers: {Word(outcome)}.",
                 $"{Name(i)} has {Word(outcome)} too.");
+            writer.SetMessageData(new CommitMessage(CommitMessageKind.Decide, ToDecision(outcome)));
         });
     }
 }

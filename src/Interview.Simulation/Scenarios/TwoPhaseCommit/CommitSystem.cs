@@ -53,7 +53,7 @@ internal sealed partial class CommitSystem : GuardedSystem<CommitState>
             "nobody-waits",
             state => !IsStuck(state),
             state => $"Until the coordinator is back, {string.Join(" and ", InDoubt(state))} can neither commit nor "
-                + "abort, and the locks stay."),
+                + "abort, and the locks stay held."),
     ];
 
     private int AllParticipantsMask => (1 << _participantCount) - 1;

@@ -124,6 +124,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
         var run = new CommitRun(settings, seed);
         var blockedMs = run.BlockedMicroseconds / 1_000;
         var outcome = run.IsCommitted ? "commit" : "abort";
+        var everyone = run.Options.Participants == 2 ? "Both" : $"All {run.Options.Participants}";
         return new RunBuilder(this, settings, seed)
             .Fact(
                 "in-doubt",
@@ -139,7 +140,7 @@ public sealed class TwoPhaseCommitScenario : IPlayableScenario
             .Verdict(
                 "atomic",
                 run.Agrees,
-                FormattableString.Invariant($"All {run.Options.Participants} {outcome} in the end."))
+                $"{everyone} {outcome} in the end.")
             .Verdict("nobody-waits", run.Waiting == 0, ExplainWaiting(run, blockedMs))
             .Build(run.Trace());
     }

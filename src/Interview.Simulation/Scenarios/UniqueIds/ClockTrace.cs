@@ -75,7 +75,7 @@ internal sealed class ClockTrace(UniqueIdsModel model)
     {
         _trace.Add(
             Server, TraceEventKind.Local,
-            $"The server has already used {UniqueIdsModel.ChangeMs - 1} ms, so it waits until its clock shows more.");
+            $"The server has already used {UniqueIdsModel.ChangeMs - 1} ms, so it waits until its clock passes that.");
         SetTime(UniqueIdsModel.ChangeMs + model.SetBackMs);
         var sent = _trace.Add(
             Server, TraceEventKind.Send, $"The server saves an order with the ID {UniqueIdsModel.ChangeMs}-1-0.",

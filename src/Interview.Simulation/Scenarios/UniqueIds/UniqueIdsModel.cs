@@ -61,11 +61,11 @@ internal sealed class UniqueIdsModel
 
     public string Reason => Scheme switch
     {
-        UniqueIdsScenario.Clock when SetBackMs == 0 => "The clock never shows a time again, so each ID is new.",
+        UniqueIdsScenario.Clock when SetBackMs == 0 => "The clock never repeats a timestamp, so each ID is new.",
         UniqueIdsScenario.Clock =>
-            $"The clock shows {ProseNumber.Count(SetBackMs, "millisecond")} a second time, so "
+            $"The clock repeats {ProseNumber.Count(SetBackMs, "millisecond")}, so "
             + $"{ProseNumber.Count(Text(Duplicates), "ID")} {(Text(Duplicates) == "1" ? "is" : "are")} created twice.",
-        UniqueIdsScenario.ClockChecked => "The server uses no millisecond twice, so each ID is new.",
+        UniqueIdsScenario.ClockChecked => "The server never reuses a millisecond, so each ID is new.",
         UniqueIdsScenario.SameNumber =>
             $"Both servers have the number 1, so {Text(Duplicates)} IDs are created on one and then on the other.",
         UniqueIdsScenario.Random =>

@@ -7,7 +7,7 @@ using Interview.Simulation.Programs;
 namespace Interview.Simulation.Scenarios.VersionCheck;
 
 /// <summary>A scenario on optimistic locking: writers update a row only if its version is unchanged.</summary>
-public sealed class VersionCheckScenario : IPlayableScenario
+public sealed class VersionCheckScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Writers = "writers";
     internal const string Arrival = "arrival";
@@ -110,6 +110,16 @@ public sealed class VersionCheckScenario : IPlayableScenario
             system.InTheEnd("all-stored", state => state.Counters[StoredCounter] == writers));
     }
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+    [
+        ("v", "seen"),
+        ("stored", "saved"),
+        ("read version -> v", "reads the row and its version"),
+        ("compare-and-set version from v to v + 1 or retry", "saves if the version is unchanged"),
+        ("compare-and-set version from v to v + 1 or stop", "saves if the version is unchanged"),
+        ("count stored", ""),
+    ];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -144,7 +154,10 @@ public sealed class VersionCheckScenario : IPlayableScenario
             _ => "read version -> v\n"
                 + $"compare-and-set version from v to v + 1 or {(triesAgain ? "retry" : "stop")}; count stored"),
         broken: state => FormattableString.Invariant(
-            $"{state.Counters[0]} of {writers} writers could store their change; the others didn't try again."));
+            $"{state.Counters[0]} of {writers} writers saved their change; the others didn't try again."))
+    {
+        DescribeStatement = executed => executed.Statement is Count ? "reports success" : null,
+    };
 
     private static int? RetriesOf(Settings settings) => settings.Text(Retries) == Unlimited
         ? null
@@ -170,7 +183,7 @@ public sealed class VersionCheckScenario : IPlayableScenario
                 + "between its read and its write, and none retries.";
         }
 
-        return $"In {ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} schedules some writer "
-            + "fails at its first attempt, and none retries.";
+        return $"In {ProseNumber.Of((long)space.Wrong)} of {ProseNumber.Of((long)space.Total)} interleavings, some "
+            + "writer fails on its first attempt, and none retries.";
     }
 }

@@ -98,7 +98,7 @@ internal static class VersionCheckTrace
         if (rounds.Rounds is null)
         {
             var resend = failed == 1 ? "resends" : "resend";
-            return Invariant($"{failed} of {rounds.Writers} writers {resend} a version that never comes back.");
+            return Invariant($"{failed} of {rounds.Writers} writers {resend} a version that will never match.");
         }
 
         var have = failed == 1 ? "has" : "have";

@@ -9,7 +9,7 @@ namespace Interview.Simulation.Scenarios.WriteSkew;
 /// <summary>
 /// A scenario in which transactions read the same rows, write different ones, and together violate a constraint.
 /// </summary>
-public sealed class WriteSkewScenario : IPlayableScenario
+public sealed class WriteSkewScenario : IPlayableScenario, IHasDisplayNames
 {
     internal const string Level = "level";
     internal const string Repair = "repair";
@@ -103,6 +103,29 @@ public sealed class WriteSkewScenario : IPlayableScenario
     /// <inheritdoc/>
     public IModel Model(Settings settings) => WriteSkewProgram.Build(settings).ToModel("one-on-call");
 
+    IEnumerable<(string Code, string Text)> IHasDisplayNames.DisplayNames =>
+    [
+        ("a", "row A"),
+        ("b", "row B"),
+        ("a_seen", "seen in A"),
+        ("b_seen", "seen in B"),
+        ("on_call", "on call"),
+        ("read a -> a_seen", "reads row A"),
+        ("read b -> b_seen", "reads row B"),
+        ("read a -> a_seen for update", "locks row A"),
+        ("read b -> b_seen for update", "locks row B"),
+        ("require a_seen + b_seen >= 2", "checks that it saw two doctors on call"),
+        ("write a = 0", "goes off call"),
+        ("write b = 0", "goes off call"),
+        ("update on_call = on_call - 1 when on_call >= 2", "lowers the shared count if two are on call"),
+        ("c", "row C"),
+        ("c_seen", "seen in C"),
+        ("read c -> c_seen", "reads row C"),
+        ("read c -> c_seen for update", "locks row C"),
+        ("require a_seen + b_seen + c_seen >= 2", "checks that it saw at least two doctors on call"),
+        ("write c = 0", "goes off call"),
+    ];
+
     /// <inheritdoc/>
     public ScenarioRun Run(Settings settings, ulong seed)
     {
@@ -139,10 +162,12 @@ public sealed class WriteSkewScenario : IPlayableScenario
         var total = ProseNumber.Of((long)space.Total);
         if (space.Wrong.IsZero)
         {
-            return $"In all {total} schedules a doctor stays; in {ProseNumber.Of(aborted)} a transaction is refused.";
+            return $"In all {total} interleavings, a doctor stays; in {ProseNumber.Of(aborted)} of them, a "
+                + "transaction is aborted.";
         }
 
-        return $"In {ProseNumber.Of((long)space.Wrong)} of {total} schedules all leave: each counted before the "
+        return $"In {ProseNumber.Of((long)space.Wrong)} of {total} interleavings, every doctor leaves: each counted "
+            + "before the "
             + "others left.";
     }
 

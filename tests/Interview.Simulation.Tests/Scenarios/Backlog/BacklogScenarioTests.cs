@@ -65,7 +65,7 @@ public sealed class BacklogScenarioTests
 
     [Fact]
     public void The_verdict_gives_its_reason_in_numbers() => Assert.Equal(
-        "At most 500 messages wait, and 100 are worked off each second: the last of them waits 5 s, not more than the "
-        + "10 s allowed. What does not fit is refused: 5,500 messages in the burst.",
+        "At most 500 messages wait, and 100 are processed per second: the last of them waits 5 s, within the "
+        + "10 s allowed. The overflow is rejected: 5,500 messages in the burst.",
         Ran.Scenario(Id, "bounded=on&bound=500").Verdicts.Single().Reason);
 }

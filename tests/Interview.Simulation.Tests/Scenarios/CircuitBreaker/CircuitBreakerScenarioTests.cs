@@ -67,7 +67,7 @@ public sealed class CircuitBreakerScenarioTests
             + "at most 7.",
             Ran.Scenario(Id, "").Verdicts[0].Reason);
         Assert.Equal(
-            "Of 6,000 requests in the outage, 6 failed at the dependency, 1 probe included: at most 7 may.",
+            "Of 6,000 requests in the outage, 6 failed at the dependency, 1 probe included: the limit is 7.",
             Ran.Scenario(Id, "breaker=consecutive").Verdicts[0].Reason);
         Assert.Equal(
             "The outage ends after 60 s, and the first call after it succeeds at 60.05 s.",

@@ -75,7 +75,7 @@ public sealed class ClusterSizeScenarioTests
         Assert.Equal(
             [
                 "2 of 4 voters are up, fewer than the majority of 3.",
-                "With nodes that are up 99% of the time, 4 voters have a majority for 99.94%, not more than the "
+                "With nodes that are up 99% of the time, 4 voters have an availability of 99.94%, not more than the "
                 + "99.97% of 3.",
                 "The nodes that are up can all reach each other.",
             ],

@@ -89,7 +89,7 @@ public sealed class DocEditorScenarioTests
 
     [Fact]
     public void The_verdict_says_what_each_author_sees() => Assert.Equal(
-        "1 of 2 edits is kept and 0 refused; aXbcdf was intended, A sees aXbcef and B sees aXbcdf.",
+        "1 of 2 edits is kept and 0 rejected; aXbcdf was intended, A sees aXbcef and B sees aXbcdf.",
         Play("mode=untransformed").Verdict("no-edit-vanishes").Reason);
 
     private static IEnumerable<(int Insert, int Delete)> EveryPlace() =>

@@ -62,7 +62,7 @@ public sealed class FanOutScenarioTests
     public void The_verdict_gives_its_reason_in_numbers()
     {
         Assert.Equal(
-            "With 1% slow calls and a wait for every one of 100 servers, 63.4% of the requests are slow, more "
+            "With 1% slow calls and a fan-out to 100 servers, 63.4% of the requests are slow, more "
             + "than 1%.",
             Ran.Scenario(Id, "").Verdicts.Single().Reason);
         Assert.EndsWith(

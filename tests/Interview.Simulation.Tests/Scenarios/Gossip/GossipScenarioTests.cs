@@ -79,7 +79,7 @@ public sealed class GossipScenarioTests
     {
         // The formula tests check the probability and the rounds against sampling and worked examples.
         Assert.Matches(
-            @"^After 8 rounds, all nodes know with a chance of 82\.[0-9]+%; 99% takes [0-9]+ rounds, and the mean is "
+            @"^After 8 rounds, all nodes know with probability 82\.[0-9]+%; 99% takes [0-9]+ rounds, and the mean is "
             + @"7\.41\.$",
             Ran.Scenario(Id, "").Verdicts[0].Reason);
     }

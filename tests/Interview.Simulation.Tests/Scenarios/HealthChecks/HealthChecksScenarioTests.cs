@@ -60,10 +60,10 @@ public sealed class HealthChecksScenarioTests
         + "the 3,600,000 requests in the hour: more than the 0.1% allowed.")]
     [InlineData("passive=on",
         "The dead server is sent 3 requests in the 0.015 s until it is removed. Clients see 3 errors, less than 0.001% "
-        + "of the 3,600,000 requests in the hour: not more than the 0.1% allowed.")]
+        + "of the 3,600,000 requests in the hour: within the 0.1% allowed.")]
     [InlineData("passive=on&threshold=1&retry=on",
         "The dead server is sent 1 request in the 0.005 s until it is removed. Clients see 0 errors, 0% of the "
-        + "3,600,000 requests in the hour: not more than the 0.1% allowed.")]
+        + "3,600,000 requests in the hour: within the 0.1% allowed.")]
     public void The_verdict_gives_its_reason_in_numbers(string query, string reason) =>
         Assert.Equal(reason, Ran.Scenario(Id, query).Verdicts.Single().Reason);
 }

@@ -77,8 +77,8 @@ public sealed class HeartbeatsScenarioTests
     [Fact]
     public void The_verdicts_give_their_reasons_in_numbers() => Assert.Equal(
         [
-            "A node that dies right after a heartbeat is suspected 3 s later, not more than the 20 s allowed.",
-            "With a loss of 5%, 3 heartbeats in a row are lost once in 2.3 hours on average, more often than once "
+            "A node that dies right after a heartbeat is suspected 3 s later, within the 20 s allowed.",
+            "With a loss rate of 5%, 3 heartbeats in a row are lost once in 2.3 hours on average, more often than once "
             + "a day. A pause of 2 s is not suspected: the detector waits 3 s.",
         ],
         Ran.Scenario(Id, "").Verdicts.Select(verdict => verdict.Reason));

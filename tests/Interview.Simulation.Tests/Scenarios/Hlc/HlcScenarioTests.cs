@@ -31,7 +31,7 @@ public sealed class HlcScenarioTests
         Assert.True(played.Verdict("near-physical-time").Holds);
         Assert.True(played.ShowsViolation());
         Assert.Equal(
-            "In 3 of 14 pairs of a cause and an effect the stamp of the effect is not larger. u is an effect of s, and "
+            "In 3 of 14 cause-and-effect pairs, the effect's timestamp is not larger. u is an effect of s, and "
             + "is stamped 2, not later than 10.",
             played.Verdict("effects-are-later").Reason);
     }

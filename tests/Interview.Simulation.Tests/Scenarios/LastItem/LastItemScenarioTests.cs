@@ -113,7 +113,7 @@ public sealed class LastItemScenarioTests
             .ToArray();
 
         Assert.Equal(["A drop from store", "A receive from store", "store violation"], told.Select(run.Trace.Line));
-        Assert.Contains("no item", told[1].Text, StringComparison.Ordinal);
+        Assert.Contains("sold out", told[1].Text, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -65,7 +65,7 @@ public sealed class LeaseAndFenceScenarioTests
     [Fact]
     public void The_reasons_name_the_times_of_the_run() => Assert.Equal(
         [
-            "A writes at 17 s with token 33 over the write of B at 12 s with token 34.",
+            "A writes at 17 s with token 33 over the write from B at 12 s with token 34.",
             "A wrote at 17 s over what B had written at 12 s.",
         ],
         Ran.Scenario("lease-and-fence", "").Verdicts.Select(verdict => verdict.Reason));

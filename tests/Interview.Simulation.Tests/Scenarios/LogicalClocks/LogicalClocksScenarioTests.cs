@@ -64,7 +64,7 @@ public sealed class LogicalClocksScenarioTests
         Assert.False(Play("").Holds());
         Assert.True(Play("").ShowsViolation());
         Assert.Equal(
-            "4 of the 7 concurrent pairs are taken for a cause and its effect. L(d) = 1 is less than L(b) = 2, but d "
+            "4 of the 7 concurrent pairs are mistaken for cause and effect. L(d) = 1 is less than L(b) = 2, but d "
             + "did not happen before b: the vectors (0,1,0) and (2,0,0) cannot be compared.",
             Play("").Verdict("conclusion-holds").Reason);
         Assert.True(Play("infer=vector").Holds());

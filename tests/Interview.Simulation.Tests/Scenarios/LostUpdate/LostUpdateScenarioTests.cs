@@ -111,8 +111,8 @@ public sealed class LostUpdateScenarioTests
     }
 
     [Theory]
-    [InlineData("", "4 of 6 schedules lose an acknowledged increment; the first of them is ABAB.")]
-    [InlineData("style=row-lock", "All 6 schedules end with the value that was acknowledged.")]
+    [InlineData("", "4 of 6 interleavings lose an acknowledged increment; the first of them is ABAB.")]
+    [InlineData("style=row-lock", "All 6 interleavings end with the value that was acknowledged.")]
     public void The_verdict_gives_its_numbers(string query, string reason) =>
         Assert.Equal(reason, Ran.Scenario(Scenario, query).Verdicts.Single().Reason);
 }

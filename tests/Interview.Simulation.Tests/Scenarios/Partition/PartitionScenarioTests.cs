@@ -61,9 +61,9 @@ public sealed class PartitionScenarioTests
     }
 
     [Theory]
-    [InlineData("keys=5", "1 k1 1 S1, 4 k4 4 S4")]
-    [InlineData("keys=2", "1 k1 1 S1, 5 k1 5 S5")]
-    [InlineData("keys=7&n=7&a=3&b=2", "1 k1 1 S1, 4 k4 4 S4, 6 k6 6 S6")]
+    [InlineData("keys=5", "1 1 1 S1, 4 4 4 S4")]
+    [InlineData("keys=2", "1 1 1 S1, 5 1 5 S5")]
+    [InlineData("keys=7&n=7&a=3&b=2", "1 1 1 S1, 4 4 4 S4, 6 6 6 S6")]
     public void A_client_of_every_side_writes(string query, string writes)
     {
         var invoked = Run(query).Trace.Events.Where(other => other.Kind == TraceEventKind.Invoke);
@@ -84,7 +84,7 @@ public sealed class PartitionScenarioTests
             Run("").Verdicts.Select(verdict => verdict.Reason));
         Assert.Equal(
             ["At most one side can have 3 of 4 votes.",
-                "The sides have 2 + 2 of 4 votes, and 3 are needed: no side goes on."],
+                "The sides have 2 + 2 of 4 votes, and 3 are needed: no side keeps serving."],
             Run("n=4&a=2&b=2&policy=majority").Verdicts.Select(verdict => verdict.Reason));
     }
 

@@ -118,16 +118,16 @@ public sealed class PaxosScenarioTests
     [Theory]
     [InlineData(
         "majority=abc", true,
-        "Proposer 2 breaks the rule when it ignores X, but all goes well by luck: at most 1 of 3 acceptors can accept "
-        + "X in round 1, fewer than the 2 of a majority.")]
+        "Proposer 2 breaks the rule when it ignores X, but gets lucky: at most 1 of 3 acceptors can accept "
+        + "X in round 1, fewer than the 2 needed for a majority.")]
     [InlineData(
         "majority=abc&duel=on", false,
         "Proposer 2 gets Y chosen, proposer 1 tries again in a higher round, ignores Y and gets X chosen.")]
     [InlineData(
         "majority=bc", true,
-        "At most 1 of 3 acceptors can accept X in round 1, fewer than the 2 of a majority: proposer 2 may propose what "
-        + "it likes.")]
-    [InlineData("majority=ab&adopt=on", true, "1 of 2 promises tells of X, so proposer 2 proposes X too.")]
+        "At most 1 of 3 acceptors can accept X in round 1, fewer than the 2 needed for a majority: proposer 2 may "
+        + "propose any value.")]
+    [InlineData("majority=ab&adopt=on", true, "1 of 2 promises reports X, so proposer 2 proposes X too.")]
     public void The_verdict_says_what_happens_with_the_numbers(string query, bool holds, string reason)
     {
         var verdict = Run(query).Verdicts[0];

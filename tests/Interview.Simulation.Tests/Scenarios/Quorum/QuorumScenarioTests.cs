@@ -68,17 +68,17 @@ public sealed class QuorumScenarioTests
         Assert.All(EveryRun, run => Assert.DoesNotContain(run.Facts, fact => fact.Steps.IsEmpty));
 
     [Theory]
-    [InlineData("", false, "W + R = 1 + 1 = 2, not more than N = 3: of 3 read sets among the replicas that are "
+    [InlineData("", false, "W + R = 1 + 1 = 2, not more than N = 3: of 3 read quorums among the replicas that are "
         + "up, 2 miss the write.")]
-    [InlineData("n=3&w=2&r=2", true, "W + R = 2 + 2 = 4, more than N = 3: every read set meets the write.")]
+    [InlineData("n=3&w=2&r=2", true, "W + R = 2 + 2 = 4, more than N = 3: every read quorum sees the write.")]
     [InlineData("n=3&w=2&r=2&down=2", true,
-        "Nothing is promised: a write needs 2 replicas and finds 1, so none is acknowledged.")]
+        "No guarantee applies: a write needs 2 replicas and finds 1, so none is acknowledged.")]
     [InlineData("n=3&w=2&r=2&down=2&sloppy=on", false,
         "1 stand-in acknowledged, so 1 of the N replicas holds the write, and 1 + R = 3, not more than N = 3: once "
-        + "the replicas that were down are back, and before the write is handed to them, of 3 read sets among all, 1 "
+        + "the replicas that were down are back, and before the write is handed to them, of 3 possible read quorums, 1 "
         + "misses the write.")]
     [InlineData("n=3&w=1&r=3&down=1", true, "W + R = 1 + 3 = 4, more than N = 3. Now no read works: it needs 3 "
-        + "replicas and finds 2. Once the others are back, every read set meets the write.")]
+        + "replicas and finds 2. Once the others are back, every read quorum sees the write.")]
     public void The_verdict_gives_its_reason_in_numbers(string query, bool holds, string reason)
     {
         var verdict = Assert.Single(Run(query, 1).Verdicts);

@@ -69,10 +69,11 @@ public sealed class QuorumInversionTests
     }
 
     [Theory]
-    [InlineData("", false, "1 replica has the write: of 9 pairs of read sets, 2 read the new value and then the old.")]
-    [InlineData("progress=2", true, "2 replicas have the write: of 9 pairs of read sets, 0 "
+    [InlineData("", false,
+        "1 replica has the write: of 9 pairs of read quorums, 2 read the new value and then the old.")]
+    [InlineData("progress=2", true, "2 replicas have the write: of 9 pairs of read quorums, 0 "
         + "read the new value and then the old.")]
-    [InlineData("readers=leader", true, "1 replica has the write: of 1 pair of read sets, 0 "
+    [InlineData("readers=leader", true, "1 replica has the write: of 1 pair of read quorums, 0 "
         + "read the new value and then the old.")]
     public void The_verdict_counts_the_pairs(string query, bool holds, string reason)
     {

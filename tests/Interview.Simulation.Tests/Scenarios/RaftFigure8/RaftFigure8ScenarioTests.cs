@@ -112,13 +112,14 @@ public sealed class RaftFigure8ScenarioTests
 
     [Fact]
     public void The_verdict_gives_its_numbers() => Assert.Equal(
-        "S1 counts 3 of 5 copies of the entry of term 2 and calls it committed; then S5 wins with 4 votes and its "
-        + "entry of term 3 replaces it.",
+        "S1 counts 3 of 5 copies of the entry from term 2 and commits it; then S5 wins with 4 votes and its "
+        + "entry from term 3 replaces it.",
         Run("").Verdicts.Single().Reason);
 
     private static readonly string[] Steps =
     [
-        "S1 copies its log to S2", "S1 copies its log to S3", "S1 crashes", "S5 is back", "S5 stands in term 5",
+        "S1 copies its log to S2", "S1 copies its log to S3", "S1 crashes", "S5 is back",
+        "S5 starts an election for term 5",
     ];
 
     private static Finding Search(IModel model) =>

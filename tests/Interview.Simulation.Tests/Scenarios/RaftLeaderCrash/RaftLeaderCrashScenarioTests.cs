@@ -74,11 +74,12 @@ public sealed class RaftLeaderCrashScenarioTests
 
         Assert.Equal(9, names.Length);
         Assert.Equal(
-            ["C1 sends \"add 1\" to S1", "S1 copies its log to S2", "S1 crashes", "S2 stands in term 3"],
+            ["C1 sends \"add 1\" to S1", "S1 copies its log to S2", "S1 crashes", "S2 starts an election for term 3"],
             names[..4]);
         Assert.Equal("C1 sends \"add 1\" to S2", names[6]);
-        Assert.Equal(
-            "S2 violation: \"add 1\" 2", model.Replay(found.Choices.Value).Trace.Lines()[^1]);
+        var trace = model.Replay(found.Choices.Value).Trace;
+        Assert.Equal("S2 violation: \"add 1\"", trace.Lines()[^1]);
+        Assert.EndsWith("has run twice.", trace.Events[^1].Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -104,7 +105,7 @@ public sealed class RaftLeaderCrashScenarioTests
     public void The_verdicts_give_their_numbers() => Assert.Equal(
         [
             "The command was not acknowledged; 1 of 4 possible leaders has it.",
-            "The client asks again, and where the next leader has the command already (S2) it runs 2 times.",
+            "The client retries, and if the next leader already has the command (S2) it runs twice.",
         ],
         Run("").Verdicts.Select(verdict => verdict.Reason));
 

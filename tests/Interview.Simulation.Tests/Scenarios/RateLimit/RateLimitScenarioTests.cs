@@ -66,7 +66,7 @@ public sealed class RateLimitScenarioTests
 
     [Fact]
     public void The_verdict_gives_its_reason_in_numbers() => Assert.Equal(
-        "5 counters, each with the whole limit, let up to 1,000 requests through in a minute: more than the limit of "
-        + "100 and 10%.",
+        "5 counters, each with the full limit, let up to 1,000 requests through in a minute: more than the limit of "
+        + "100 plus 10%.",
         Ran.Scenario(Id, "nodes=5").Verdicts.Single().Reason);
 }

@@ -75,14 +75,14 @@ public sealed class RetryStormScenarioTests
 
     [Theory]
     [InlineData("",
-        "After the dip the 80 requests come with their retries as 160 calls, more than the capacity of 100: all of "
+        "After the dip the 80 requests and their retries add up to 160 calls, more than the capacity of 100: all of "
         + "them fail and are retried, so the goodput stays 0 although the cause is gone.")]
     [InlineData("load=10&attempts=3&layers=3",
         "Even in the dip, the server answers all 10 requests, so none of them is retried.")]
     [InlineData("load=20&attempts=5&layers=2",
         "Even in the dip, the server answers all 20 requests, so none of them is retried.")]
     [InlineData("shedding=on",
-        "The server sheds what is over its capacity, so all 80 requests get an answer as soon as the dip is over, and "
+        "The server sheds the excess load, so all 80 requests get an answer as soon as the dip is over, and "
         + "the retries end.")]
     public void The_verdict_gives_the_reason_that_applies(string query, string reason) =>
         Assert.Equal(reason, Ran.Scenario(Id, query).Verdicts.Single().Reason);

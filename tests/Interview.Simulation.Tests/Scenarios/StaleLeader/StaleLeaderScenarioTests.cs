@@ -53,7 +53,8 @@ public sealed class StaleLeaderScenarioTests
             "S1 answers with the old value at 2,000 ms, although the new one was acknowledged at 1,000 ms.",
             Run("").Verdicts.Single().Reason);
         Assert.Equal(
-            "S1 gives no answer at 2,000 ms: its lease of 150 ms has ended, for its clock has moved on by 2,000 ms.",
+            "S1 gives no answer at 2,000 ms: its lease of 150 ms has ended, because its clock has advanced by 2,000 "
+            + "ms.",
             Run("read=lease").Verdicts.Single().Reason);
     }
 

@@ -103,9 +103,9 @@ public sealed class StampedeScenarioTests
     [Fact]
     public void The_verdicts_give_their_reasons_in_numbers() => Assert.Equal(
         [
-            "The value takes 200 ms to compute, and all 200 requests that come meanwhile compute it too.",
+            "The value takes 200 ms to compute, and all 200 requests that arrive in that time compute it too.",
             "1 key expires, with 200 recomputations each: the store computes 200 values at the same time, more than "
-            + "the 50 it can.",
+            + "the 50 it can handle.",
         ],
         Ran.Scenario(Id, "").Verdicts.Select(verdict => verdict.Reason));
 }

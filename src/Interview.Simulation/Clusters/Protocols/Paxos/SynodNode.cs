@@ -103,6 +103,9 @@ public sealed class SynodNode : INode<SynodProcess, SynodMessage>, INarratedNode
     public string Describe(in SynodMessage message) => SynodText.DescribeMessage(message);
 
     /// <inheritdoc/>
+    public string Label(in SynodMessage message) => SynodText.GetLabel(message);
+
+    /// <inheritdoc/>
     public void Describe(int self, in SynodProcess state, ICollection<StateChange> into) =>
         SynodText.DescribeState(self < _options.Acceptors, state, into);
 

@@ -23,9 +23,16 @@ internal static class SynodText
             SynodMessageKind.Promise => $"a promise for round {round}, {message.Value} accepted in round {before}",
             SynodMessageKind.Accept => $"Accept {message.Value} in round {round}",
             SynodMessageKind.Accepted => $"Accepted {message.Value} in round {round}",
-            _ => $"a refusal of round {round} (round {before} is promised)",
+            _ => $"a rejection of round {round} (round {before} is promised)",
         };
     }
+
+    public static string GetLabel(in SynodMessage message) => message.Kind switch
+    {
+        SynodMessageKind.Prepare or SynodMessageKind.Accept or SynodMessageKind.Accepted => DescribeMessage(message),
+        SynodMessageKind.Promise => $"promise for round {Number(message.Round)}",
+        _ => $"rejection of round {Number(message.Round)}",
+    };
 
     public static void DescribeState(bool isAcceptor, in SynodProcess state, ICollection<StateChange> into)
     {

@@ -33,6 +33,7 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         for (var i = 0; i < options.Servers; i++)
         {
             writer.AddEvent(i, $"{Name(i)} starts.");
+            writer.MarkRoutine();
             if (!Initial.IsUp(i))
             {
                 writer.AddEvent(i, TraceEventKind.Crash, $"{Name(i)} is down.");
@@ -58,10 +59,10 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         var from = Name(leader);
         var to = Name(follower);
         var log = after[follower].Log;
-        var request = $"{from} sends {to} what it lacks, with commit index {before[leader].Commit}.";
-        var handling = log.Equals(before[follower].Log) ? $"{to} has all of it." : $"{to} stores it: {log}.";
+        var request = $"{from} copies its log to {to}.";
+        var handling = log.Equals(before[follower].Log) ? $"{to} already has all of it." : $"{to} stores it: {log}.";
         var outcome = after[leader].Commit > before[leader].Commit
-            ? $"{from} calls its log committed up to entry {after[leader].Commit}."
+            ? $"{from} commits its log up to entry {after[leader].Commit}."
             : $"{from} knows that {to} has its log.";
         writer.Call(leader, follower, (request, handling, $"{to} answers {from}.", outcome));
     }
@@ -81,18 +82,18 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         var name = $"{Name(leader)} copies its log to {Name(follower)}";
         if (!group.IsUp(follower))
         {
-            return Cannot(name, group, $"{Name(follower)} is down.");
+            return Cannot(name, group, $"{Name(follower)} is down.", leader);
         }
 
         if (WhyNotCopy(group, leader, follower) is { } refusal)
         {
-            return Cannot(name, group, refusal);
+            return Cannot(name, group, refusal, leader);
         }
 
         var servers = Calls.Replicate(group.Servers, leader, follower);
         if (servers == group.Servers)
         {
-            return Cannot(name, group, "It has the log and knows what is committed.");
+            return Cannot(name, group, "It has the log and knows what is committed.", leader);
         }
 
         return Can(
@@ -114,11 +115,11 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
     private GuardedCommand<RaftGroup> StartElection(RaftGroup group, int server)
     {
         var term = group.Servers[server].Term + 1;
-        var name = $"{Name(server)} stands in term {term}";
+        var name = $"{Name(server)} starts an election for term {term}";
         var refusal = WhyNotStand(group, server) ?? WhyNotInTerm(term);
         if (refusal is not null)
         {
-            return Cannot(name, group, refusal);
+            return Cannot(name, group, refusal, server);
         }
 
         return Can(
@@ -136,18 +137,18 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
         var term = servers[candidate].Term;
         var log = group.Servers[voter].Log;
         var isGranted = servers[voter].VotedFor == candidate && servers[voter].Term == term;
-        var name = isGranted ? $"{to} votes for {from}" : $"{to} refuses {from} its vote";
+        var name = isGranted ? $"{to} votes for {from}" : $"{to} denies {from} its vote";
         var reason = servers[voter].VotedFor >= 0
             ? $"it has voted for {Name(servers[voter].VotedFor)}"
             : $"its log, {log}, is newer";
         if (!group.IsUp(voter))
         {
-            return Cannot(name, group, $"{to} is down.");
+            return Cannot(name, group, $"{to} is down.", voter);
         }
 
         if (servers == group.Servers)
         {
-            return Cannot(name, group, $"{char.ToUpperInvariant(reason[0])}{reason[1..]}.");
+            return Cannot(name, group, $"{char.ToUpperInvariant(reason[0])}{reason[1..]}.", voter);
         }
 
         return Can(name, group with { Servers = servers }, writer =>
@@ -155,8 +156,8 @@ internal abstract class RaftGroupSystem(RaftOptions options, int lastTerm) : Gua
             var request = $"{from} asks {to} for its vote in term {term}.";
             var handling = isGranted ? $"{to}, with log {log}, votes for {from}." : $"{to} refuses: {reason}.";
             var isElected = servers[candidate].Role == RaftRole.Leader;
-            var outcome = isElected ? $"{from} leads term {term}." : $"{from} waits for more.";
-            writer.Call(candidate, voter, (request, handling, $"{to} answers {from}.", outcome));
+            var outcome = isElected ? $"{from} leads term {term}." : $"{from} needs more votes.";
+            writer.Call(candidate, voter, (request, handling, $"{to} answers {from}.", outcome), label: "vote");
         });
     }
 }

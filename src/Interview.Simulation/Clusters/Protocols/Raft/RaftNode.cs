@@ -142,7 +142,7 @@ public sealed class RaftNode : INode<RaftProcess, RaftMessage>, INarratedNode<Ra
         _text.DescribeState(state, into);
 
     /// <inheritdoc/>
-    public string DescribeTimer(int timer) => RaftText.DescribeTimer(timer);
+    public string DescribeFiring(int timer, string process) => RaftText.DescribeFiring(timer, process);
 
     /// <inheritdoc/>
     public string DescribeOperation(long operation) => RaftText.DescribeOperation(operation);

@@ -17,15 +17,17 @@ internal sealed class RaftText(RaftOptions options)
     public string DescribeMessage(RaftMessage message) => message switch
     {
         VoteRequest { IsTrial: true } sent => Text($"a question whether it would vote for it in term {sent.Term}"),
-        VoteRequest sent => Text($"a request for its vote in term {sent.Term}, with a log that ends {End(sent)}"),
+        VoteRequest sent =>
+            Text($"RequestVote (term {sent.Term}, last index {sent.LastIndex}, last term {sent.LastTerm})"),
         VoteReply { IsTrial: true, IsGranted: true } sent => Text($"yes to a trial in term {sent.Term}"),
         VoteReply { IsTrial: true } sent => Text($"no to a trial in term {sent.Term}"),
         VoteReply { IsGranted: true } sent => Text($"a vote in term {sent.Term}"),
-        VoteReply sent => Text($"no vote in term {sent.Term}"),
-        AppendRequest { Entries.Count: 0 } sent => Text($"a heartbeat of term {sent.Term}, commit index {sent.Commit}"),
+        VoteReply sent => Text($"a no vote in term {sent.Term}"),
+        AppendRequest { Entries.Count: 0 } sent =>
+            Text($"a heartbeat for term {sent.Term}, commit index {sent.Commit}"),
         AppendRequest sent => Text($"{Entries(sent)} with commit index {sent.Commit}"),
-        AppendReply { IsAccepted: true } sent => Text($"that its log agrees up to index {sent.Index}"),
-        AppendReply sent => Text($"a refusal in term {sent.Term}"),
+        AppendReply { IsAccepted: true } sent => Text($"an ack up to index {sent.Index}"),
+        AppendReply sent => Text($"a rejection in term {sent.Term}"),
         ClientRequest { Command: var command } =>
             $"\"{DescribeCommand(command.Kind, command.Value)}\"{Serial(", serial", command.Serial)}",
         ClientReply sent => Text($"the result {sent.Value}{Serial(" for serial", sent.Serial)}"),
@@ -70,11 +72,11 @@ internal sealed class RaftText(RaftOptions options)
         _ => null,
     };
 
-    public static string DescribeTimer(int timer) => timer switch
+    public static string DescribeFiring(int timer, string process) => timer switch
     {
-        RaftNode.ElectionTimer => "the election timer",
-        RaftNode.HeartbeatTimer => "the heartbeat timer",
-        _ => "the patience",
+        RaftNode.ElectionTimer => $"the election timer on {process} fires",
+        RaftNode.HeartbeatTimer => $"the heartbeat timer on {process} fires",
+        _ => $"{process} times out",
     };
 
     /// <summary>Formats a serial number after a prefix, or returns empty if deduplication is off.</summary>
@@ -103,10 +105,6 @@ internal sealed class RaftText(RaftOptions options)
         RaftRole.Leader => "leader",
         _ => "follower",
     };
-
-    private static string End(VoteRequest request) => request.LastIndex == 0
-        ? "nowhere"
-        : Text($"at index {request.LastIndex} in term {request.LastTerm}");
 
     private static string Entries(AppendRequest request)
     {

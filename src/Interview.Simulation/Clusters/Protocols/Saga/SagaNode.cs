@@ -120,16 +120,19 @@ public sealed class SagaNode(SagaOptions options)
     public string Describe(in SagaMessage message) => SagaText.DescribeMessage(message);
 
     /// <inheritdoc/>
+    public string Label(in SagaMessage message) => SagaText.GetLabel(message);
+
+    /// <inheritdoc/>
     public void Describe(int self, in SagaProcess state, ICollection<StateChange> into) =>
         SagaText.DescribeState(state, into);
 
     /// <inheritdoc/>
-    public string DescribeTimer(int timer) => timer switch
+    public string DescribeFiring(int timer, string process) => timer switch
     {
-        ResendTimer => "the resend timer",
-        ReadTimer => "the reading timer",
-        SagaHandlers.Succeeds => "the end of the compensation",
-        _ => "the failure of the compensation",
+        ResendTimer => $"the resend timer of {process} fires",
+        ReadTimer => $"{process} looks up the first booking",
+        SagaHandlers.Succeeds => $"{process} cancels its booking",
+        _ => $"{process} fails to cancel its booking",
     };
 
     /// <summary>Sends the orchestrator's current command, unless the saga has ended.</summary>

@@ -10,13 +10,16 @@ public static class SagaPromises
     /// The property that every run eventually completes or compensates all steps. It holds if failures are bounded.
     /// </summary>
     public static Property<ClusterState<SagaProcess, SagaMessage>> Ends { get; } =
-        new("finally all is done or all is compensated", PropertyKind.Eventually, state => IsClean(state.Nodes));
+        new(
+            "eventually, all steps complete or all are compensated",
+            PropertyKind.Eventually,
+            state => IsClean(state.Nodes));
 
     /// <summary>
     /// The invariant that no reader acts on a change that is later compensated. It holds only with pending flags.
     /// </summary>
     public static Property<ClusterState<SagaProcess, SagaMessage>> IsIsolated { get; } =
-        new("nobody acts on what is undone later", PropertyKind.Always, state => !IsMisled(state.Nodes));
+        new("no reader acts on a state that is undone later", PropertyKind.Always, state => !IsMisled(state.Nodes));
 
     /// <summary>The termination and isolation properties.</summary>
     public static ImmutableArray<Property<ClusterState<SagaProcess, SagaMessage>>> Properties { get; } =

@@ -9,15 +9,25 @@ internal static class SagaText
     public static string DescribeMessage(in SagaMessage message) => message.Kind switch
     {
         SagaMessageKind.Do => Text($"\"do step {message.Step}\""),
-        SagaMessageKind.Done => Text($"that step {message.Step} is done"),
-        SagaMessageKind.Refused => Text($"that step {message.Step} cannot be done"),
+        SagaMessageKind.Done => Text($"word that step {message.Step} is done"),
+        SagaMessageKind.Refused => Text($"word that step {message.Step} failed"),
         SagaMessageKind.Undo => Text($"\"compensate step {message.Step}\""),
-        SagaMessageKind.Undone => Text($"that step {message.Step} is compensated"),
-        SagaMessageKind.UndoFailed => Text($"that the compensation of step {message.Step} failed"),
+        SagaMessageKind.Undone => Text($"word that step {message.Step} is compensated"),
+        SagaMessageKind.UndoFailed => Text($"word that the compensation of step {message.Step} failed"),
         SagaMessageKind.Confirm => Text($"\"step {message.Step} is final\""),
-        SagaMessageKind.Confirmed => Text($"that step {message.Step} is marked as final"),
-        SagaMessageKind.Read => Text($"the question what step {message.Step} did"),
+        SagaMessageKind.Confirmed => Text($"word that step {message.Step} is marked as final"),
+        SagaMessageKind.Read => Text($"a question about step {message.Step}"),
         _ => Text($"\"{Format(message.Effect)}\""),
+    };
+
+    public static string GetLabel(in SagaMessage message) => message.Kind switch
+    {
+        SagaMessageKind.Do => Text($"do step {message.Step}"),
+        SagaMessageKind.Undo => Text($"compensate step {message.Step}"),
+        SagaMessageKind.Confirm => Text($"step {message.Step} is final"),
+        SagaMessageKind.Read => Text($"question about step {message.Step}"),
+        SagaMessageKind.Seen => Format(message.Effect),
+        _ => "",
     };
 
     public static void DescribeState(SagaProcess state, ICollection<StateChange> into)

@@ -86,10 +86,10 @@ public sealed class CommitNode(CommitOptions options)
         CommitText.DescribeState(state, Options, into);
 
     /// <inheritdoc/>
-    public string DescribeTimer(int timer) => timer switch
+    public string DescribeFiring(int timer, string process) => timer switch
     {
-        StepTimer => "the next step",
-        TimeoutTimer => "the patience timer",
-        _ => "the question timer",
+        StepTimer => $"{process} takes its next step",
+        TimeoutTimer => $"{process} times out",
+        _ => $"the question timer of {process} fires",
     };
 }

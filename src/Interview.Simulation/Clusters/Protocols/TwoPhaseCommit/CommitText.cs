@@ -19,17 +19,17 @@ internal static class CommitText
 
     public static string DescribeMessage(in CommitMessage message) => message.Kind switch
     {
-        CommitMessageKind.Prepare => "the question whether it can commit",
+        CommitMessageKind.Prepare => "a prepare request",
         CommitMessageKind.Yes => "yes",
         CommitMessageKind.No => "no",
         CommitMessageKind.Decide => $"\"{Format(message.Decision)}\"",
-        CommitMessageKind.Ask => "the question what was decided",
+        CommitMessageKind.Ask => "a decision request",
         CommitMessageKind.InDoubt => "word that it is also in doubt",
         CommitMessageKind.Join => Text($"a call to ballot {message.Ballot}"),
         CommitMessageKind.Joined when message.LoggedIn < 0 => Text($"an empty log for ballot {message.Ballot}"),
         CommitMessageKind.Joined => Text($"its logged \"{Format(message.Decision)}\" for ballot {message.Ballot}"),
         CommitMessageKind.Log => Text($"\"{Format(message.Decision)}\" to log in ballot {message.Ballot}"),
-        _ => Text($"that it is logged in ballot {message.Ballot}"),
+        _ => Text($"an ack for ballot {message.Ballot}"),
     };
 
     public static void DescribeState(CommitProcess state, CommitOptions options, ICollection<StateChange> into)
