@@ -112,7 +112,7 @@ public abstract partial class RestoreTests
     }
 
     [Fact]
-    public async Task A_link_that_was_emailed_since_the_backup_counts_as_sent_only_to_the_address_that_got_it()
+    public async Task An_address_that_was_corrected_since_the_backup_stays_corrected()
     {
         var (team, _, links) = await InviteByEmail("ann", "ben");
         await Send();
@@ -126,7 +126,8 @@ public abstract partial class RestoreTests
         await RestoreNow(backup);
 
         database.Clock.Advance(TimeSpan.FromDays(6));
-        Assert.Equal(["Reminder ann@example.org"], await Send());
+        Assert.Equal(
+            ["Reminder ann@example.org", "Reminder benjamin@example.org"], (await Send()).Order(StringComparer.Ordinal));
     }
 
     [Fact]

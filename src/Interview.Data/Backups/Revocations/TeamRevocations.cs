@@ -2,17 +2,20 @@ using Interview.Data.Model;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Messages;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Backups.Revocations;
 
-/// <summary>Replays the audit entries about members, links, and interviews that a backup lacks.</summary>
+/// <summary>Replays the audit entries about members, links, addresses, and interviews that a backup lacks.</summary>
 /// <param name="members">The members in the old database, by team and user.</param>
 /// <param name="linkHashes">The links of its candidates and assessments, by their IDs.</param>
+/// <param name="addresses">Its candidates' corrected addresses, by their IDs.</param>
 /// <param name="interviews">Its live interviews that were canceled, or whose panel was changed.</param>
 internal sealed class TeamRevocations(
     Dictionary<(Guid Team, Guid User), MemberRow> members,
     Dictionary<Guid, string?> linkHashes,
+    Dictionary<Guid, TeamRevocations.Address> addresses,
     List<(TeamRevocations.InterviewState Row, List<PanelMemberRow> Panel)> interviews)
 {
     /// <summary>The first data format in which an interview has a panel, and can be canceled.</summary>
@@ -25,6 +28,7 @@ internal sealed class TeamRevocations(
         TeamAction.RenewedInvitation,
         TeamAction.ChangedPublicLink,
         TeamAction.AskedForDeletion,
+        TeamAction.CorrectedEmail,
         TeamAction.CanceledInterview, TeamAction.ChangedPanel,
 
         // These entries are only copied. The deletion log repeats what they did.
@@ -39,7 +43,8 @@ internal sealed class TeamRevocations(
             .Concat(old.Assessments.Select(row => new { row.Id, Hash = row.OpenKeyHash }))
             .ToDictionaryAsync(link => link.Id, link => link.Hash);
         var entries = await old.AuditEntries.Where(entry => ReplayedActions.Contains(entry.Act)).ToListAsync();
-        var teams = new TeamRevocations(oldMembers, oldLinkHashes, await ReadInterviews(old, entries));
+        var teams = new TeamRevocations(
+            oldMembers, oldLinkHashes, await ReadAddresses(old, entries), await ReadInterviews(old, entries));
 
         // New owners come first, so that the former ones can leave.
         return
@@ -53,6 +58,21 @@ internal sealed class TeamRevocations(
 
     private static bool IsAboutInterview(AuditEntryRow entry) =>
         entry.Act is TeamAction.CanceledInterview or TeamAction.ChangedPanel;
+
+    private static async Task<Dictionary<Guid, Address>> ReadAddresses(InterviewDb old, List<AuditEntryRow> entries)
+    {
+        // Data formats without corrections also lack one of these columns.
+        var corrected = entries.Where(entry => entry.Act == TeamAction.CorrectedEmail).Select(entry => entry.Subject);
+        var candidates = corrected.ToList();
+        if (candidates.Count == 0)
+        {
+            return [];
+        }
+
+        return await old.Candidates.Where(row => candidates.Contains(row.Id) && row.Email != null)
+            .Select(row => new { row.Id, Address = new Address(row.Email!, row.HasSharedEmail) })
+            .ToDictionaryAsync(row => row.Id, row => row.Address);
+    }
 
     private static async Task<List<(InterviewState, List<PanelMemberRow>)>> ReadInterviews(
         InterviewDb old, List<AuditEntryRow> entries)
@@ -108,6 +128,9 @@ internal sealed class TeamRevocations(
                 var candidate = db.Candidates.Where(row => row.Id == entry.Subject);
                 await InvitationStore.Apply(db, candidate, entry.At, invitation => invitation.Replay(entry, linkHash));
                 return true;
+            case TeamAction.CorrectedEmail when addresses.TryGetValue(entry.Subject, out var address):
+                await CorrectAddress(db, entry, address);
+                return true;
             case TeamAction.ChangedPublicLink:
                 await db.Assessments.Where(row => row.Id == entry.Subject)
                     .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.OpenKeyHash, linkHash));
@@ -118,6 +141,15 @@ internal sealed class TeamRevocations(
             default:
                 return false;
         }
+    }
+
+    /// <summary>Otherwise, the candidate's next link or decision would go to someone else.</summary>
+    private static Task CorrectAddress(InterviewDb db, AuditEntryRow entry, Address address)
+    {
+        var work = new TeamContext(db, entry.Subject, entry.OrganizationId, TeamRole.Viewer, entry.At);
+        var candidate = db.Candidates.Where(row => row.Id == entry.Subject);
+        return CorrectedAddresses.Apply(
+            work, [entry.Subject], () => InvitationStore.SetEmail(candidate, address.Email, address.IsShared));
     }
 
     private async Task UpdateInterviews(InterviewDb db, Guid candidate)
@@ -166,6 +198,8 @@ internal sealed class TeamRevocations(
             throw new InvalidOperationException("In the backup, they're the team's only owner.");
         }
     }
+
+    internal sealed record Address(string Email, bool IsShared);
 
     internal sealed record InterviewState(Guid Id, Guid CandidateId, DateTimeOffset? CanceledAt);
 }
