@@ -100,6 +100,23 @@ public sealed class UnsavedEditTests(Chromium chromium, AppProcess app) : Browse
     }
 
     [Fact]
+    public async Task Leaving_a_page_whose_new_key_is_not_saved_asks_first()
+    {
+        var set = await SetPage.Create(Page, App);
+        var other = await OpenInAnotherBrowser(set);
+        await other.Field("Option 2").FillAsync("Theirs?");
+        await Expect(other.Page.Locator("saved-draft[data-state=saved]")).ToBeAttachedAsync();
+        await Page.Locator(".option-line input[type=radio]:not(:checked)").First.ClickAsync();
+        await Expect(set.Button("Keep mine")).ToBeVisibleAsync();
+
+        await Page.WaitForFunctionAsync("() => !dispatchEvent(new Event('beforeunload', { cancelable: true }))");
+        await set.Button("Keep mine").ClickAsync();
+
+        await Expect(set.Saved).ToBeVisibleAsync();
+        await Page.WaitForFunctionAsync("() => dispatchEvent(new Event('beforeunload', { cancelable: true }))");
+    }
+
+    [Fact]
     public async Task Opening_an_unchanged_set_sends_the_points_that_a_closed_tab_typed()
     {
         var set = await SetPage.Create(Page, App);

@@ -48,6 +48,9 @@ internal sealed class ItemEditSession(TeamItems items, ItemAutosave autosave, Dr
     /// <remarks>They stay out of the draft, where they could replace typing that hasn't arrived yet.</remarks>
     public bool HasUnseenEdits { get; private set; }
 
+    /// <summary>Whether the draft has another key than the text that it began with.</summary>
+    public bool HasNewKey => Draft.Form is { } form && ReadForm(_basis) is { } basis && !form.HasSameKey(basis);
+
     /// <summary>A task that completes when all edits so far have been processed.</summary>
     public Task Saving { get; private set; } = Task.CompletedTask;
 

@@ -143,6 +143,9 @@ public sealed class QuestionForm
         return answer.ToMarkdown();
     }
 
+    internal bool HasSameKey(QuestionForm other) => Truth == other.Truth
+        && Options.Select(option => option.IsCorrect).SequenceEqual(other.Options.Select(option => option.IsCorrect));
+
     internal void TakeAnswer(QuestionForm other)
     {
         Keys = other.Keys;
