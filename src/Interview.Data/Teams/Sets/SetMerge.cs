@@ -30,8 +30,6 @@ public sealed class SetMerge
 
     private static bool Contains<T>(ImmutableArray<T> list, T item) => list.Any(other => AreEqual(other, item));
 
-    private static SetPart WithoutAmounts(SetPart row) => row with { Points = null, Minutes = null };
-
     /// <summary>Sections have no IDs, so they're matched by unchanged content, or else by position.</summary>
     /// <returns>The index of a base section in the edited list, or -1 if it was removed.</returns>
     private static int FindSectionIndex(ImmutableArray<SetSection> basis, int index, ImmutableArray<SetSection> edited)
@@ -152,7 +150,7 @@ public sealed class SetMerge
         // They may have given the same row other points or minutes.
         int FindRow(SetPart row) => theirs.Contains(row)
             ? theirs.IndexOf(row)
-            : theirs.ToList().FindIndex(part => !basis.Contains(part) && WithoutAmounts(part) == WithoutAmounts(row));
+            : theirs.ToList().FindIndex(part => !basis.Contains(part) && part.AsksSame(row));
     }
 
     private SetPart MergeRow(SetPart basis, SetPart mine, SetPart theirs) => mine with

@@ -18,6 +18,9 @@ public abstract record SetPart
 
     /// <summary>Determines whether this is the fixed question with the given ID.</summary>
     public bool IsQuestion(string id) => this is FixedPart part && part.Question == id;
+
+    /// <summary>Determines whether another row differs from this one only in its points or minutes, if at all.</summary>
+    public bool AsksSame(SetPart other) => this == other with { Points = Points, Minutes = Minutes };
 }
 
 /// <summary>A question that every candidate gets. If it has variants, each candidate gets their own.</summary>

@@ -52,7 +52,7 @@ public sealed class SetReplacement
         var importedRows = ListRows(imported.Draft);
         foreach (var row in ListRows(set.Draft))
         {
-            var same = importedRows.FindAll(other => WithoutAmounts(other) == WithoutAmounts(row));
+            var same = importedRows.FindAll(row.AsksSame);
             if (same.Count > 0 && !same.Exists(other => Nullable.Equals(other.Minutes, row.Minutes)))
             {
                 lines.Add($"{labels.Describe(row)}: takes its minutes from the file.");
@@ -60,8 +60,6 @@ public sealed class SetReplacement
         }
 
         return lines;
-
-        static SetPart WithoutAmounts(SetPart row) => row with { Points = null, Minutes = null };
     }
 
     private static List<SetPart> ListRows(SetDefinition set) => [.. set.Sections.SelectMany(section => section.Parts)];
