@@ -1,5 +1,4 @@
 using Interview.Data;
-using Microsoft.Extensions.Configuration;
 
 namespace Interview.Cli;
 
@@ -20,8 +19,4 @@ internal sealed record Defaults
     /// command line must specify the database.
     /// </summary>
     public Func<IReadOnlyList<string>, DatabaseOptions>? Database { get; init; }
-
-    /// <summary>Loads the app's settings.</summary>
-    public Func<IConfiguration> LoadConfiguration { get; init; } =
-        () => new ConfigurationBuilder().AddEnvironmentVariables().Build();
 }

@@ -33,7 +33,6 @@ internal static class Home
                 ? "Using the questions that come with interview. Choose others with --content."
                 : null,
             Database = SiteSettings.ReadDatabase,
-            LoadConfiguration = () => AppLauncher.CreateBuilder([], SiteSettings.AddDefaults).Configuration,
         };
     }
 }

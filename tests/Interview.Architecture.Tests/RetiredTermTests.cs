@@ -39,7 +39,6 @@ public sealed partial class RetiredTermTests
         "src/Interview.Web/Site/Layout",
         "src/Interview.Web/Site/PersonalData",
         "src/Interview.Web/Site/Shortcuts",
-        "src/Interview.Web/Compatibility/Interviews",
     ];
 
     private static readonly string[] ManualPages =
@@ -47,17 +46,13 @@ public sealed partial class RetiredTermTests
         "start", "practice", "study-reference", "ranking-reference", "mocks", "mocks-reference", "code", "scenarios",
     ];
 
-    /// <summary>The reviews' format has the word "dives", which stored replies use.</summary>
-    private static readonly string[] ExemptFiles = ["ReviewFormat.cs", "ReviewPrompt.cs"];
-
     [Fact]
     [Trait("Category", "Sampled")]
     [Trait("Category", "CI")]
     public void A_learner_s_pages_have_no_retired_word()
     {
         var files = SourceFolders
-            .SelectMany(folder => Repository.Files(folder, "*.cs").Concat(Repository.Files(folder, "*.razor")))
-            .Where(file => !ExemptFiles.Contains(Path.GetFileName(file), StringComparer.Ordinal));
+            .SelectMany(folder => Repository.Files(folder, "*.cs").Concat(Repository.Files(folder, "*.razor")));
 
         Repository.AssertNone(Sweep.Sample([.. files]).AsParallel().SelectMany(CheckSource).Order());
     }

@@ -1,7 +1,6 @@
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
-using Interview.Mocks.Verdicts;
 using Interview.Questions.Scripts;
 using Interview.Questions.Tests;
 
@@ -32,7 +31,7 @@ public sealed class DrillTests
         played.Choose("Make the alias");
 
         Assert.Empty(FixOptions.Choose(played.Round, new MockPlace(4, 1), "4"));
-        Assert.DoesNotContain(TestedAnswer.ListForDrills(played.Round), test => test.IsPassed);
+        Assert.False(FixChoice.ListForDrill(played.Round, 1)[0].Option!.Holds);
     }
 
     [Fact]
@@ -129,10 +128,12 @@ public sealed class DrillTests
 
     private static IEnumerable<MockScript> Scripts => PlayedRound.Bank.Mocks.Select(PlayedRound.Bank.Scripts.GetScript);
 
-    /// <summary>A stored round, up to the choice of a fix for two customers who claim the same alias.</summary>
+    /// <summary>A round up to the choice of a fix for two customers who claim the same alias.</summary>
     internal static PlayedRound PlayToTheFixes()
     {
-        var events = StoredRound.Unreviewed.Events.TakeWhile(stored => stored.Kind != MockEventKind.Repaired);
-        return (StoredRound.Unreviewed with { Events = [.. events] }).Resume();
+        var played = new PlayedRound();
+        played.Skip(4);
+        played.Add([RoundAgenda.Ask(4, 1), new(MockRole.Interviewer, MockEventKind.Answered, "4.1")]);
+        return played;
     }
 }

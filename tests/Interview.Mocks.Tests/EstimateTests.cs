@@ -1,6 +1,5 @@
-using Interview.Mocks.Conversation;
-using Interview.Mocks.Estimates;
-using Interview.Mocks.Rounds;
+using Interview.Mocks.Listening;
+using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Tests;
 
@@ -21,51 +20,21 @@ public sealed class EstimateTests
     [InlineData("api-gateway", "requests in flight", "in flight = 140K/s * 100 ms = 14K")]
     [InlineData("region-migration", "first copy", "copy = 20 TB / 62.5 MB/s = 3.7 days")]
     [InlineData("file-sync", "uploads", "uploads = 500M * 500 KB / day = 2.9 GB/s")]
-    public void A_correct_estimate_counts_in_a_message_and_on_the_sheet(string mock, string number, string text)
-    {
-        var spoken = StartSizing(mock);
-        var written = StartSizing(mock);
-
-        spoken.Say(text);
-        written.Write(MockDocument.Results, text);
-
-        Assert.True(IsCorrect(spoken, number));
-        Assert.True(IsCorrect(written, number));
-    }
+    public void A_correct_estimate_is_found(string mock, string number, string text) =>
+        Assert.True(IsFound(mock, number, text));
 
     [Theory]
     [InlineData("url-shortener", "redirects", "70 reads a second and 4,200 writes a second")]
     [InlineData("url-shortener", "redirects", "4,200 reads a day")]
-    [InlineData("url-shortener", "redirects", "Each server takes 5,000 reads a second.")]
     [InlineData("url-shortener", "redirects", "Reads per hour = 4,200")]
     [InlineData("url-shortener", "redirects", "Reads take 5,000 KB/s")]
-    [InlineData("url-shortener", "redirects", "reads per second 1 10 5000 900000")]
     [InlineData("url-shortener", "redirects", "1/s, 10/s, 100/s, 1k/s, 10k/s, 100k/s")]
-    [InlineData("url-shortener", "redirects", "5k reads/s\n90k reads/s\n900k reads/s")]
     [InlineData("hotel-booking", "bookings", "A booking has 5 nights.")]
     [InlineData("hotel-booking", "bookings", "Bookings per second = 400k / 24 / 60 = 278")]
     [InlineData("food-delivery", "open orders", "We take 300,000 orders a day.")]
     [InlineData("file-sync", "uploads", "We upload 250 TB a year.")]
-    public void A_wrong_or_unrelated_number_or_a_series_of_guesses_does_not(string mock, string number, string text)
-    {
-        var round = StartSizing(mock);
-
-        round.Say(text);
-
-        Assert.False(IsCorrect(round, number));
-    }
-
-    [Fact]
-    public void The_answer_to_a_question_about_an_estimate_needs_no_unit()
-    {
-        var round = StartSizing("hotel-booking");
-        round.Say("That's 100 bookings a second.");
-        round.Add([new Cue(CueKind.Point, "1.0").Say("How many bookings is that a second?")]);
-
-        round.Say("about 5");
-
-        Assert.True(IsCorrect(round, "bookings"));
-    }
+    public void A_wrong_or_unrelated_number_is_not_found(string mock, string number, string text) =>
+        Assert.False(IsFound(mock, number, text));
 
     [Fact]
     [Trait("Category", "Sampled")]
@@ -75,21 +44,15 @@ public sealed class EstimateTests
             foreach (var point in PlayedRound.Bank.Scripts.GetScript(mock).Points.Where(
                 point => !point.Numbers.IsEmpty))
             {
-                var round = StartSizing(mock.Slug);
-                round.Say(point.Model!);
-
-                Assert.All(point.Numbers, number => Assert.True(IsCorrect(round, number.Of), point.Model));
+                Assert.All(point.Numbers, number => Assert.True(IsFound(mock.Slug, number.Of, point.Model!)));
             }
         });
 
-    private static PlayedRound StartSizing(string mock)
+    private static bool IsFound(string mock, string name, string text)
     {
-        var round = new PlayedRound(mock);
-        round.Skip(1);
-        return round;
+        var round = new PlayedRound(mock).Round;
+        var number = round.Script.Numbers.Single(number => number.Of == name);
+        var point = new RubricPoint(Stage: 1, Number: 0, Text: "") { Numbers = [number] };
+        return new AnswerListener(round.Bank, text).Detects(round.Mock, point);
     }
-
-    private static bool IsCorrect(PlayedRound played, string name) =>
-        EstimateChecker.FindCorrect(played.Round, played.Round.Script.Numbers.Single(number => number.Of == name))
-            is not null;
 }

@@ -1,6 +1,5 @@
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Runs;
-using Interview.Mocks.Verdicts;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
 
@@ -35,10 +34,10 @@ public sealed class FixRunTests
         var source = MockSource.Deserialize(PlayedRound.Bank.Scripts.CreateSnapshot("url-shortener")!);
         var stored = played.Session with { Snapshot = (source with { Script = Script }).Serialize() };
 
-        var test = Assert.Single(TestedAnswer.ListForDrills(Round.Of(PlayedRound.Bank, stored)!));
+        var choice = Assert.Single(FixChoice.ListForDrill(Round.Of(PlayedRound.Bank, stored)!, drill: 1));
 
-        Assert.Equal(isPassed, test.IsPassed);
-        Assert.Matches($"^“{storedOption}.” .* I haven't run it.$", test.Detail);
+        Assert.Equal((storedOption, isPassed), (choice.Text, choice.Option!.Holds));
+        Assert.EndsWith("I haven't run it.", choice.Outcome, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Interview.Mocks.Conversation;
 using Interview.Mocks.Listening;
 using Interview.Questions.Scripts;
 
@@ -46,7 +47,7 @@ public sealed class ListenerTests
     [InlineData("Last write wins won't work here", false)]
     [InlineData("With last write wins one version gets clobbered, so that is out", false)]
     public void A_red_flag_is_heard_only_if_it_is_proposed(string text, bool isHeard) => Assert.Equal(
-        isHeard, new PlayedRound("file-sync").Round.Listener.Detects(new Phrases("last write wins"), new(text)));
+        isHeard, GetListener(new PlayedRound("file-sync").Round).Detects(new Phrases("last write wins"), new(text)));
 
     [Theory]
     [InlineData("base62 7 characters billion, key value code, click kafka, cache ttl, unique key, 301 cache")]
@@ -60,7 +61,7 @@ public sealed class ListenerTests
         var round = new PlayedRound().Round;
 
         Assert.True(Listener.IsKeywordList(new(text)));
-        Assert.DoesNotContain(round.Script.Points, point => round.Listener.Detects(point, new(text)));
+        Assert.DoesNotContain(round.Script.Points, point => GetListener(round).Detects(point, new(text)));
     }
 
     [Theory]
@@ -90,14 +91,16 @@ public sealed class ListenerTests
         var point = round.Script.Points.Single(point => point.Text.StartsWith(UniqueKey, StringComparison.Ordinal));
         Utterance[] passages = [new("Clicks go to a queue"), new("the db throws for the second guy")];
 
-        Assert.False(round.Listener.Detects(point, passages[1]));
-        Assert.Same(passages[1], round.Listener.Rank(point, passages, passage => passage).First());
+        Assert.False(GetListener(round).Detects(point, passages[1]));
+        Assert.Same(passages[1], GetListener(round).Rank(point, passages, passage => passage).First());
     }
+
+    private static Listener GetListener(Round round) => Listener.ForMock(round.Bank, round.Mock);
 
     private static bool Hears(string mock, string pointStart, string text)
     {
         var round = new PlayedRound(mock).Round;
         var point = round.Script.Points.Single(point => point.Text.StartsWith(pointStart, StringComparison.Ordinal));
-        return round.Listener.Detects(point, new Utterance(text));
+        return GetListener(round).Detects(point, new Utterance(text));
     }
 }

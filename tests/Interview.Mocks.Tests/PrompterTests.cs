@@ -64,6 +64,16 @@ public sealed class PrompterTests
         Assert.Equal("That's our time. Thanks, I enjoyed this.", Next.Words);
     }
 
+    [Theory]
+    [InlineData("So 75 writes/s and 4.5k reads/s", "How long does a code need to be?")]
+    [InlineData("So 75 writes/s and 450k reads/s", "How many links are created in a second")]
+    public void A_point_that_the_candidate_has_typed_is_not_asked_about(string message, string question)
+    {
+        Note([.. RoundAgenda.BeginStage(1), new(MockRole.Candidate, MockEventKind.Said, message)]);
+
+        Assert.StartsWith(question, Next.Words, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_full_answer_gets_a_harder_question_and_a_stuck_candidate_an_easier_one()
     {

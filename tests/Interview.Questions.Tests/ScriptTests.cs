@@ -37,10 +37,9 @@ public sealed class ScriptTests : IDisposable
         Assert.Empty(AnswerProof.Lint(bank));
         Assert.Equal(("replicas", 0), (Assert.Single(script.Intents).Id, script.Intents[0].Prompt));
         Assert.Equal(["replicas"], script.Points[0].Intents);
-        Assert.Equal(
-            (2, 0, "you ignored speed"), (script.Points[2].Stage, script.Points[2].Dive, script.Points[2].Open));
+        Assert.Equal((2, 0), (script.Points[2].Stage, script.Points[2].Dive));
         Assert.Equal("Why not all of them?", script.Dives[0].Ask);
-        Assert.Equal("quorum?w=2&r=2", script.Drills[0].LegacyFixes[0].Run);
+        Assert.Empty(script.Drills[0].Options);
     }
 
     [Fact]

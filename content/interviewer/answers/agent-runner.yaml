@@ -152,32 +152,25 @@ takeaway: The $10 a run matters most. Tokens cost $200,000 a day, far more than 
 points:
   - point: Asks how long a run takes.
     model: How long does a run take, and how many steps does it have?
-    unheard: a question about how long a run takes
   - point: Asks what the tools can change.
     model: What can the tools do? Do they have side effects, like sending email or moving money?
-    unheard: a question about what the tools can change
   - point: Asks whether people approve actions.
     model: Does a person have to approve some actions, and how long can that take?
-    unheard: a question about approvals
   - point: Asks what a run may cost.
     model: Is there a budget for each run, and what do tokens cost us?
-    unheard: a question about what a run may cost
   - point: Estimates how many runs work at once.
     model: At peak, 0.7 runs start each second and last an hour, so by Little's law about 2,500 run concurrently.
-    unheard: how many runs work at once
     heard: ["2500", "2,500", "830", "833", runs … at once, concurrent runs, runs … same time, times 3600]
     ask: How many runs are working at the same time?
     read: operations/capacity
   - point: Sees that tokens cost more than everything else.
     model: A run uses 10 million tokens, or $10. That's $200,000 a day, far more than servers and storage.
-    unheard: what the tokens cost
     heard: [tokens/model … dominate/dominates/bottleneck/expensive, 10 million tokens, dollars … run/day,
       most … cost … tokens/model, quota … limit/capacity/bottleneck]
     ask: What does one run cost, and what is the money spent on?
     read: operations/cost
   - point: Saves every step outside the worker.
     model: Workers are stateless. We persist every step to a database, which holds the run's history.
-    unheard: where a run's steps are saved
     heard: [save/store/persist/record/log/checkpoint … each/every step,
       each/every step … saved/stored/persisted/database/log, history/state … database/postgres, event history]
     ask: Where is a run's history while it works?
@@ -187,7 +180,6 @@ points:
       - We save every step as it happens, not only at the end.
   - point: Gives each run its own sandbox.
     model: Each run executes code in its own isolated sandbox, such as a microVM.
-    unheard: where an agent's code runs
     heard: [own sandbox/container/vm/microvm, sandbox/container/vm/microvm per run,
       each/every run … sandbox/container/vm, code … in a sandbox]
     ask: The agent runs some code. Where, and next to whom?
@@ -199,7 +191,6 @@ points:
     model: >-
       While a run waits for approval, we save its state and release the worker and sandbox. The answer puts it back in
       the queue.
-    unheard: what a run holds while it waits for a person
     heard: [release/free/frees … worker/sandbox, give up … worker, suspend/park … run, waiting … no worker,
       state/saved/marked … waiting]
     ask: An approval takes three days. What does the run hold meanwhile?
@@ -210,7 +201,6 @@ points:
       - The approval makes the run ready again, and any worker can claim it.
   - point: Saves a decision before acting on it.
     model: We save the model's decision before we call the tool, so after a crash we know what was attempted.
-    unheard: when a decision gets saved
     dive: 1
     heard: [save/record/log/write/persist … before … act/acting/execute/executing/call/calling/running,
       record/save/log the intent, write ahead, decision … first]
@@ -220,7 +210,6 @@ points:
     model: >-
       If a tool call has no result, we retry with the same idempotency key. Without one, we look up what happened or ask
       a person.
-    unheard: what happens to a tool call whose outcome is unknown
     dive: 1
     heard: [idempotency key … step/tool/call, step/tool/call … idempotency key, same key, look up … happened,
       check whether … already, unknown … ask/person/human]
@@ -230,7 +219,6 @@ points:
     model: >-
       A prompt can't stop injection. A tool gateway enforces permissions and an allowlist of hosts, and keeps
       credentials away from the model.
-    unheard: where permissions are enforced
     dive: 2
     heard: [credentials/secrets/keys … outside/proxy/gateway, gateway/proxy … checks/enforces/credentials,
       scoped token/credentials, least privilege, allowlist, block/restrict … egress/network, outside the model]
@@ -238,7 +226,6 @@ points:
     read: ai/agents
   - point: Keeps the history within the context window.
     model: When the history nears the context window, we summarize older steps, and keep large results in files.
-    unheard: how the history fits in the context window
     dive: 3
     heard: [summarize/compact … history/context/steps/older, history/context … summary/summarized/compacted,
       notes … file, results … in files]
@@ -246,44 +233,33 @@ points:
     read: ai/agents
   - point: Stops a run that never ends.
     model: The platform caps steps, time, and money for each run, and pauses one that loops without progress.
-    unheard: what stops a run that never ends
     dive: 3
     heard: [cap/limit/max/maximum … steps/spend/tokens/money, step/token/time limit/budget/cap,
       budget … stop/pause/enforce/exceeded, detect … loop]
     ask: It tries the same thing again and again. What ends that?
     read: operations/cost
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Starts a run over after a crash.
-    heard: [restart the run, start over, from scratch, rerun the task]
-    unless: [not, never, don't, resume, checkpoint, saved, costs]
     ask: It had already sent two emails. What does the second try do?
     open: a restart repeats what the run has done
     read: transactions/durable-execution
     dive: 1
   - flag: "\"The system prompt tells it not to.\""
-    heard: [prompt tells/says/forbids … not/never, tell the model not/never, instruct the model not/never]
-    unless: [enforce, gateway, sandbox, not enough, permissions, allowlist]
     ask: The page is more convincing than your prompt. What happens?
     open: you relied on the prompt to enforce a rule
     read: ai/agents
     dive: 2
   - flag: Puts the customer's API keys in the sandbox, where any code that the agent runs can read them.
-    heard: [keys/secrets/credentials … environment variables,
-      put/inject/mount keys/secrets/credentials … sandbox/container]
-    unless: [never, not, "no", proxy, gateway, outside]
     ask: The agent runs a script that prints its environment. What does it see?
     open: code in the sandbox can read the secrets
     read: api/service-identity

@@ -143,23 +143,18 @@ takeaway: >-
 points:
   - point: Asks what the gateway has to do.
     model: "What does the gateway have to do: routing, TLS, authentication, rate limiting?"
-    unheard: a question about what the gateway has to do
   - point: Asks how soon a revoked token must stop working.
     model: When we revoke a token, how soon does it have to stop working?
-    unheard: a question about revoked tokens
   - point: Asks who changes routes, and how often.
     model: Who changes the routes, and how often?
-    unheard: a question about who changes routes
   - point: Gets about 46,000 requests a second, and more at peak.
     model: 4 billion requests a day is about 46,000 a second, and about 140,000 at peak.
-    unheard: an estimate of requests per second
     numbers: [requests]
     heard: ["46,000/46000/46k", "140,000/140000/140k"]
     ask: How many requests is that in a second?
     read: technique/sizing
   - point: Estimates the requests in flight.
     model: By Little's law, 140,000 requests a second at 100 ms each means 14,000 in flight.
-    unheard: how many requests are in flight
     numbers: [requests in flight]
     heard: ["14,000/14000/14k … flight/concurrent/open", little's law … requests, rate times latency]
     ask: How many requests are open at the same moment?
@@ -167,7 +162,6 @@ points:
   - point: Runs interchangeable nodes in several zones.
     model: >-
       Gateway nodes are stateless, behind a load balancer, in three zones, with enough spare capacity to lose one zone.
-    unheard: how the gateway survives losing a node or a zone
     heard: [stateless … zones/balancer, nodes/instances/gateways … three/several/multiple zones,
       any node … any request]
     ask: A zone goes down. What happens to the gateway?
@@ -178,7 +172,6 @@ points:
   - point: Keeps the control plane off the request path.
     model: >-
       The control plane pushes routes to the nodes, which serve from memory and keep the last good config if it's down.
-    unheard: how nodes get their routes
     heard: [routes/config … in memory, last good/known … config/snapshot/routes, control plane … push/pushes,
       push … routes/config … nodes]
     ask: The store with the routes is down. Do requests still get through?
@@ -190,7 +183,6 @@ points:
     model: >-
       The gateway authenticates the caller and passes the identity on. Each service authorizes access to its own
       objects.
-    unheard: who decides on access to an object
     heard: [service … authorize/authorizes/authorization, service … checks/decides … permission/access/owner,
       pass/forward … identity]
     ask: I'm signed in, and I ask for someone else's order. Who stops me?
@@ -202,7 +194,6 @@ points:
   - point: Verifies tokens locally, and handles revocation.
     model: >-
       Nodes verify the token's signature locally with a cached public key, and we push them a list of revoked tokens.
-    unheard: how tokens are verified and revoked
     dive: 1
     heard: [signature/locally … revoked/revocation/denylist/blocklist, push … revoked/revocations, list of revoked,
       denylist/blocklist … memory]
@@ -210,7 +201,6 @@ points:
     read: api/login
   - point: Caps what one service can take up.
     model: "Each service gets a bulkhead: at most 100 requests in flight per node, say, and a 503 beyond that."
-    unheard: how much of the gateway one slow service can take up
     dive: 2
     heard: [bulkhead … service/route, limit/cap … concurrent/concurrency/flight/connections … service/route,
       pool per service/route, per service/route … cap/pool/concurrency, own/separate pool]
@@ -219,41 +209,31 @@ points:
   - point: Rolls out routes in stages.
     model: >-
       A route change goes to one canary node, then a zone, then everywhere, and rolls back automatically if errors rise.
-    unheard: how a route change rolls out
     dive: 3
     heard: [canary … config/route/node/errors, one node/zone … then, roll … stages/gradually, staged rollout]
     ask: The route is valid, but wrong. How many nodes get it before you know?
     read: operations/safe-deploys
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Looks up the route in a database for every request.
-    heard: [look up … route … database, query … database … route]
-    unless: [memory, cache, snapshot, startup]
     ask: That database is down for a minute. What still works?
     open: every request depends on the route database
     read: api/gateway
   - flag: Retries every failed request, even a POST that timed out.
-    heard: [retry every/all/any … request/failure, always retry]
-    unless: [idempotent, budget, safe, idempotency]
     ask: A POST timed out after the service had done the work. What does your retry do?
     open: your retries repeat writes
     read: resilience/retry-budget
     dive: 2
   - flag: Puts business logic in the gateway.
-    heard: [business logic in … gateway, gateway … calculates/computes … price/total]
-    unless: [thin, out of, bff, never]
     ask: Forty teams now ship code in the gateway. What does one bug take down?
     open: your gateway holds business logic
     read: api/gateway

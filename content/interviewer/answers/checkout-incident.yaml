@@ -113,16 +113,12 @@ numbers:
 points:
   - point: Asks who's affected, and since when.
     model: Who's affected, and when did it start? Is it all zones and all cards?
-    unheard: a question about who's affected, and since when
   - point: Asks what else changed.
     model: "What else changed around then: a feature flag, a config, a dependency?"
-    unheard: a question about what else changed
   - point: Asks where a slow request spends its time.
     model: Can I see a trace of a slow checkout? Where does it spend its time?
-    unheard: a question about where a slow request spends its time
   - point: Turns the flag off before explaining everything.
     model: The flag went on in the same minute as the errors. I'd turn it off now, and find the root cause afterward.
-    unheard: what you'd do first to stop the damage
     heard: [turn/switch/flip … flag/loyalty/points … off, turn/switch off … flag/loyalty/points,
       disable/revert … flag/loyalty, flag back]
     ask: Customers are failing right now. What do you do first?
@@ -135,7 +131,6 @@ points:
     model: >-
       Checkout calls the loyalty service inside its transaction, so it holds a database connection for 4 seconds, and
       the pool runs out.
-    unheard: what the connections are waiting for
     heard: [hold/holds/holding/held … connection … call/loyalty/waiting, call/loyalty … inside/within … transaction,
       transaction … open … while/during]
     ask: The database is idle. So why is there no free connection?
@@ -145,7 +140,6 @@ points:
       - Each checkout holds its connection through that 4-second call, so the pool runs out.
   - point: Checks the explanation against the share of failures.
     model: 200 connections held for 4 seconds allow 50 checkouts a second out of 200. That matches the 75% that fail.
-    unheard: whether the explanation fits the share of failures
     heard: ["800 connections", "50 … second … 200/75%/quarter", little's law … connections, "200 … 4 seconds … 50/800"]
     ask: Why do 75% fail, and not all of them?
     read: operations/capacity
@@ -154,7 +148,6 @@ points:
       - Customers start 200 a second, so the other 150, or 75%, time out.
   - point: Confirms the recovery by completed orders.
     model: I'd confirm the recovery by completed orders, because errors also drop when customers give up.
-    unheard: how you'd confirm the recovery
     heard: [watch/check/confirm/verify … orders/success, completed/successful orders/checkouts,
       success rate … back/recovers]
     ask: How do you know that it's over?
@@ -165,7 +158,6 @@ points:
       - The connection pools are no longer full.
   - point: Takes the call out of the transaction.
     model: I'd move the loyalty call out of the transaction, and let a background worker send it later.
-    unheard: where the loyalty call belongs
     heard: [outbox … points/loyalty/order/worker, loyalty/points/call … asynchronously/async/background,
       call … out/outside … transaction, loyalty/points … after … commit]
     ask: We want the points back tomorrow. What has to change first?
@@ -178,7 +170,6 @@ points:
     model: >-
       A bigger pool only moves the queue. The loyalty service still finishes 50 calls a second, so each just waits
       longer.
-    unheard: what a bigger pool would do
     dive: 1
     heard: [more … calls/load/pressure … loyalty, moves/move … queue/bottleneck/problem, loyalty … slower/bottleneck,
       only … symptom]
@@ -187,49 +178,38 @@ points:
   - point: Sees that a small rollout says little about load.
     model: >-
       At 5%, the service saw only 10 calls a second. Going to everyone was 20 times the load, and needed a load test.
-    unheard: what the 5% rollout could show
     dive: 2
     heard: ["20/twenty times", "20x", load test … loyalty/full/peak, smaller steps, "5% … too little/low/small"]
     ask: How much more did the loyalty service get at 18:02?
     read: operations/safe-deploys
   - point: Makes flag changes visible, or undoes them automatically.
     model: I'd show flag changes next to deploys on the dashboard, and roll a flag back automatically when orders drop.
-    unheard: how you'd catch a bad flag sooner
     dive: 3
     heard: [flag changes … dashboard/timeline/deploys/visible, automatic/automatically … rollback/revert/undo,
       treat flags … deploys, annotate … flag]
     ask: Why did we roll back the release, and not the flag?
     read: operations/safe-deploys
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Scales up a database that's idle.
-    heard: [bigger database, scale up … database, add … read replicas]
-    unless: [idle, won't help, wouldn't help, "10%"]
     ask: Which number tells you that the database is short of anything?
     open: you scaled a database that was idle
     read: operations/incident
     dive: 1
   - flag: Restarts everything, and hopes.
-    heard: [restart all/everything, restart … servers/pods, reboot]
-    unless: [won't help, wouldn't help, flag, fill again]
     ask: They're back up, and the same traffic arrives. What's different?
     open: you restarted without a reason
     read: operations/incident
   - flag: Adds retries to an overloaded service.
-    heard: [add/more retries, just retry]
-    unless: [budget, backoff, worse, outbox, worker]
     ask: Most requests fail already. What do more attempts do to the load?
     open: your retries add to the overload
     read: failures/metastable

@@ -103,28 +103,22 @@ takeaway: The 50,000 misses a second matter most. That's already half of what th
 points:
   - point: Asks how stale a value can be.
     model: How stale can a cached value be after a write?
-    unheard: a question about staleness
   - point: Asks whether the cache can lose data.
     model: Can the cache lose data, or does it need persistence?
-    unheard: a question about losing data
   - point: Asks how much the database can take.
     model: How many reads a second can the database handle?
-    unheard: a question about the database's capacity
   - point: Gets about 1.1 TB of memory.
     model: A billion entries with their overhead need about 1.1 TB of memory.
-    unheard: an estimate of the memory
     numbers: [memory]
     ask: How much memory does the whole cache need?
     read: technique/sizing
   - point: Gets 50,000 misses a second.
     model: At a 95% hit rate, the database gets 50,000 misses a second.
-    unheard: an estimate of the misses
     numbers: [misses]
     ask: How many reads still reach the database?
     read: technique/sizing
   - point: Places keys so that few move when a node joins or leaves.
     model: The library maps keys to nodes with consistent hashing, so only one node's share moves when it leaves.
-    unheard: how a key finds its node
     heard: [consistent/rendezvous hashing … key/node/move, key/node … consistent/rendezvous hashing, key … ring,
       key … slots … node]
     ask: An app server has a key. Which node does it ask?
@@ -134,7 +128,6 @@ points:
       - Few keys move when a node joins or leaves, as with consistent hashing.
   - point: Loads from the database on a miss.
     model: On a miss, the app reads the database, and stores the value in the cache with a TTL.
-    unheard: what happens on a miss
     heard: [miss … read/query/load/fetch … database, miss … database … store/fill/set/populate, use cache aside]
     ask: The node doesn't have the key. What happens next?
     read: load/cache-aside
@@ -143,7 +136,6 @@ points:
       - That value is stored in the cache, so later reads hit.
   - point: Deletes the key after the commit.
     model: A write commits to the database first, and then deletes the key from the cache.
-    unheard: what a write does to the cache
     heard: [commit/database … then delete/invalidate, delete/invalidate … after … commit/write/update,
       after … commit/write/update … delete/invalidate]
     ask: Walk me through a write, step by step.
@@ -153,14 +145,12 @@ points:
       - Then the cached entry is deleted, or replaced only if the new version is higher.
   - point: Explains how eviction works in constant time.
     model: For LRU, a hash map points into a doubly linked list. A hit moves to the front, and we evict from the tail.
-    unheard: how a node finds the entry to evict
     dive: 1
     heard: [map/hashmap/table … linked list, move … front/head, evict … tail/back, sample … oldest/evict]
     ask: How do you find that entry without looking at all of them?
     read: load/ttl-invalidation
   - point: Handles a delete that gets lost.
     model: A worker reads the database's change log and repeats each delete, and the TTL is a backstop.
-    unheard: what happens when a delete gets lost
     dive: 2
     heard: [change log/stream … delete/invalidate, cdc/binlog/outbox … delete/invalidate,
       delete/invalidate … cdc/binlog/outbox, ttl … backstop/safety/bounds]
@@ -168,41 +158,31 @@ points:
     read: load/ttl-invalidation
   - point: Protects the database when a node dies.
     model: When a node dies, we cap the reads that reach the database, and shed the excess while the cache refills.
-    unheard: what protects the database when a node dies
     dive: 3
     heard: [cap/limit/throttle … misses/database, shed … load/excess/misses, replica … takes over, promote … replica]
     ask: Two nodes die at peak. What does the database see?
     read: resilience/load-shedding
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Places keys by hash modulo the number of nodes.
-    heard: [mod/modulo n/20, mod/modulo … number of nodes/servers]
-    unless: [consistent, ring, slots, instead of, avoid, would move, rather than]
     ask: One node leaves. How many keys are still where you look for them?
     open: losing one node moves almost every key
     read: partitioning/consistent-hashing
   - flag: Deletes the key only before the database write.
-    heard: [delete/invalidate … then write/update … database, delete/invalidate … before … commit]
-    unless: [again, twice, after, instead of, race]
     ask: A reader comes in between those two steps. What does it cache?
     open: a reader can put the old value back before the write commits
     read: load/cache-aside
     dive: 2
   - flag: Assumes that the database can take over for the cache.
-    heard: [cache … down … just … database, database takes over, database can handle everything]
-    unless: [cap, limit, shed, throttle, overload, can't]
     ask: How many reads a second would that be?
     open: a cache outage takes the database down, too
     read: failures/cascading-failure

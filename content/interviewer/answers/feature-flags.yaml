@@ -133,30 +133,24 @@ takeaway: The 10 MB matter most. The rules are tiny and rarely change, yet they'
 points:
   - point: Asks how soon a change must take effect.
     model: When someone flips a flag, how soon does it have to take effect?
-    unheard: a question about how soon a change takes effect
   - point: Asks how users are targeted.
     model: "How do we target users: by attributes, by list, or by percentage?"
-    unheard: a question about how users are targeted
   - point: Asks what must work while the service is down.
     model: What has to keep working while the flag service is down?
-    unheard: a question about an outage of the flag service
   - point: Gets about 10 million checks a second.
     model: 500,000 requests a second with 20 checks each is 10 million flag checks a second.
-    unheard: an estimate of checks per second
     numbers: [checks]
     heard: ["10 million … checks/evaluations/second", "10m … checks/evaluations/second"]
     ask: How many checks is that in a second?
     read: technique/sizing
   - point: Sees that all rules fit in memory.
     model: 5,000 flags at 2 KB each is 10 MB, so all the rules fit in every server's memory.
-    unheard: how much memory the rules take
     numbers: [all rules]
     heard: ["10 mb", "10mb", rules/flags … fit … memory]
     ask: How big are all the rules together?
     read: technique/sizing
   - point: Evaluates flags inside the server.
     model: An SDK in each server evaluates flags locally, from rules in memory, with no network call.
-    unheard: where flags are evaluated
     heard: [evaluate/evaluates/evaluation … locally/memory/process, local evaluation, library/sdk … memory/copy,
       no network call]
     ask: The code checks a flag. What goes over the network?
@@ -168,7 +162,6 @@ points:
     model: >-
       Every change gets a version and is streamed to the servers. After a reconnect, a server asks for everything since
       its version.
-    unheard: how changes reach the servers in order
     heard: [version … stream/push/poll/since, stream/push/poll … version, change log … order,
       sequence number … changes]
     ask: A server was cut off for a minute. How does it know what it missed?
@@ -178,7 +171,6 @@ points:
       - When it reconnects, it compares versions, and fetches the missed changes or a new snapshot.
   - point: Keeps the rules off phones.
     model: Phones and browsers never get the rules. Our backend evaluates them, and returns only that user's results.
-    unheard: what phones get to see
     heard: [phone/mobile/browser … only … results/values, evaluate … backend/server … phone/mobile/browser,
       phone/mobile/browser … ask/call … backend]
     ask: What does a phone download?
@@ -190,57 +182,44 @@ points:
     model: >-
       I hash the user ID with a per-flag salt into a bucket. Users keep the feature as the percentage grows, and each
       flag picks different users.
-    unheard: how users are picked for a percentage
     dive: 1
     heard: [hash … salt, hash … flag key/name/id, hash … user … flag, salt/seed per flag]
     ask: Ten features are each at 1%. Do the same users get all ten?
     read: partitioning/hash
   - point: Keeps the last known rules in an outage.
     model: If the flag service is down, servers keep using the last known rules, and new ones start from a snapshot.
-    unheard: what servers do during an outage
     dive: 2
     heard: [last known/good, keep … cached/old/last rules/values/flags, start/boot … snapshot/disk, serve stale]
     ask: A server can't reach the service. What does a check return?
     read: resilience/graceful-degradation
   - point: Turns features on in stages, and watches errors.
     model: We roll out in stages, to employees, 1%, 10%, and everyone, and roll back automatically if errors rise.
-    unheard: how a feature is rolled out
     dive: 3
     heard: [stages/gradually/canary/ramp … errors/metrics/rollback, automatic/automatically … rollback/revert,
       error rate … roll back]
     ask: What tells you that a change is bad before everyone has it?
     read: operations/safe-deploys
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Calls the flag service for every check.
-    heard: [call/query/ask … service/redis/database … every/each check,
-      every/each check … calls/queries … service/redis/database]
-    unless: [memory, local, locally, too slow, instead]
     ask: That's 20 calls per request. What happens when they get slow?
     open: every check waits for the network
     read: load/cache-aside
   - flag: Draws a random number for every request.
-    heard: [random number … request/check, math random, roll a dice]
-    unless: [hash, sticky, instead]
     ask: I reload the page. Do I still have the feature?
     open: features come and go for a user
     read: partitioning/hash
     dive: 1
   - flag: Turns all flags off when the service is down.
-    heard: [down/unreachable … all flags … off/false, default everything … off/false]
-    unless: [last known, cached, snapshot, stale]
     ask: A feature launched a year ago is still behind its flag. What do users see?
     open: an outage turns off launched features
     read: resilience/graceful-degradation

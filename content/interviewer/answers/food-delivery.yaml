@@ -138,23 +138,18 @@ takeaway: >-
 points:
   - point: Asks whether a restaurant can say no.
     model: Can a restaurant reject an order, and how long does it have to answer?
-    unheard: a question about whether a restaurant can say no
   - point: Asks when the customer pays.
     model: "When do we charge the customer: at checkout, at pickup, or on delivery?"
-    unheard: a question about when the customer pays
   - point: Asks until when an order can be canceled.
     model: Can customers cancel an order, and until when?
-    unheard: a question about cancellations
   - point: Gets about 35 orders a second, and more at dinner.
     model: 3 million orders a day is about 35 a second, and about 175 at the dinner peak.
-    unheard: an estimate of orders per second
     numbers: [orders]
     heard: ["35/34 … second", "175 … second/peak/dinner"]
     ask: How many orders come in a second, and how many at dinner?
     read: technique/sizing
   - point: Estimates how many orders are open at once.
     model: At 175 orders a second and 40 minutes each, about 420,000 orders are open at once.
-    unheard: how many orders are open at once
     numbers: [open orders]
     heard: ["420,000/420000/420k", little's law … orders, open/active orders … 40 minutes]
     ask: How many orders are in progress at the same time?
@@ -163,7 +158,6 @@ points:
     model: >-
       The order is a state machine: placed, accepted, picked up, delivered, or canceled. Only the order service changes
       its state.
-    unheard: which states an order has, and who changes them
     heard: [state machine, placed/created … accepted … delivered, order service owns, states … transitions]
     ask: Three apps show this order. Who says what its state is?
     read: transactions/saga
@@ -174,7 +168,6 @@ points:
     model: >-
       Every wait has a deadline stored with the order. A sweeper finds overdue ones, and cancels them or asks the next
       courier.
-    unheard: what happens when a restaurant or courier doesn't answer
     heard: [store/persist/save … deadline/timer, sweeper … overdue/expired/orders, durable timer,
       deadline/timeout … database/row/column, delayed message/job]
     ask: The restaurant never answers, and your server has restarted since. Who notices?
@@ -186,7 +179,6 @@ points:
     model: >-
       Courier locations go to an in-memory store like Redis, and from there to the map. They never touch the order
       database.
-    unheard: where couriers' positions go
     heard: [position/location/gps … cache/redis/memory, position/location/gps … separate store/service,
       latest position/location]
     ask: Where do the couriers' positions go?
@@ -198,7 +190,6 @@ points:
     model: >-
       Accept and cancel are both conditional updates, where the state is still placed. One wins, and the other gets a
       409.
-    unheard: how competing changes to an order are settled
     dive: 1
     heard: [conditional update/write, update … where … state/status/version, compare and set/swap, lock … order/row,
       optimistic locking]
@@ -208,7 +199,6 @@ points:
     model: >-
       We authorize the card at checkout, and capture at pickup. If the restaurant rejects the order, we release the
       hold.
-    unheard: when the money moves
     dive: 2
     heard: [hold/authorize/authorization/reserve … capture, capture … pickup/later/delivery,
       hold … charge … pickup/later]
@@ -216,42 +206,32 @@ points:
     read: transactions/saga
   - point: Times the courier by when the food is ready.
     model: I dispatch by counting back from the estimated ready time, so the courier arrives just as the food is done.
-    unheard: when the courier is sent
     dive: 3
     heard: [ready/prep/cooking time … travel/minus/subtract, arrive … when … ready, count/work back/backward … ready,
       delay … dispatch/offer]
     ask: The food takes 15 minutes, and the courier is 6 minutes away. When do you ask them?
     read: messaging/schedulers
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Wraps the card, the restaurant, and the courier in one distributed transaction.
-    heard: [two phase commit, "2pc", distributed transaction]
-    unless: [saga, compensate, avoid, instead, can't]
     ask: The restaurant takes three minutes to answer. What's locked meanwhile?
     open: your transaction waits for people
     read: transactions/saga
     dive: 2
   - flag: Keeps an order's timer in a server's memory.
-    heard: [timer … in memory, in memory timer, settimeout, thread sleeps]
-    unless: [database, durable, sweeper, persist]
     ask: You deploy at dinner. What happens to those timers?
     open: a restart forgets your timers
     read: transactions/durable-execution
   - flag: Sends the nearest courier as soon as the order is placed.
-    heard: [immediately … nearest/closest courier/driver, nearest/closest courier/driver … immediately]
-    unless: [ready, prep, cooking, delay]
     ask: The courier is there, and the kitchen has barely started. Who pays for the wait?
     open: your couriers wait for the kitchen
     read: messaging/schedulers

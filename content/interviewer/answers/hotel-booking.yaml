@@ -161,19 +161,14 @@ takeaway: >-
 points:
   - point: Asks whether guests book a room or a room type.
     model: Does a guest book a specific room, or a room type?
-    unheard: a question about rooms and room types
   - point: Asks whether overbooking is allowed.
     model: Do we allow overbooking, and by how much?
-    unheard: a question about overbooking
   - point: Asks who else sells the rooms.
     model: Do other channels, like travel sites, sell the same rooms?
-    unheard: a question about who else sells the rooms
   - point: Asks about changes and cancellations.
     model: Can guests change their dates or cancel?
-    unheard: a question about changes and cancellations
   - point: Gets about five bookings a second.
     model: 400,000 bookings a day is about five a second, and under 50 at peak.
-    unheard: an estimate of bookings per second
     numbers: [bookings]
     ask: How many bookings is that in a second?
     read: technique/sizing
@@ -181,7 +176,6 @@ points:
     model: >-
       5,000 hotels, 10 room types, and 500 nights make 25 million rows, or 2.5 GB. That fits in a single relational
       database.
-    unheard: how big the inventory is
     heard: [25 million, 2.5 gb, one/single database/postgres/mysql … enough/handle/hold/fits,
       fits … memory/database/machine, no need … shard/sharding]
     ask: How big is the inventory?
@@ -190,7 +184,6 @@ points:
     model: >-
       Searches read availability from a cache that may be stale. A booking always checks the database, which is the
       source of truth.
-    unheard: where searches and bookings get their counts
     heard: [search/searches … cache/copy/replica/memory/stale, cache/copy/replica … search/searches,
       check again … book/booking]
     ask: Which of your requests reach the main database?
@@ -202,7 +195,6 @@ points:
     model: >-
       Each reservation request has an idempotency key with a unique constraint, so a retry or double click returns the
       same booking.
-    unheard: what happens when a booking request is repeated
     heard: [idempotency key … booking/request/retry/unique, booking/request/retry … idempotency key,
       request id … unique/same, retry … same booking, unique … key/reference … retry]
     ask: The answer gets lost, and the guest presses Book again. How many rooms do they have?
@@ -212,7 +204,6 @@ points:
       - The server books only once per key, so the retry returns the existing booking.
   - point: Tells the travel sites off the request path.
     model: A queue for each travel site delivers the new counts asynchronously, so a booking never waits for a site.
-    unheard: how the travel sites hear about a booking
     heard: [outbox … sites/channels/relay/counts, queue per/each site/channel, queue for each site/channel,
       push/send/publish … sites/channels/partners, sites/channels … asynchronously/async/queue]
     ask: A room is sold. How do the travel sites find out, and who waits for that?
@@ -222,14 +213,12 @@ points:
       - A slow site delays only itself, for example because each has its own queue.
   - point: Counts rooms by type and night.
     model: The inventory table has one row per hotel, room type, and date, with the total and the number reserved.
-    unheard: how the inventory is counted
     dive: 1
     heard: [type … night/date/day, count/counter/row per/each night/date/day, night/date … room type]
     ask: What does one row of your inventory stand for?
     read: partitioning/shard-key
   - point: Takes all nights of a stay, or none.
     model: One transaction updates every night of the stay, and rolls back if any night is full.
-    unheard: how a stay of several nights is booked
     dive: 1
     heard: [nights/rows/dates … one/single/same transaction, one/single/same transaction … nights/rows/dates,
       all or nothing, full … roll back]
@@ -239,7 +228,6 @@ points:
     model: >-
       For overbooking, each night has a sell limit above the room count, say 206 for 200 rooms, and we enforce it
       exactly.
-    unheard: how overbooking is controlled
     dive: 2
     heard: [sell/overbooking/booking limit, limit … no shows, no shows … limit/percent/history, overbook by,
       overbooking factor/allowance/percentage, rooms plus … percent]
@@ -247,43 +235,33 @@ points:
     read: concurrency/atomic-conditional-update
   - point: Limits what the travel sites can oversell.
     model: All sites share one pool while there's plenty. We sell the last few rooms only directly, or through one site.
-    unheard: how the last rooms are shared among travel sites
     dive: 3
     heard: [last … rooms … directly/direct/ourselves/own, hold/keep back, safety buffer/margin/stock, allotment,
       quota per site/channel, close/stop … sites/channels, buffer … sites/channels]
     ask: Two sites sell that room within a minute. How do you make that rare?
     read: concurrency/coordination-cost
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Gives each room one flag for "available", with no dates.
-    heard: [available/booked flag/boolean, mark the room as booked/unavailable]
-    unless: [date, night, day, not]
     ask: It's booked for next Friday. Can I have it tonight?
     open: your inventory has no dates
     read: technique/clarify-first
     dive: 1
   - flag: Changes a booking by canceling it, and then booking again.
-    heard: [cancel … then … rebook, cancel and rebook, cancel the old … then … new]
-    unless: [transaction, atomic, not, never]
     ask: The new dates are full. What does the guest have now?
     open: a failed change loses the old booking
     read: concurrency/atomic-op-vs-workflow
     dive: 1
   - flag: Rejects a booking that a travel site has already confirmed.
-    heard: [reject/refuse the site's/partner's/channel's booking, reject/refuse … booking from … site/partner/channel]
-    unless: [can't, cannot, never, not, honor]
     ask: The guest has a confirmation, and stands in the lobby. What does your system know?
     open: you turn down bookings that guests have been promised
     read: transactions/saga

@@ -159,33 +159,26 @@ takeaway: >-
 points:
   - point: Asks who picks the labels, or how many values they have.
     model: Who picks the labels, and how high can their cardinality get?
-    unheard: a question about labels and their values
   - point: Asks how soon an alert must fire.
     model: How soon after something breaks does an alert have to fire?
-    unheard: a question about how fast alerts must be
   - point: Asks how long data is kept.
     model: What's the retention? How long do we keep metrics and logs?
-    unheard: a question about retention
   - point: Asks whether data may be lost.
     model: Is it acceptable to lose some samples or log lines under load?
-    unheard: a question about losing data
   - point: Gets about 5 million samples a second.
     model: >-
       50,000 hosts with 1,000 series each make 50 million series. Sampled every 10 seconds, that's 5 million samples a
       second.
-    unheard: an estimate of the samples per second
     numbers: [samples]
     ask: How many samples arrive in a second?
     read: technique/sizing
   - point: Sees that logs take more space than metrics.
     model: "Logs dominate storage: 43 TB a day, or about 4 TB compressed, against less than 1 TB of metrics."
-    unheard: how logs and metrics compare in size
     heard: [43 tb, logs … dominate/dwarf/bigger/larger, logs … more … than … metrics, logs … terabytes/tb]
     ask: Which takes more space, metrics or logs?
     read: operations/cost
   - point: Batches and buffers on the host.
     model: An agent on each host sends batches, and buffers them on local disk until the gateway acknowledges them.
-    unheard: how data leaves each host
     heard: [agent/host/collector … batches/buffers, buffer … disk/locally, send … in batches]
     ask: The platform is away for a minute. What does a host do with its data?
     read: messaging/back-pressure
@@ -195,7 +188,6 @@ points:
       - The host keeps each batch until the platform acknowledges it.
   - point: Keeps recent samples in memory, and older ones in compressed blocks.
     model: Ingesters keep recent samples in memory, and flush a compressed block to object storage every two hours.
-    unheard: where recent and older samples are stored
     heard: [recent/latest/last … in memory, compressed blocks/chunks, flush/upload … blocks/s3/object, delta encoding,
       hot … cold]
     ask: Where is a sample after a minute, and where after a week?
@@ -205,7 +197,6 @@ points:
       - Older samples are compressed into blocks, on disk or in object storage.
   - point: Keeps old data at a lower resolution.
     model: "We downsample old data: raw samples stay for 30 days, and hourly rollups for 13 months."
-    unheard: what resolution old data has
     heard: [downsample … old/older/hourly/after, old/older … downsample/downsampled/rollup/aggregate,
       hourly values/rollups/averages/aggregates, roll up … hour/minute, lower/coarser resolution]
     ask: Someone graphs a whole year. How many points do you read?
@@ -217,7 +208,6 @@ points:
     model: >-
       Every combination of label values is its own series, so a user ID explodes the cardinality: 200 series can become
       200 million.
-    unheard: what a new label does to the number of series
     dive: 1
     heard: [each/every combination/value/user … series, series … multiply/explode, multiplies … series,
       cardinality … explode/explosion/blows/memory, million series … user]
@@ -226,7 +216,6 @@ points:
   - point: Limits the series of each team.
     model: >-
       Each team gets a quota of active series, and we reject new series above that limit to protect the other teams.
-    unheard: how other teams are protected from one team's series
     dive: 1
     heard: [limit/cap/quota … series/cardinality, series/cardinality limit/cap/quota, reject/refuse … new series]
     ask: How do the other teams stay safe?
@@ -235,7 +224,6 @@ points:
     model: >-
       A full-text index searches fast, but is expensive at 43 TB a day. I'd index only service and time, and scan the
       matching logs.
-    unheard: the trade-off between indexing logs and scanning them
     dive: 2
     heard: [index only … labels/service/time/metadata, only index … labels/service/time/metadata,
       index/indexing … expensive/costs/cheaper, narrow/filter … scan, scan … chunks]
@@ -245,41 +233,31 @@ points:
     model: >-
       I'd add a dead man's switch: an alert that always fires, and an external service that pages us when that heartbeat
       stops.
-    unheard: how you'd notice that the monitoring is down
     dive: 3
     heard: [dead man, dead man's switch, watchdog … outside/external/stops/pages,
       outside/external/independent … monitor/watchdog/check, always firing, test/synthetic signal/metric/alert]
     ask: Your evaluator is dead. Who finds out?
     read: detection/heartbeat-timeout
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Averages the p99 of each host.
-    heard: [average the p99/percentiles, average of the p99/percentiles, mean of the p99]
-    unless: [histogram, buckets, sketch, wrong, can't, never]
     ask: One host has ten requests, and another a million. What does the average of their p99s tell you?
     open: you averaged percentiles
     read: resilience/tail-latency
   - flag: Makes a request wait until the platform has its log line.
-    heard: [log/logs … synchronously, request waits … log, synchronous logging]
-    unless: [async, asynchronous, buffer, never, agent]
     ask: Your platform is slow today. What happens to checkout?
     open: slow logging slows down every service
     read: messaging/inline-vs-async
   - flag: Stores each sample as a row in a relational database.
-    heard: [row per sample, each/every sample … a row, samples/metrics in postgres/mysql]
-    unless: [compress, chunks, blocks, too many, not, timescale]
     ask: How many rows is that in a day?
     open: one row per sample is too many rows
     read: storage/row-column

@@ -128,16 +128,12 @@ takeaway: >-
 points:
   - point: Asks what the second region is for.
     model: "Why do we want a second region: latency, disaster recovery, or data residency?"
-    unheard: a question about the second region's purpose
   - point: Asks how much downtime the move may take.
     model: How much downtime can the migration take? May writes pause briefly?
-    unheard: a question about downtime
   - point: Asks what may be lost when a region dies.
     model: What's our RPO? How much data may we lose when a region dies?
-    unheard: a question about what may be lost with a region
   - point: Estimates how long the first copy takes.
     model: Copying 20 TB over half of the 1 Gbit/s link takes about 89 hours, or almost four days.
-    unheard: how long the first copy takes
     numbers: [first copy]
     heard: [copy/transfer/snapshot … 2/4/two/four days, "44/45/89 hours", tb … gbit/gbps … hours/days]
     ask: How long does it take to get the data across?
@@ -146,14 +142,12 @@ points:
     model: >-
       With the app in Frankfurt and the database in Virginia, ten queries at 90 ms a round trip add 900 ms to every
       page.
-    unheard: what queries across the ocean cost
     numbers: [a page across the ocean]
     heard: ["900 ms", "900ms", "10/ten queries/trips … 90/ocean", every/each query … crosses/ocean/90]
     ask: The app runs in Frankfurt, and its data is in Virginia. How long does a page take?
     read: replication/multi-region
   - point: Gives each customer one home region.
     model: Each customer has one home region that takes all their writes, and a directory tells the routers which one.
-    unheard: which region serves a customer
     heard: [home region, each/every customer/tenant … one region, pin … customer/tenant … region,
       directory … customer/tenant … region]
     ask: A request arrives. Which region may write its data?
@@ -164,7 +158,6 @@ points:
   - point: Moves customers in waves.
     model: >-
       We migrate gradually, in waves: our own account as a canary, then 1% of the European customers, 10%, and the rest.
-    unheard: the order in which customers move
     heard: [in waves/batches, customer/tenant by customer/tenant, one customer/tenant at a time,
       internal/own account/customers first, small group/percentage … first/then]
     ask: Who moves first, and who's next?
@@ -176,7 +169,6 @@ points:
     model: >-
       After the cutover, we reverse the replication, so Virginia stays current, and we can roll back without losing
       writes.
-    unheard: how you'd move a customer back
     heard: [reverse replication, replicate/replication … back, flow … other way, reverse … direction/stream]
     ask: A customer has worked in Frankfurt for an hour, and you find a bug. How do they get back?
     read: operations/safe-deploys
@@ -187,7 +179,6 @@ points:
     model: >-
       Load a snapshot of each shard, and then stream the changes from that snapshot's log position until Frankfurt has
       caught up.
-    unheard: how data is copied while it changes
     dive: 1
     heard: [snapshot/backfill/dump … log/wal/cdc/position/lsn, logical replication … initial/snapshot,
       bulk copy … stream/changes]
@@ -197,7 +188,6 @@ points:
     model: >-
       Freeze the customer's writes in Virginia, wait for replication to catch up, and only then switch the directory and
       activate Frankfurt.
-    unheard: how writes pass from one region to the other
     dive: 2
     heard: [freeze/pause/block/stop … writes … catch/caught/lag/applied, old … refuses/rejects … writes,
       fence … old/virginia/source, read only … then switch/flip]
@@ -207,43 +197,33 @@ points:
     model: >-
       A region can only write while it holds a lease. We fail over after Frankfurt's has expired, so it's fenced, and
       there's no split brain.
-    unheard: what stops the old region from writing after a failover
     dive: 3
     heard: [lease … expire/expires/run, witness, third region/location/vote, fence … before … promote/promoting,
       fence … frankfurt … first/then]
     ask: Frankfurt is fine, and only the link is cut. Who's writing now?
     read: failures/split-brain
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Has the app write to both databases.
     dive: 1
-    heard: [app/application writes to both, dual write, write to both databases]
-    unless: [log, cdc, instead, avoid, diverge]
     ask: One of the two writes fails. Which region is right?
     open: your two copies can drift apart
     read: transactions/dual-write
   - flag: Switches writes by changing DNS.
     dive: 2
-    heard: [switch/flip/change/update … dns]
-    unless: [freeze, fence, directory, refuse, reject, forward]
     ask: Some clients keep the old address for an hour. Where do their writes go?
     open: old clients keep writing to the old region
     read: load/global-traffic
   - flag: Moves everyone in one night.
-    heard: [big bang, move/migrate everyone/everything … night/weekend/once]
-    unless: [waves, gradually, avoid, instead]
     ask: On Monday, Frankfurt can't take the load. How many customers notice?
     open: you move everyone at once
     read: operations/safe-deploys

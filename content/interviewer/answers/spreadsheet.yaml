@@ -154,31 +154,24 @@ takeaway: >-
 points:
   - point: Asks how big a sheet can be.
     model: How big can a sheet get, in cells and in formulas?
-    unheard: a question about the size of a sheet
   - point: Asks what formulas can refer to.
     model: "What can formulas refer to: only this file, or other files and scripts, too?"
-    unheard: a question about what formulas can refer to
   - point: Asks whether rows can be inserted and deleted.
     model: Can people insert and delete rows and columns while others are editing?
-    unheard: a question about inserting and deleting rows
   - point: Asks what happens when two people change one cell.
     model: What should happen when two people edit the same cell at once?
-    unheard: a question about two edits to one cell
   - point: Gets about 50,000 edits a second.
     model: A million open sheets with an edit every 20 seconds make 50,000 edits a second.
-    unheard: an estimate of the edits per second
     numbers: [edits]
     ask: How many edits arrive in a second?
     read: technique/sizing
   - point: Sees that one sheet fits on one server.
     model: Even the largest sheet, 5 million cells at 100 bytes, is 500 MB, so it fits in one server's memory.
-    unheard: how much memory one sheet takes
     heard: [fits … memory/server/process/machine, 500 mb, 2 mb, sheet … small enough]
     ask: How much memory does the largest sheet take?
     read: technique/sizing
   - point: Puts a sheet's edits in one order.
     model: One server owns each sheet and orders its edits, so everyone applies them in the same order.
-    unheard: what orders a sheet's edits
     heard: [one/single server/owner/writer/process … sheet, sheet … one/single server/owner/writer,
       server … orders/numbers/sequences, next revision, route … sheet id]
     ask: Two edits reach two servers. Who decides which came first?
@@ -188,7 +181,6 @@ points:
       - Edits are numbered there, so every browser applies them in the same order.
   - point: Logs an edit before confirming it.
     model: The server appends each edit to a durable, replicated log before it acknowledges and broadcasts it.
-    unheard: when an edit counts as saved
     heard: [log/append/persist/store … before … confirm/ack/acknowledge/broadcast,
       log/append/persist … then … confirm/ack/acknowledge/broadcast, write ahead log,
       after/once … logged/persisted/durable]
@@ -200,7 +192,6 @@ points:
   - point: Stores inputs, and treats results as derived.
     model: >-
       We store the values and formulas that people typed. Computed results are only a cache, which we can recalculate.
-    unheard: what's stored and what's derived
     heard: [results/values … cache/derived/recomputed, store/save/log … inputs/formula, inputs … truth]
     ask: What do you store for a cell with a formula?
     read: streams/event-sourcing
@@ -211,7 +202,6 @@ points:
     model: >-
       Rows and columns have stable IDs. Edits and formulas refer to those instead of positions, so inserting a row
       shifts nothing.
-    unheard: how edits and references follow a row that moves
     dive: 1
     heard: [stable/permanent/unique ids/id, row/rows … id/ids/uuid,
       transform/shift/rebase … address/edit/index/position/references, fractional index]
@@ -221,7 +211,6 @@ points:
     model: >-
       We keep a dependency graph, mark everything downstream of the changed cell as dirty, and recompute only those
       formulas.
-    unheard: which formulas run after a change
     dive: 2
     heard: [dependency graph/tree, only … depend/dependents/affected, mark … dirty, track … dependents/dependencies]
     ask: How do you know which formulas read A1?
@@ -230,7 +219,6 @@ points:
     model: >-
       We evaluate formulas in topological order, each after its inputs, and show a circular reference error if there's a
       cycle.
-    unheard: the order of calculation, and what happens with cycles
     dive: 2
     heard: [topological … cycle/circular, cycle/circular … topological, detect/check … cycle/circular,
       cycle/circular … error]
@@ -240,42 +228,32 @@ points:
     model: >-
       Edits are confirmed right away. Recalculation runs in the background on a snapshot, and results show as out of
       date until it's done.
-    unheard: what happens to edits during a long calculation
     dive: 3
     heard: [calculate/recalculate/compute/calculation/recalculation … background/asynchronously/async,
       separate thread/worker, batch/coalesce … edits, edits don't wait, mark … stale/pending]
     ask: Someone types during those five seconds. When is that saved?
     read: messaging/inline-vs-async
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: Saves the whole sheet on every edit.
-    heard: [save/send/upload the whole/entire sheet/file]
-    unless: [snapshot, not, never, only, periodically]
     ask: The sheet has 5 million cells, and two people save at once. What happens?
     open: every edit saves the whole sheet
     read: concurrency/lost-update
   - flag: Locks the sheet while one person edits.
-    heard: [lock the sheet/file, lock the whole/entire sheet/file, one editor at a time]
-    unless: [not, never, don't, lease, server]
     ask: 100 people are in the sheet, and one goes to lunch. Who can type?
     open: only one person can edit at a time
     read: concurrency/pessimistic-locking
     dive: 1
   - flag: Merges a cell character by character.
-    heard: [merge … character by character, text crdt … cell, merge the characters]
-    unless: [not, never, don't, whole, wins]
     ask: Two people change 10, one to 100 and one to 105. What does the cell say?
     open: a merge can make a number that no one typed
     read: replication/conflict-resolution

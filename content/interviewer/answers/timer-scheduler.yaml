@@ -159,31 +159,24 @@ takeaway: >-
 points:
   - point: Asks how late a timer may be.
     model: How precise do timers have to be? How late may one fire?
-    unheard: a question about how late a timer may be
   - point: Asks whether many timers are due at once.
     model: Are due times spread evenly, or are there spikes, like at the top of the hour?
-    unheard: a question about timers that are due together
   - point: Asks whether firing twice is better than not firing.
     model: Which is worse, firing a timer twice or not at all?
-    unheard: a question about firing twice or never
   - point: Asks whether timers can be canceled or moved.
     model: Can a timer be canceled or rescheduled?
-    unheard: a question about canceling or moving timers
   - point: Gets about 2,300 new timers a second.
     model: 200 million timers a day is about 2,300 new timers a second.
-    unheard: an estimate of the new timers per second
     numbers: [new timers]
     ask: How many timers are set in a second?
     read: technique/sizing
   - point: Sizes for the spike of 50,000 a second.
     model: 3 million timers due at 9:00 have to fire within a minute, so we size for a spike of 50,000 a second.
-    unheard: an estimate of the spike
     heard: ["50000", "50,000", 50k, fifty thousand, 3 million … minute/60, size for the spike/peak]
     ask: How many fire in a second at 9:00?
     read: operations/capacity
   - point: Stores a timer before confirming it.
     model: We persist the timer in a replicated database, and confirm it to the caller only after that commit.
-    unheard: when a timer is confirmed
     heard: [store/save/write/commit/insert … before … confirm/answer/return/ack,
       store/save/write/commit/insert … then … confirm/answer/return/ack/201, after/once … stored/saved/committed]
     ask: You confirm a timer, and crash. Where is it?
@@ -195,7 +188,6 @@ points:
     model: >-
       Pollers only find due timers and put them on a queue. Separate workers make the callbacks, so a slow endpoint
       can't delay polling.
-    unheard: how finding timers and calling back are divided
     heard: [poller/scheduler/dispatcher … queue/enqueue/enqueues, due … queue … workers/senders,
       separate … workers/senders]
     ask: One endpoint takes 30 seconds to answer. What happens to the other timers?
@@ -205,7 +197,6 @@ points:
       - One slow endpoint can't tie up every sender, thanks to concurrency limits or separate queues.
   - point: Gives each firing an ID that survives a retry.
     model: Each firing gets an ID, and keeps the same ID on every retry.
-    unheard: how a receiver recognizes a repeated firing
     heard: [timer id … due/scheduled time, firing/execution/run id, idempotency key … callback/receiver/firing,
       callback/receiver/firing … idempotency key, same id … retry/attempt]
     ask: How does a receiver tell a repeat from tomorrow's firing?
@@ -215,7 +206,6 @@ points:
       - Tomorrow's firing gets a different ID, such as one that includes the due time.
   - point: Finds due timers without reading all of them.
     model: Each shard has an index on the due time, so the poller queries only the timers that are due now.
-    unheard: how due timers are found
     dive: 1
     heard: [index/indexed/sorted/ordered on/by … time/due, sorted set, time buckets, bucket … minute/second,
       timing wheel, min heap]
@@ -224,7 +214,6 @@ points:
   - point: Lets another poller take over a claim.
     model: >-
       A poller claims timers with a 10-second lease. If it crashes, the lease expires, and another poller picks them up.
-    unheard: what happens to a dead poller's claims
     dive: 1
     heard: [lease/claim/lock … expires/runs/timeout/seconds, claim … lease, standby/another … takes over,
       visibility timeout]
@@ -232,7 +221,6 @@ points:
     read: concurrency/lock-ttl-lease
   - point: Spreads a spike over shards or over time.
     model: I'd shard by a hash of the timer's ID instead of by time, and jitter the reminders across the minute.
-    unheard: how a spike is spread out
     dive: 2
     heard: [shard/partition/hash … timer id, shard/partition by id/hash, hash of the id, spread … minute/window/shards,
       add jitter]
@@ -241,42 +229,32 @@ points:
   - point: Has a rule for timers that were missed.
     model: >-
       Each timer has a policy for missed firings: fire late, skip, or collapse into one. We catch up at a limited rate.
-    unheard: what happens to missed timers
     dive: 3
     heard: [skip … missed/stale/old/late, only the latest/last, misfire/catch-up policy, policy per timer,
       each timer … skip/late, coalesce … missed, too late … drop/skip]
     ask: A reminder for a meeting is an hour late. Do you send it?
     read: messaging/schedulers
   - point: Names the cause before the fix.
-    unheard: why things broke
     curveballs: cause
     read: technique/draw-a-timeline
   - point: Picks a fix for the failure that the run shows.
-    unheard: a fix for what broke
     curveballs: fix
     read: technique/six-families
   - point: Says what it costs.
-    unheard: what your fixes cost
     curveballs: price
     read: technique/trade-off-language
 
 flags:
   - flag: "\"There's one leader, so each timer fires exactly once.\""
-    heard: [fires exactly once, leader … exactly once, never fires twice]
-    unless: [at least once, idempotent, idempotency, can't, impossible]
     ask: The leader calls the endpoint, and crashes before it notes that. What does the next one do?
     open: you trusted one leader to fire each timer once
     read: messaging/delivery-semantics
   - flag: Keeps timers only in memory, or sleeps in a thread for each.
-    heard: [thread per timer, sleep until, timers … only in memory, settimeout]
-    unless: [database, persist, disk, reload, durable, log]
     ask: You deploy a new version. Where are the timers?
     open: a restart loses timers
     read: messaging/schedulers
     dive: 1
   - flag: Adds 24 hours to get the next daily run.
-    heard: [add/plus 24 hours, add/plus 86400]
-    unless: [zone, daylight, local, dst]
     ask: The clocks change on Sunday. When does Monday's reminder come?
     open: daily timers shift when the clocks change
     read: ordering/physical-clocks

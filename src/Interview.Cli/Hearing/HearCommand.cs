@@ -1,22 +1,19 @@
 using System.CommandLine;
-using Interview.Mocks.Conversation;
 using Interview.Mocks.Listening;
 using Interview.Questions;
 
 namespace Interview.Cli.Hearing;
 
-/// <summary><c>hear</c>: measures how well the interviewer detects rubric points in labeled passages.</summary>
+/// <summary><c>hear</c>: measures how well the passages that partners see match the rubric points.</summary>
 internal static class HearCommand
 {
     public static Command Create(Defaults defaults)
     {
         var options = new BankOptions(defaults);
-        var model = new ModelOption(defaults);
         var file =
             new Argument<string>("FILE") { Description = "A table with the columns mock, point, said, and makes." };
-        var command = options.CreateCommand("hear", "Checks which rubric points the interviewer hears in a file.", Run);
+        var command = options.CreateCommand("hear", "Checks which rubric points the app finds a passage for.", Run);
         command.Add(file);
-        model.AddTo(command);
         return command;
 
         int Run(QuestionBank bank, ParseResult arguments)
@@ -26,9 +23,7 @@ internal static class HearCommand
             try
             {
                 var passages = LabeledPassage.ReadTable(bank, path);
-                var results = model.ReadSettings(arguments) is { } settings
-                    ? new ModelListener(settings, bank, console.Error).Review(passages).GetAwaiter().GetResult()
-                    : passages.ConvertAll(passage => new DetectionResult(passage, IsHeard(bank, passage)));
+                var results = passages.ConvertAll(passage => new DetectionResult(passage, IsHeard(bank, passage)));
                 var report = new DetectionReport(path, results);
                 if (options.WantsJson(arguments))
                 {
@@ -49,7 +44,10 @@ internal static class HearCommand
         }
     }
 
-    private static bool IsHeard(QuestionBank bank, LabeledPassage passage) =>
-        RuleFindings.FindEvidence(SingleMessageRound.Create(bank, passage.Mock, passage.Text), passage.Point)
-            is not null;
+    /// <summary>Whether a partner who grades the point would see a part of the text as its closest passage.</summary>
+    private static bool IsHeard(QuestionBank bank, LabeledPassage passage)
+    {
+        var suggestions = new AnswerListener(bank, passage.Text).Suggest(passage.Mock, passage.Point.Stage);
+        return suggestions[passage.Point.Number].Passage is not null;
+    }
 }

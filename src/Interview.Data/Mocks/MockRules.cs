@@ -25,7 +25,7 @@ internal static class MockRules
     /// <summary>Starts the remark that the app adds when the candidate runs their drawing.</summary>
     private const string DesignRunCue = "DesignRun:";
 
-    /// <summary>Starts the text of a review event that holds a language model's review.</summary>
+    /// <summary>Starts the text of a review event that holds an AI's critique.</summary>
     private const string ModelReviewTag = "model ";
 
     /// <summary>Returns the reason why an event can't be added to the session, or null if it can.</summary>
@@ -39,6 +39,11 @@ internal static class MockRules
         if (!HasValidText(next))
         {
             return MockOutcome.InvalidText;
+        }
+
+        if (session.FrozenReport is not null && next.Kind != MockEventKind.Swapped)
+        {
+            return MockOutcome.Ended;
         }
 
         if (!IsAllowedNow(session, next))
@@ -99,12 +104,10 @@ internal static class MockRules
     private static bool IsAllowedNow(MockSession session, NewMockEvent next) => next.Kind switch
     {
         MockEventKind.Started => !session.IsStarted && (session.IsAlone || session.HasPartner),
-        MockEventKind.Marked =>
-            session.IsStarted && !session.IsApplicant && (!session.IsAlone || HasManualGrades(session)),
+        MockEventKind.Marked => session.IsStarted && !session.IsApplicant && !session.HasSteps,
         MockEventKind.Reviewed when next.Text.StartsWith(ModelReviewTag, StringComparison.Ordinal) =>
             session is { IsEnded: true, IsAssessed: false, Role: MockRole.Candidate },
-        MockEventKind.Reviewed =>
-            session is { IsAlone: true, IsEnded: true } && (session.HasSteps || !HasManualGrades(session)),
+        MockEventKind.Reviewed => session is { IsAlone: true, IsEnded: true },
         MockEventKind.Swapped =>
             session is { IsEnded: true, HasPartner: true, IsAssessed: false, NextRound: null, Match: null },
 
@@ -127,13 +130,6 @@ internal static class MockRules
         MockEventKind.Repaired => session.Has(MockEventKind.Answered, MockPlace.Read(next.Text.Split(' ')[0])!),
         _ => true,
     };
-
-    /// <summary>
-    /// Determines whether a round has manual grades. In a solo round, points require evidence. Earlier releases allowed
-    /// self-grading, and those rounds can continue that way.
-    /// </summary>
-    private static bool HasManualGrades(MockSession session) =>
-        session.Events.Any(mockEvent => mockEvent.Kind == MockEventKind.Marked);
 
     /// <summary>
     /// Determines whether the sender's role may add an event. The interviewer controls the clock and the questions; a

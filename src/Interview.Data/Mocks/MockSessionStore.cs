@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Interview.Data.Model;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
+using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
 
@@ -99,6 +100,7 @@ internal static class MockSessionStore
         {
             Host = host,
             Match = row.MatchId,
+            FrozenReport = row.FrozenReport is { } json ? FrozenReport.Deserialize(json) : null,
         };
     }
 

@@ -99,25 +99,6 @@ public sealed class MockSessions
         };
     }
 
-    /// <summary>Adds snapshots to the rounds that an earlier release started.</summary>
-    /// <param name="findSnapshot">Gives the snapshot for a mock or exercise, or null if its text is unknown.</param>
-    public async Task BackfillSnapshots(Func<string, string?> findSnapshot, CancellationToken cancel = default)
-    {
-        await using var reader = await _contexts.CreateDbContextAsync(cancel);
-        var mocks = MockSnapshots.QueryRoundsWithoutSnapshot(reader).Select(row => row.Mock).Distinct();
-        foreach (var mock in await mocks.ToListAsync(cancel))
-        {
-            if (findSnapshot(mock) is { } snapshot)
-            {
-                await _transactions.Run(async db =>
-                {
-                    var rounds = MockSnapshots.QueryRoundsWithoutSnapshot(db).Where(row => row.Mock == mock);
-                    await MockSnapshots.Save(db, rounds, mock, snapshot);
-                }, cancel);
-            }
-        }
-    }
-
     /// <summary>
     /// Adds events. They're computed outside the transaction, since that can take a simulation or a whole review. If
     /// another event gets in first, they're computed again, so two clicks ask one question.

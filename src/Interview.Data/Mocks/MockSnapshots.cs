@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using Interview.Data.Model;
-using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
 
 namespace Interview.Data.Mocks;
@@ -15,11 +14,6 @@ internal static class MockSnapshots
 
     // Keyed by content hash, so an entry is never stale.
     private static readonly ConcurrentDictionary<string, string> Cache = new(StringComparer.Ordinal);
-
-    /// <summary>Queries the rounds that an earlier release started.</summary>
-    public static IQueryable<MockSessionRow> QueryRoundsWithoutSnapshot(InterviewDb db) => db.MockSessions
-        .Where(row => row.ContentHash == null)
-        .Where(row => db.MockEvents.Any(start => start.SessionId == row.Id && start.Kind == MockEventKind.Started));
 
     public static async Task Save(InterviewDb db, IQueryable<MockSessionRow> rounds, string mock, string snapshot)
     {

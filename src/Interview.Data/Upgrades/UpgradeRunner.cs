@@ -1,5 +1,7 @@
 using Interview.Data.Model;
 using Interview.Data.Startup;
+using Interview.Data.Upgrades.Step10MockSnapshots;
+using Interview.Data.Upgrades.Step11FrozenReports;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -21,6 +23,8 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
         (7, typeof(Step07TrackerGroups)),
         (8, typeof(Step08PlanEntries)),
         (9, typeof(Step09Corrections)),
+        (10, typeof(MockSnapshotsStep)),
+        (11, typeof(FrozenReportsStep)),
     ];
 
     public async Task RunPending(InterviewDb db, CancellationToken cancel)

@@ -6,9 +6,7 @@ namespace Interview.Mocks.Ai;
 /// <param name="SystemMessage">The instructions, and the facts to rely on.</param>
 /// <param name="UserMessage">What the candidate wrote, as data.</param>
 /// <param name="MaxTokens">The limit for the reply, including any reasoning.</param>
-/// <param name="Schema">The reply's JSON schema, if it has one.</param>
-internal sealed partial record ChatRequest(
-    string SystemMessage, string UserMessage, int MaxTokens, string? Schema = null)
+internal sealed partial record ChatRequest(string SystemMessage, string UserMessage, int MaxTokens)
 {
     /// <summary>A lower bound on the prompt's tokens. Its length isn't one: a row of dashes can be one token.</summary>
     public int CountWords() => WordRegex().Count(SystemMessage) + WordRegex().Count(UserMessage);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Microsoft.Extensions.AI;
 using OpenAI.Chat;
 using ChatResponseFormat = Microsoft.Extensions.AI.ChatResponseFormat;
@@ -14,25 +13,14 @@ internal sealed record RequestOptions(string? ReasoningEffort)
     /// <summary>The older name comes first: OpenAI rejects it, but Ollama silently ignores the newer one.</summary>
     private string? TokenLimitName { get; init; } = MaxTokens;
 
-    private bool SupportsSchema { get; init; } = true;
-
     private bool SupportsJsonMode { get; init; } = true;
 
-    public ChatOptions ToChatOptions(ChatRequest request)
+    public ChatOptions ToChatOptions(ChatRequest request) => new()
     {
-        var options = new ChatOptions
-        {
-            MaxOutputTokens = TokenLimitName == MaxCompletionTokens ? request.MaxTokens : null,
-            ResponseFormat = SupportsJsonMode ? ChatResponseFormat.Json : null,
-            RawRepresentationFactory = _ => CreateRawOptions(request),
-        };
-        if (SupportsSchema && request.Schema is not null)
-        {
-            options.ResponseFormat = ChatResponseFormat.ForJsonSchema(JsonElement.Parse(request.Schema), "reply");
-        }
-
-        return options;
-    }
+        MaxOutputTokens = TokenLimitName == MaxCompletionTokens ? request.MaxTokens : null,
+        ResponseFormat = SupportsJsonMode ? ChatResponseFormat.Json : null,
+        RawRepresentationFactory = _ => CreateRawOptions(request),
+    };
 
     /// <summary>The options to try after an error, and whether they're a guess. Null if none could help.</summary>
     public (RequestOptions Options, bool IsGuess)? FindFallback(ChatRequest request, ChatError? error)
@@ -45,7 +33,7 @@ internal sealed record RequestOptions(string? ReasoningEffort)
         (bool IsNamed, RequestOptions Options)[] steps =
         [
             (error.Mentions("reasoning", "think"), DowngradeReasoning()),
-            (error.Mentions("response_format", "json_schema", "json_object"), DowngradeFormat(request)),
+            (error.Mentions("response_format", "json_object"), DowngradeFormat()),
             (error.Mentions(MaxTokens, MaxCompletionTokens), DowngradeTokenLimit()),
         ];
 
@@ -79,9 +67,7 @@ internal sealed record RequestOptions(string? ReasoningEffort)
         return options;
     }
 
-    private RequestOptions DowngradeFormat(ChatRequest request) => SupportsSchema && request.Schema is not null
-        ? this with { SupportsSchema = false }
-        : this with { SupportsJsonMode = false };
+    private RequestOptions DowngradeFormat() => this with { SupportsJsonMode = false };
 
     private RequestOptions DowngradeReasoning() =>
         this with { ReasoningEffort = ReasoningEffort == AiSettings.NoReasoning ? "low" : null };

@@ -7,9 +7,7 @@ namespace Interview.Mocks.Conversation;
 /// Why the interviewer says something. It's stored with the words, so the interviewer needs no other memory.
 /// </summary>
 /// <param name="Move">The kind of line.</param>
-/// <param name="About">
-/// The ID of the point, flag, dive, drill, rule, or intents that it concerns. May be empty.
-/// </param>
+/// <param name="About">The ID of the point, dive, drill, or intents that it concerns. May be empty.</param>
 internal sealed record Cue(CueKind Move, string About = "")
 {
     // CueKind lists the asides first and the questions last.
@@ -24,10 +22,6 @@ internal sealed record Cue(CueKind Move, string About = "")
     /// <summary>The number that <see cref="About"/> begins with; -1 where there is none.</summary>
     public int Number => int.TryParse(Subjects[0], CultureInfo.InvariantCulture, out var number) ? number : -1;
 
-    /// <summary>The second number of <see cref="About"/>, or -1.</summary>
-    public int Option =>
-        int.TryParse(Subjects.ElementAtOrDefault(1), CultureInfo.InvariantCulture, out var option) ? option : -1;
-
     /// <summary>The plus-separated parts of <see cref="About"/>.</summary>
     public string[] Subjects => About.Split('+');
 
@@ -37,7 +31,7 @@ internal sealed record Cue(CueKind Move, string About = "")
     /// <summary>Whether the line leaves a pending question open.</summary>
     public bool IsAside => Move <= LastAside;
 
-    /// <summary>Reads the text of a <see cref="MockEventKind.Remarked"/>.</summary>
+    /// <summary>Reads the text of a <see cref="MockEventKind.Remarked"/>. An unknown cue is plain talk.</summary>
     public static (Cue Cue, string Words) Parse(string text)
     {
         var parts = text.Split(' ', 2);

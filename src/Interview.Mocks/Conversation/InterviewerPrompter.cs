@@ -49,7 +49,7 @@ internal static class InterviewerPrompter
         var marks = MockGrades.Of(round.Session.Events);
         var missedMarks =
             from point in round.Script.Points
-            let place = RuleFindings.GetPosition(point)
+            let place = MockPlace.Of(point)
             where round.Session.Match is not null && WasAsked(round, point)
             where marks.GetGrade(MockRole.Interviewer, place) is null
             select new NewMockEvent(MockRole.Interviewer, MockEventKind.Marked, $"{place} {MockGrades.Missed}");
@@ -130,7 +130,7 @@ internal static class InterviewerPrompter
         var marks = MockGrades.Of(round.Session.Events);
         var firstUnmet = RoundAgenda.ListOpenPoints(round).Where(point => !IsMet(point)).Take(1);
         var points = firstUnmet.Select(point => CreateLine(
-            new Cue(CueKind.Point, $"{RuleFindings.GetPosition(point)}"), "If they don't bring it up, ask", point.Ask));
+            new Cue(CueKind.Point, $"{MockPlace.Of(point)}"), "If they don't bring it up, ask", point.Ask));
         if (round.Stage == round.DiveStage)
         {
             var isCovered = round.Script.Points.Where(point => point.Dive == round.Dive).All(IsMet);
@@ -144,7 +144,7 @@ internal static class InterviewerPrompter
 
         return points;
 
-        bool IsMet(RubricPoint point) => marks.GetGrade(MockRole.Interviewer, RuleFindings.GetPosition(point)) == true;
+        bool IsMet(RubricPoint point) => marks.GetGrade(MockRole.Interviewer, MockPlace.Of(point)) == true;
     }
 
     private static IEnumerable<ScriptLine?> ListDiveLines(Round round, bool isCovered)

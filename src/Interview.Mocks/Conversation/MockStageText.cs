@@ -1,9 +1,8 @@
-using Interview.Mocks.Rounds;
 using Interview.Questions.Mocks;
 
 namespace Interview.Mocks.Conversation;
 
-/// <summary>What the interviewer says when the round, a stage, or a drill begins.</summary>
+/// <summary>What the interviewer says when a stage or a drill begins.</summary>
 internal static class MockStageText
 {
     private static readonly (string Before, string After)[] DrillPhrasings =
@@ -13,10 +12,6 @@ internal static class MockStageText
         ("Here's another.", "What's going on there?"),
         ("And this one.", "Walk me through it."),
     ];
-
-    /// <summary>The greeting before the task. A partner uses their own.</summary>
-    public static string GetGreeting(MockSession session) =>
-        session.IsAlone ? $"Hi. We have {session.Minutes} minutes." : "";
 
     /// <summary>A stage's task, or null if its first question states it.</summary>
     public static string? FindTask(string stage) => stage switch

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Interview.Mocks.Listening;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Whiteboards;
 using Interview.Questions;
@@ -40,23 +39,6 @@ internal sealed class Round
     public MockScript Script { get; }
 
     public MockSession Session { get; }
-
-    public Listener Listener => field ??= Listener.ForMock(Bank, Mock);
-
-    /// <summary>What the rules detect. It's kept, because that compares every sentence with every point.</summary>
-    public RuleFindings Findings => field ??= RuleFindings.Collect(this);
-
-    /// <summary>Whether it was started in data format 3 or earlier, and so keeps that release's grading.</summary>
-    public bool IsLegacy => GradingVersion == "";
-
-    /// <summary>Whether it was started in data format 4 or earlier, which also graded unasked points.</summary>
-    public bool HasEarlierRules => GradingVersion is "" or "2";
-
-    private string? GradingVersion =>
-        Session.Events.FirstOrDefault(mockEvent => mockEvent.Kind == MockEventKind.Started)?.Text;
-
-    /// <summary>Whether it's a round from data format 6 that the candidate's own AI assistant conducted.</summary>
-    public bool IsAssistantLed => GetLines(CueKind.Assistant).Any();
 
     public ImmutableArray<TranscriptLine> Lines { get; }
 

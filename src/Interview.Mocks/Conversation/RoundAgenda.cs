@@ -1,3 +1,4 @@
+using Interview.Mocks.Listening;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
@@ -29,7 +30,7 @@ internal static class RoundAgenda
     /// <summary>The open points of the stage, or of the dive, that may still be asked about at this level.</summary>
     public static IEnumerable<RubricPoint> ListOpenPoints(Round round)
     {
-        var asked = round.GetLines(CueKind.Point, CueKind.LastPoint).ToList();
+        var asked = round.GetLines(CueKind.Point).ToList();
         var maxQuestions = round.Session.Level switch
         {
             InterviewLevel.Mid => 2,
@@ -41,25 +42,23 @@ internal static class RoundAgenda
             return [];
         }
 
+        var messages = round.Lines.Where(line => line.IsCandidates).Select(line => line.Words);
+        var listener = new AnswerListener(round.Bank, string.Join('\n', messages));
         return
             from point in round.Script.Points
             where point.Stage == round.Stage && point.Dive == round.Dive
             where point.Ask is not null && !WasAsked(point)
-            where RuleFindings.FindEvidence(round, point) is null
+            where !IsCovered(round, listener, point)
             select point;
 
         bool WasAsked(RubricPoint point) =>
-            asked.Exists(line => line.Cue!.About == $"{RuleFindings.GetPosition(point)}");
+            asked.Exists(line => line.Cue!.About == $"{MockPlace.Of(point)}");
     }
 
-    /// <summary>The point that a question asks about, or null.</summary>
-    public static RubricPoint? FindPoint(Round round, Cue? question)
+    /// <summary>Whether a point's question has been answered, or the candidate has typed the point.</summary>
+    private static bool IsCovered(Round round, AnswerListener listener, RubricPoint point)
     {
-        if (question?.Move is not (CueKind.Point or CueKind.LastPoint))
-        {
-            return null;
-        }
-
-        return round.Script.Points.FirstOrDefault(point => $"{RuleFindings.GetPosition(point)}" == question.About);
+        var answered = round.GetLines(CueKind.Answer).SelectMany(line => line.Cue!.Subjects);
+        return answered.Intersect(point.Intents, StringComparer.Ordinal).Any() || listener.Detects(round.Mock, point);
     }
 }

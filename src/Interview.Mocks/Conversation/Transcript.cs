@@ -11,14 +11,12 @@ internal sealed class Transcript
 {
     private readonly MockInterview _mock;
     private readonly MockScript _script;
-    private readonly MockSession _session;
     private readonly List<TranscriptLine> _lines = [];
 
     public Transcript(MockInterview mock, MockScript script, MockSession session)
     {
         _mock = mock;
         _script = script;
-        _session = session;
         var clock = TimeSpan.Zero;
         DateTimeOffset? runningSince = null;
         var stage = 0;
@@ -68,21 +66,9 @@ internal sealed class Transcript
         Dive = line.Cue?.Move switch
         {
             CueKind.Dive or CueKind.Harder => line.Cue.Number,
-            CueKind.Stage or CueKind.Ack or CueKind.GoOn or CueKind.Board or CueKind.Curveball or CueKind.Worry
-                or CueKind.Change => null,
+            CueKind.Stage or CueKind.Curveball or CueKind.Worry or CueKind.Change => null,
             _ => Dive,
         };
-
-        // The interviewer's reply shows whether the candidate's last message was taken as a question or a remark.
-        var previousIndex = _lines.FindLastIndex(earlier => earlier.Cue?.Move != CueKind.DesignRun);
-        if (_lines.ElementAtOrDefault(previousIndex) is { IsCandidates: true } message)
-        {
-            _lines[previousIndex] = message with
-            {
-                IsQuestion = line.Cue?.Move is CueKind.Answer or CueKind.Offer or CueKind.Pass,
-                IsRemark = line.Cue?.Move == CueKind.Remark,
-            };
-        }
 
         _lines.Add(line with { Dive = Dive, RepliesTo = Open });
         Open = line.Cue switch
@@ -96,8 +82,7 @@ internal sealed class Transcript
     /// <summary>Returns null for an event without text, and for a prompt that the mock no longer has.</summary>
     private (Cue? Cue, string Words)? DescribeEvent(MockEvent mockEvent, int stage) => mockEvent.Kind switch
     {
-        MockEventKind.Started =>
-            (new Cue(CueKind.Open), $"{MockStageText.GetGreeting(_session)} {_mock.Opening.Plain}".Trim()),
+        MockEventKind.Started => (new Cue(CueKind.Open), _mock.Opening.Plain),
         MockEventKind.Stage => (new Cue(CueKind.Stage, stage), MockStageText.FindTask(_mock.Stages[stage].Name) ?? ""),
         MockEventKind.Said when mockEvent.By == MockRole.Candidate => (null, mockEvent.Text),
         MockEventKind.Said => (new Cue(CueKind.Talk), mockEvent.Text),

@@ -1,5 +1,4 @@
 using Interview.Mocks.Rounds;
-using Interview.Questions.Scripts;
 
 namespace Interview.Mocks.Conversation;
 
@@ -21,29 +20,4 @@ internal sealed record TranscriptLine(MockEvent Event, TimeSpan At, int Stage, s
 
     /// <summary>The interviewer's question that was open when it was said.</summary>
     public TranscriptLine? RepliesTo { get; init; }
-
-    /// <summary>Whether the interviewer interpreted the line as a question.</summary>
-    public bool IsQuestion { get; init; }
-
-    /// <summary>Whether the line was handled as a remark or an unrecognized question, and so answers nothing.</summary>
-    public bool IsRemark { get; init; }
-
-    /// <summary>The line's statements, excluding any questions that it asks.</summary>
-    public Utterance Stated => field ??= new(this switch
-    {
-        { IsRemark: true } => "",
-        { IsQuestion: true } => GetTextAroundQuestions(new Utterance(Words)),
-        _ => Words,
-    });
-
-    private static string GetTextAroundQuestions(Utterance message)
-    {
-        if (!message.Sentences.Any(sentence => sentence.IsQuestion))
-        {
-            return "";
-        }
-
-        return string.Join(
-            ' ', message.Sentences.Where(utterance => !utterance.IsQuestion).Select(utterance => utterance.Text));
-    }
 }

@@ -93,6 +93,18 @@ internal sealed class AnswerListener(QuestionBank bank, string answer)
         }
     }
 
+    /// <summary>Whether the answer seems to make a point, which takes more than a passage on its subject.</summary>
+    public bool Detects(MockInterview mock, RubricPoint point)
+    {
+        var script = bank.Scripts.GetScript(mock);
+        if (!point.Numbers.IsEmpty && point.Numbers.All(number => FindEstimate(script, number) is not null))
+        {
+            return true;
+        }
+
+        return Listener.ForMock(bank, mock).Detects(point, WholeText);
+    }
+
     private PointSuggestion Suggest(Listener listener, RubricPoint point)
     {
         // A short answer is a single passage, which every point would quote in full.

@@ -7,10 +7,10 @@ namespace Interview.Mocks.Prompts;
 /// <summary>Writes the drawing and its runs, for the candidate to paste into their assistant's chat.</summary>
 internal static class AssistantUpdate
 {
-    public static string Write(SoloRound solo) => ReviewPrompt.JoinSections(
-        ("My drawing", ReviewPrompt.DescribeDrawing(solo.Round)),
+    public static string Write(SoloRound solo) => PromptText.JoinSections(
+        ("My drawing", PromptText.DescribeDrawing(solo.Round)),
         ("Its runs in the app, in order", solo.Events.OfType<DesignRan>().Select(Describe)),
-        ("My notes", ReviewPrompt.QuoteDocument(solo.Round.GetDocumentText(MockDocument.Notes))));
+        ("My notes", PromptText.QuoteDocument(solo.Round.GetDocumentText(MockDocument.Notes))));
 
     private static string Describe(DesignRan run) => run.Outcome switch
     {

@@ -1,9 +1,11 @@
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Designs;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Solo;
 
 namespace Interview.Mocks.Prompts;
 
-/// <summary>Asks an assistant for its opinion of a solo round. It includes no name or account.</summary>
+/// <summary>Asks an assistant for its opinion of a round. It includes no name or account.</summary>
 internal static class CritiquePrompt
 {
     /// <summary>A text with this sentence is our prompt, not a reply.</summary>
@@ -23,20 +25,48 @@ internal static class CritiquePrompt
 
     public static string Build(SoloRound solo) => $"{Introduction}\n{Instructions}\n\n{Describe(solo)}";
 
+    /// <summary>Builds the prompt for a round in the room, where a partner asked the questions.</summary>
+    public static string Build(Round round) => $"{Introduction}\n{Instructions}\n\n{Describe(round)}";
+
+    private static string Describe(Round round)
+    {
+        var lines = round.Dialogue.Select(line => DescribeLine(round, line)).OfType<string>();
+        return PromptText.JoinSections(
+            ("Task", [round.Mock.Opening.Plain, $"Level: {LevelLabels.GetInlineLabel(round.Session.Level)}"]),
+            ("Rubric", round.Script.Points.Select(point => $"- {point.Text} {point.Model}".TrimEnd())),
+            ("Red flags", round.Script.Flags.Select(flag => $"- {flag.Text}")),
+            ("My drawing", PromptText.DescribeDrawing(round)),
+            ("Its last run under load", RecordedRun.List(round).TakeLast(1).Select(run => run.Result)),
+            ("My notes", PromptText.QuoteDocument(round.GetDocumentText(MockDocument.Notes))),
+            ("My estimates", PromptText.QuoteDocument(round.Estimates)),
+            ("The conversation, without what was said aloud", lines));
+    }
+
+    private static string? DescribeLine(Round round, TranscriptLine line)
+    {
+        if (FixChoice.Parse(round.Script, line.Event) is { } fix)
+        {
+            return $"Me: (chose from a list: {fix.Text})";
+        }
+
+        var speaker = line.IsCandidates ? "Me" : "Interviewer";
+        return line.Words.Length > 0 ? $"{speaker}: {line.Words.ReplaceLineEndings(" ")}" : null;
+    }
+
     private static string Describe(SoloRound solo)
     {
         var round = solo.Round;
         var modelAnswers = solo.Steps.Where(state => state is { Step.IsSpoken: true, IsTried: true })
             .Select(state => new SpokenStep(state).Question)
             .Select(question => $"- {question.Ask} {string.Join(' ', question.Checks)}");
-        return ReviewPrompt.JoinSections(
+        return PromptText.JoinSections(
             ("Task", [round.Mock.Opening.Plain, $"Level: {LevelLabels.GetInlineLabel(round.Session.Level)}"]),
             ("Requirements", new ClarifyStep(solo).Requirements.Select(fact => $"- {fact.Text}")),
             ("Model answers", modelAnswers),
             ("Red flags", round.Script.Flags.Select(flag => $"- {flag.Text}")),
-            ("My drawing", ReviewPrompt.DescribeDrawing(round)),
-            ("My notes", ReviewPrompt.QuoteDocument(round.GetDocumentText(MockDocument.Notes))),
+            ("My drawing", PromptText.DescribeDrawing(round)),
+            ("My notes", PromptText.QuoteDocument(round.GetDocumentText(MockDocument.Notes))),
             ("My answers", SoloTranscript.List(solo)
-                .SelectMany(entry => ReviewPrompt.QuoteDocument(entry.Answer).Prepend(entry.Question))));
+                .SelectMany(entry => PromptText.QuoteDocument(entry.Answer).Prepend(entry.Question))));
     }
 }

@@ -20,12 +20,7 @@ public sealed record MockReport(
     ImmutableArray<ReportedStage> Stages,
     IReadOnlyDictionary<MockDocument, DocumentText> Papers)
 {
-    /// <summary>The outcome of a solo round, or null if the participants grade the round.</summary>
-    public RoundVerdict? Verdict { get; init; }
-
     internal Round Round { get; init; } = null!;
-
-    internal RoundAnalysis Analysis { get; init; } = null!;
 
     internal ReviewLog Log => field ??= new(Session.Events);
 

@@ -56,8 +56,7 @@ public sealed record ReportedPoint(
 /// <summary>A drill that the candidate predicted, or saw run.</summary>
 /// <param name="Prompt">The drill, with what its run shows.</param>
 /// <param name="Words">What the candidate expected before the run was shown; may be empty.</param>
-/// <param name="IsRepaired">In a legacy round, whether the candidate repaired what broke. Otherwise null.</param>
-public sealed record ThrownDrill(MockPrompt Prompt, string Words, bool? IsRepaired)
+public sealed record ThrownDrill(MockPrompt Prompt, string Words)
 {
     /// <summary>The first fix that the candidate chose, if any.</summary>
     internal FixChoice? Fix { get; init; }

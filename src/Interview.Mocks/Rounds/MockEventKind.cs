@@ -3,7 +3,7 @@ namespace Interview.Mocks.Rounds;
 /// <summary>The types of events in a mock interview.</summary>
 public enum MockEventKind
 {
-    /// <summary>The clock starts. The text is the grading version, which was empty up to data format 3.</summary>
+    /// <summary>The clock starts. The text is the grading version.</summary>
     Started,
 
     /// <summary>The clock is paused.</summary>
@@ -35,7 +35,7 @@ public enum MockEventKind
 
     /// <summary>
     /// The candidate's fix for a drill: its <see cref="MockPlace"/>, the word <c>option</c>, and the option's index
-    /// or -1. Up to data format 3, the place was followed by the scenario with the new settings.
+    /// or -1.
     /// </summary>
     Repaired,
 
@@ -51,7 +51,7 @@ public enum MockEventKind
     /// <summary>The candidate's code was judged; the text is the attempt as JSON.</summary>
     Judged,
 
-    /// <summary>A line from the built-in interviewer. The text is a one-word cue, a space, and the message.</summary>
+    /// <summary>A scripted line. The text is a one-word cue, a space, and the message.</summary>
     Remarked,
 
     /// <summary>

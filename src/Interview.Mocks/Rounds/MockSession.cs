@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Mocks.Reports;
 
 namespace Interview.Mocks.Rounds;
 
@@ -26,13 +27,14 @@ public sealed record MockSession(
     string? ShareKey,
     ImmutableArray<MockEvent> Events)
 {
-    /// <summary>
-    /// The version of the grading rules for rounds in a room, recorded so that later releases can keep their grades.
-    /// </summary>
-    public const string GradingVersion = "3";
+    /// <summary>Stored with a round's start, so that an upgrade step can tell which rules graded it.</summary>
+    public const string GradingVersion = "4";
 
     /// <summary>The text of the mock or exercise when the clock started; null until then.</summary>
     public string? Snapshot { get; init; }
+
+    /// <summary>The report, if it's stored as text. Such a round has ended, and can't be changed.</summary>
+    public FrozenReport? FrozenReport { get; init; }
 
     /// <summary>The candidate's other rounds of this mock. Loaded only while a solo round is in progress.</summary>
     public ImmutableArray<OtherRound> OtherRounds { get; init; } = [];
@@ -57,11 +59,13 @@ public sealed record MockSession(
     /// <summary>Whether the person may read the report, which has the rubric and the model answers.</summary>
     public bool ShowsReport => (IsAlone && !HasSteps) || Role == MockRole.Interviewer || (IsEnded && !IsApplicant);
 
-    /// <summary>Whether this is a solo round with the built-in interviewer.</summary>
+    /// <summary>Whether this is a round without a partner.</summary>
     public bool IsAlone => InviteKey is null;
 
-    /// <summary>Whether it's taken in steps. Up to data format 6, a solo round was a conversation.</summary>
-    public bool HasSteps => Has(MockEventKind.Planned);
+    /// <summary>
+    /// Whether it's taken in steps. A coding round isn't, and one whose partner left isn't until its candidate goes on.
+    /// </summary>
+    public bool HasSteps => FrozenReport is null && Has(MockEventKind.Planned);
 
     /// <summary>Whether the interview has ended.</summary>
     public bool IsEnded => Has(MockEventKind.Ended);

@@ -5,11 +5,10 @@ internal sealed class OwnAccount(SoloRound solo)
 {
     private const int MaxWeakest = 3;
 
-    /// <summary>In a round from data format 7, only the questions that were checked since then count.</summary>
     public List<(StepState State, SpokenStep Spoken)> Questions { get; } =
     [
         .. from state in solo.Steps
-           where state.Step.IsSpoken && (solo.Plan.HasDefend || state.Events.OfType<AnswerChecked>().Any())
+           where state.Step.IsSpoken
            select (state, new SpokenStep(state)),
     ];
 

@@ -46,11 +46,10 @@ internal sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloSt
 
     private static SoloStep? FindOpens(StepState[] steps) => steps.FirstOrDefault(state => state.IsTried)?.Step;
 
-    /// <summary>A drawing that couldn't be read is neither right nor missed, so it has no mark.</summary>
     private static ReportRow CreateScored(string name, StepState[] steps)
     {
         var score = new SoloScore(steps);
-        return new ReportRow(name, [.. score.Results.OfType<bool>()], FindOpens(steps))
+        return new ReportRow(name, score.Results, FindOpens(steps))
         {
             Topic = score.Missed > 0 ? SoloResult.FindTopic(steps[0]) : null,
         };
@@ -76,6 +75,6 @@ internal sealed record ReportRow(string Name, ImmutableArray<bool> Marks, SoloSt
             _ when design.Runs.Any(run => run.Outcome == DrawingOutcome.Fails) => "it broke until you corrected us",
             _ => "we couldn't break it, which isn't a pass",
         };
-        return CreateScored($"Load run: {text}.", [state]) with { Warning = design.Failure?.Summary };
+        return new ReportRow($"Load run: {text}.", Marks: [], FindOpens([state])) { Warning = design.Failure?.Summary };
     }
 }

@@ -12,9 +12,6 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
     /// <summary>A mock that asks for an explanation has time for this many deep dives, and as many drills.</summary>
     private const int MaxInExplanation = 2;
 
-    /// <summary>Whether it's from data format 8 or later. Earlier ones gave a point for the load run.</summary>
-    public bool HasDefend { get; init; }
-
     public static SoloPlan Create(Round round, SoloMode mode)
     {
         List<SoloStep> steps = mode switch
@@ -25,7 +22,7 @@ internal sealed record SoloPlan(SoloMode Mode, ImmutableArray<SoloStep> Steps, b
         };
         steps.AddRange(PickDrills(round, mode, steps).SelectMany(drill => ListDrillSteps(round, drill)));
         var isRepeat = !round.Session.OtherRounds.IsEmpty || steps.Exists(step => step.TimesSeen > 0);
-        return new SoloPlan(mode, [.. steps], isRepeat) { HasDefend = true };
+        return new SoloPlan(mode, [.. steps], isRepeat);
     }
 
     public static IEnumerable<int> PickAssistantDives(Round round) =>

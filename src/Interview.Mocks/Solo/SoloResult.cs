@@ -10,7 +10,7 @@ internal static class SoloResult
     private const int MaxTopics = 3;
 
     public static RoundResult Create(SoloRound solo) =>
-        new(Headline: "", solo.Score.Right, solo.Score.Total, [.. ListTasks(solo)], IsPlanned: true)
+        new(solo.Score.Right, solo.Score.Total, [.. ListTasks(solo)], IsPlanned: true)
         {
             IsFirstTries = true,
             Missed = solo.Score.Missed,

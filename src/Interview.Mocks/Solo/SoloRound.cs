@@ -13,7 +13,7 @@ internal sealed class SoloRound
         Round = round;
         Plan = plan;
         Events = events;
-        Steps = CreateStates(plan.Steps.Where(step => step.Kind != StepKind.Compare), FirstEvents);
+        Steps = CreateStates(plan.Steps, FirstEvents);
     }
 
     public Round Round { get; }
@@ -54,7 +54,7 @@ internal sealed class SoloRound
     /// <summary>The step to show, or null if only the report is left.</summary>
     public StepState? Current => ActiveSteps.FirstOrDefault(state => !state.IsFinished);
 
-    /// <summary>Returns null for a round with a partner, and for the conversations of earlier releases.</summary>
+    /// <summary>Returns null unless the round is taken in steps.</summary>
     public static SoloRound? Of(Round? round)
     {
         if (round is not { Session.HasSteps: true })
@@ -75,7 +75,7 @@ internal sealed class SoloRound
     /// drill's result belongs in the conversation's own report.
     /// </summary>
     public static bool CanContinue(Round round) =>
-        round is { Session: { IsAlone: true, HasSteps: false }, HasEarlierRules: false, IsAssistantLed: false }
+        round.Session is { IsAlone: true, HasSteps: false }
         && !round.GetLines(CueKind.Curveball, CueKind.Run).Any();
 
     /// <summary>Goes on in steps from the conversation's stage, with the same drawing and notes.</summary>

@@ -26,7 +26,7 @@ internal enum StepKind
     /// <summary>A drawing, in a mock that has no run.</summary>
     Sketch,
 
-    /// <summary>The drawing beside a strong one. It follows the end, and was a step only in data format 7.</summary>
+    /// <summary>The drawing beside a strong one. It follows the end, and isn't in the plan.</summary>
     Compare,
 
     /// <summary>A whole stage that's answered in words.</summary>

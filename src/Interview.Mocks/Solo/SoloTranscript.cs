@@ -4,7 +4,7 @@ namespace Interview.Mocks.Solo;
 internal static class SoloTranscript
 {
     public static IEnumerable<(string Question, string Answer)> List(SoloRound solo) =>
-        solo.Steps.Where(state => state.IsTried).SelectMany(List).Concat(LegacyChecks.List(solo));
+        solo.Steps.Where(state => state.IsTried).SelectMany(List);
 
     private static IEnumerable<(string, string)> List(StepState state) => state.Step.Kind switch
     {

@@ -13,7 +13,6 @@ namespace Interview.Mocks.Solo;
 [JsonDerivedType(typeof(TextAnswered), "answer")]
 [JsonDerivedType(typeof(AnswerChecked), "check")]
 [JsonDerivedType(typeof(ModelReplied), "reply")]
-[JsonDerivedType(typeof(FollowUpWorded), "follow-up")]
 [JsonDerivedType(typeof(OptionChosen), "option")]
 [JsonDerivedType(typeof(AnswerRevealed), "reveal")]
 [JsonDerivedType(typeof(StepFinished), "next")]
@@ -62,16 +61,12 @@ internal sealed record ModelReplied(string Model, string Reaction, FollowUp Foll
     public string Text => IsPartial ? $"{Reaction} (It got only the start of your words or your board.)" : Reaction;
 }
 
-/// <summary>In data format 7, a model put a deep dive's follow-up into its own words.</summary>
-internal sealed record FollowUpWorded(string Text) : StepEvent;
-
 internal sealed record OptionChosen(string Text, bool IsRight) : StepEvent;
 
 internal sealed record AnswerRevealed : StepEvent;
 
 /// <summary>The candidate moved on.</summary>
-/// <param name="Checks">In data format 7, the indexes of the model answers that the candidate checked off.</param>
-internal sealed record StepFinished(ImmutableArray<int> Checks) : StepEvent;
+internal sealed record StepFinished : StepEvent;
 
 /// <summary>The candidate began to redo their misses. Nothing after this counts.</summary>
 /// <param name="IsFromToday">Whether it has only the questions that went on the daily list.</param>

@@ -148,7 +148,7 @@ internal sealed class StepHandler(SoloRound solo, StepCommand command)
             }
         }
 
-        return Add(new StepFinished(Checks: []));
+        return Add(new StepFinished());
     }
 
     private StepRefusal? Add(StepEvent stepEvent)

@@ -38,7 +38,7 @@ internal sealed record StepState(SoloRound Solo, SoloStep Step, ImmutableArray<S
     {
         get
         {
-            var turn = Events.Count(stepEvent => stepEvent is not (QuestionAsked or FollowUpWorded or ModelReplied));
+            var turn = Events.Count(stepEvent => stepEvent is not (QuestionAsked or ModelReplied));
             return FormattableString.Invariant($"{Solo.RedoCount}.{Step.Id}.{turn}");
         }
     }

@@ -3,30 +3,25 @@ using System.Collections.Immutable;
 namespace Interview.Mocks.Verdicts;
 
 /// <summary>The stored summary of a solo round, so that the history and the coach don't have to regrade it.</summary>
-/// <param name="Headline">An earlier release's hiring decision, if any.</param>
 /// <param name="Points">How many points were earned.</param>
 /// <param name="OutOf">The maximum number of points.</param>
 /// <param name="Next">What to do next.</param>
 /// <param name="IsPlanned">Whether the next steps are added to the study plan.</param>
-internal sealed record RoundResult(
-    string Headline, double Points, int OutOf, ImmutableArray<RoundNextStep> Next, bool IsPlanned)
+internal sealed record RoundResult(double Points, int OutOf, ImmutableArray<RoundNextStep> Next, bool IsPlanned)
 {
-    /// <summary>Whether it's an assistant's round from data format 6, which has no points.</summary>
-    public bool IsAssistantLed { get; init; }
-
     /// <summary>Whether only the drills were taken, which doesn't complete a plan's mock.</summary>
     public bool IsDrillsOnly { get; init; }
 
-    /// <summary>Whether the points are first tries. Up to data format 6, they included the candidate's marks.</summary>
+    /// <summary>Whether the points are first tries. Otherwise, they include the candidate's own marks.</summary>
     public bool IsFirstTries { get; init; }
 
     /// <summary>Whether another round had shown some of its answers, before it or while it ran.</summary>
     public bool IsRetake { get; init; }
 
-    /// <summary>How many of the first tries were missed. Null up to data format 7.</summary>
+    /// <summary>How many of the first tries were missed. Null if that wasn't counted.</summary>
     public int? Missed { get; init; }
 
-    /// <summary>Whether the candidate's own assistant asked the questions of a round in steps.</summary>
+    /// <summary>Whether the candidate's own assistant asked the questions.</summary>
     public bool HasAssistant { get; init; }
 
     /// <summary>How many checks the candidate says that they covered. It's never added to the points.</summary>
@@ -37,7 +32,7 @@ internal sealed record RoundResult(
     /// <summary>Whether the weakest questions have been answered again.</summary>
     public bool IsRedone { get; init; }
 
-    /// <summary>The first tries that count toward topics. Empty up to data format 7.</summary>
+    /// <summary>The first tries that count toward topics.</summary>
     public ImmutableArray<DrillTry> Drills { get; init; } = [];
 }
 

@@ -24,8 +24,7 @@ internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList fau
         var fixes = entry.Maps("fixes")
             .Select(fix => new Fields(fix, faults, ["fix", "outcome", "settings", "fact", "why", "heard"]))
             .ToList();
-        var legacyFixes = fixes.Where(IsLegacy);
-        var options = ReadOptions(fixes.Where(fix => !IsLegacy(fix)));
+        var options = ReadOptions(fixes.Where(IsOption));
         var predictions = ReadPredictions();
         return new MockDrill
         {
@@ -37,7 +36,6 @@ internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList fau
             ModelPrice = model?.OptionalText("price"),
             Predictions = predictions,
             Options = options,
-            LegacyFixes = [.. legacyFixes.Select(fix => new LegacyFix(ReadPhrases(fix, "heard"), ReadRun(fix)))],
             Claims = [.. _claims],
             Slots = SlotReader.Read(entry, faults),
             SlotsLine = entry.Has("slots") ? entry.LineOf("slots") : null,
@@ -148,7 +146,8 @@ internal sealed class DrillReader(MockPrompt prompt, Fields entry, FaultList fau
     private Fields? ReadMap(string key, params string[] keys) =>
         entry.Map(key) is { } map ? new Fields(map, faults, keys) : null;
 
-    private static bool IsLegacy(Fields fix) => !fix.Has("fix") && !fix.Has("outcome");
+    /// <summary>Stored snapshots also have fixes with only phrases, which are ignored.</summary>
+    private static bool IsOption(Fields fix) => fix.Has("fix") || fix.Has("outcome");
 
     private static Phrases ReadPhrases(Fields fields, string key) => new(CommonIntents.ReadValues(fields, key));
 }

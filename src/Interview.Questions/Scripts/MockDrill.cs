@@ -23,9 +23,6 @@ internal sealed record MockDrill
     /// <summary>The right and wrong fixes that the candidate chooses from, the mock's own first.</summary>
     public ImmutableArray<FixOption> Options { get; init; } = [];
 
-    /// <summary>The fixes of a script written for data format 3, which were matched by phrase.</summary>
-    public ImmutableArray<LegacyFix> LegacyFixes { get; init; } = [];
-
     /// <summary>The phrases that identify the cost of a fix.</summary>
     public Phrases Price { get; init; } = Phrases.None;
 
@@ -59,8 +56,6 @@ internal sealed record Prediction(string Ask, ImmutableArray<string> Options, st
 /// <param name="Why">The explanation.</param>
 /// <param name="Run">The scenario with the fix, such as <c>hot-key?k=10</c>, or null if it can't be simulated.</param>
 internal sealed record FixOption(string Text, bool Holds, string Why, string? Run);
-
-internal sealed record LegacyFix(Phrases Heard, string? Run);
 
 /// <summary>What a script says about a run, for lint to prove.</summary>
 /// <param name="Line">The line in the script.</param>

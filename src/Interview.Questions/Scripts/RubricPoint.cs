@@ -32,24 +32,16 @@ internal sealed record RubricPoint(int Stage, int Number, string Text)
     /// <summary>What a good answer to <see cref="Ask"/> says, one thing each.</summary>
     public ImmutableArray<string> Checks { get; init; } = [];
 
-    /// <summary>What follows "I didn't hear" in the verdict, if the file says.</summary>
-    public string? Unheard { get; init; }
-
-    /// <summary>What the verdict of a round from data format 3 says if the point wasn't heard.</summary>
-    public string? Open { get; init; }
-
     /// <summary>The topic to recommend if the point is missed, or null if there is none.</summary>
     public string? Read { get; init; }
 }
 
 /// <summary>Something that an interviewer objects to.</summary>
 /// <param name="Text">What the candidate does.</param>
-/// <param name="Heard">The phrases that trigger the flag.</param>
-/// <param name="Unless">The phrases that suppress the flag.</param>
 /// <param name="Ask">The objection, as a question.</param>
-/// <param name="Open">What the verdict says after "because" if they stick to it.</param>
+/// <param name="Open">The objection's answer: what goes wrong.</param>
 /// <param name="Read">The topic to recommend.</param>
-internal sealed record RedFlag(string Text, Phrases Heard, Phrases Unless, string Ask, string Open, string Read)
+internal sealed record RedFlag(string Text, string Ask, string Open, string Read)
 {
     /// <summary>The index of the deep dive that it fits, if any.</summary>
     public int? Dive { get; init; }

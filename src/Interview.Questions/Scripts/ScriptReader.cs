@@ -48,6 +48,7 @@ internal sealed class ScriptReader
     {
         var same = common.Same.AddRange(CommonIntents.ReadSynonyms(_map, _faults));
         string[] numberKeys = ["of", "label", "unit", "from", "to", "near", "exact", "working"];
+        // Stored snapshots have "heard" and "unless", which are ignored.
         string[] flagKeys = ["flag", "heard", "unless", "ask", "open", "read", "dive"];
         string[] diveKeys = ["ask", "checks", "easier", "easier-answer", "harder", "harder-answer"];
         var numbers = ReadEntries("numbers", numberKeys).Select(ReadNumber).ToList();
@@ -162,6 +163,8 @@ internal sealed class ScriptReader
                 Intents = ListIntentsMeeting(point),
             })
             .ToArray();
+
+        // Stored snapshots have "unheard" and "open", which are ignored.
         string[] keys =
             ["point", "model", "checks", "dive", "heard", "numbers", "curveballs", "ask", "unheard", "open", "read"];
         foreach (var entry in ReadEntries("points", keys))
@@ -196,22 +199,12 @@ internal sealed class ScriptReader
             Ask = entry.OptionalText("ask"),
             Model = entry.OptionalText("model"),
             Checks = [.. CommonIntents.ReadValues(entry, "checks")],
-            Unheard = entry.OptionalText("unheard"),
-            Open = entry.OptionalText("open"),
             Read = entry.Has("read") ? ReadTopic(entry) : null,
         };
     }
 
-    private RedFlag ReadFlag(Fields flag) => new(
-        flag.Text("flag"),
-        ReadPhrases(flag, "heard"),
-        ReadPhrases(flag, "unless"),
-        flag.Text("ask"),
-        flag.Text("open"),
-        ReadTopic(flag))
-    {
-        Dive = ReadDiveIndex(flag),
-    };
+    private RedFlag ReadFlag(Fields flag) =>
+        new(flag.Text("flag"), flag.Text("ask"), flag.Text("open"), ReadTopic(flag)) { Dive = ReadDiveIndex(flag) };
 
     private static DeepDive ReadDive(MockPrompt prompt, Fields? dive) => new(
         dive?.Text("ask") ?? prompt.Question.Trim('"'), dive?.OptionalText("easier"), dive?.OptionalText("harder"))

@@ -5,7 +5,10 @@ using Interview.Data.Accounts;
 using Interview.Data.Mocks;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Upgrades.Step10MockSnapshots;
+using Interview.Data.Upgrades.Step11FrozenReports;
 using Interview.Practice;
+using Interview.Questions;
 using Interview.Questions.Kinds;
 using Interview.Questions.Kinds.Order;
 using Microsoft.AspNetCore.Authentication;
@@ -13,6 +16,7 @@ using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Interview.Data.Tests.Formats;
 
@@ -158,16 +162,21 @@ public abstract class DataFormatTests
     }
 
     [Fact]
-    public async Task Rounds_that_were_started_get_a_snapshot_once()
+    public async Task Started_rounds_get_a_snapshot_and_a_solo_conversation_is_frozen_even_without_its_content()
     {
         await using var database = await Open(new("3"));
-
-        await database.Mocks.BackfillSnapshots(_ => "first", Cancel);
-        await database.Mocks.BackfillSnapshots(_ => "second", Cancel);
-
+        var bank = (QuestionBank)database.Questions;
         await using var db = database.Context();
-        var snapshots = await MockSnapshots.Load(db, await db.MockSessions.ToListAsync(Cancel), Cancel);
-        Assert.Equal(["first", "first"], snapshots.Values); // two of its rounds were started
+
+        await new MockSnapshotsStep(bank).Run(db, Cancel);
+        await new FrozenReportsStep(NullLogger<FrozenReportsStep>.Instance, bank).Run(db, Cancel);
+
+        var started = await db.MockSessions.Where(row => row.ContentHash != null).ToListAsync(Cancel);
+        var frozen = Assert.Single(started, row => row.FrozenReport is not null);
+        var session = await database.Mocks.Find(frozen.CandidateId, frozen.Id, Cancel);
+        Assert.Equal(2, started.Count);
+        Assert.Equal((true, true), (session!.IsAlone, session.IsEnded));
+        Assert.Equal("Nothing was tested", session.FrozenReport!.Headline);
     }
 
     [Fact]

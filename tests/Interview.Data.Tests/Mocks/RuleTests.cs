@@ -31,9 +31,7 @@ public abstract class RuleTests(Database database)
         Assert.Equal([before, running, paused, ended], able);
     }
 
-    /// <summary>
-    /// A solo user also acts for the automated interviewer. Swapping roles and grading need two people.
-    /// </summary>
+    /// <summary>A solo user also acts for the interviewer. Swapping roles needs two people.</summary>
     [Theory]
     [InlineData(MockEventKind.Started, "", "interviewer", "nobody", "nobody", "nobody")]
     [InlineData(MockEventKind.Paused, "", "nobody", "interviewer", "nobody", "nobody")]
@@ -45,7 +43,7 @@ public abstract class RuleTests(Database database)
     [InlineData(MockEventKind.Answered, "0.2", "nobody", "interviewer", "interviewer", "nobody")]
     [InlineData(MockEventKind.Predicted, "4.0 One write is lost", "nobody", "candidate", "candidate", "nobody")]
     [InlineData(MockEventKind.Claimed, "quorum?w=2 3 all -", "nobody", "candidate", "candidate", "nobody")]
-    [InlineData(MockEventKind.Marked, "0.0 met", "nobody", "nobody", "nobody", "nobody")]
+    [InlineData(MockEventKind.Marked, "0.0 met", "nobody", "both", "both", "both")]
     [InlineData(MockEventKind.Reviewed, "asked", "nobody", "nobody", "nobody", "both")]
     [InlineData(MockEventKind.Swapped, NextRound, "nobody", "nobody", "nobody", "nobody")]
     public async Task Alone_one_person_does_it_all(

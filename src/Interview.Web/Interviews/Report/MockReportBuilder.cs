@@ -4,7 +4,6 @@ using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
-using Interview.Mocks.Verdicts;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 
@@ -12,7 +11,7 @@ namespace Interview.Web.Interviews.Report;
 
 /// <summary>Builds a mock interview's report.</summary>
 internal sealed class MockReportBuilder(
-    MockDocuments documents, QuestionBank bank, LegacyFixRuns runs, RoundAnalysisCache analyses, TimeProvider time)
+    MockDocuments documents, QuestionBank bank, RoundAnalysisCache analyses, TimeProvider time)
 {
     /// <summary>The report of an interview; null if there is none, or for a coding round.</summary>
     /// <param name="session">The session, with only the details that the viewer may see.</param>
@@ -31,29 +30,22 @@ internal sealed class MockReportBuilder(
         }
 
         var isInBank = bank.Mocks.Any(mock => mock.Slug == session.Mock);
-        if (session.HasSteps && !round.GetLines(CueKind.Stage).Any())
+
+        // A frozen report has its own grades, and steps have none unless a conversation came before them.
+        if (session.FrozenReport is not null || (session.HasSteps && !round.GetLines(CueKind.Stage).Any()))
         {
-            // No conversation came before the steps, so there are no stages to grade.
             return new(round.Mock, session, Taken: default, Stages: [], texts) { Round = round, IsInBank = isInBank };
         }
 
-        var analysis = analyses.Get(session, texts);
-        return BuildGradedReport(round, analysis, texts) with
-        {
-            Verdict = session.IsStarted && RoundGrader.CanGrade(session) ? analysis.GetVerdict(round) : null,
-            Round = round,
-            Analysis = analysis,
-            IsInBank = isInBank,
-        };
+        return BuildGradedReport(round, texts) with { Round = round, IsInBank = isInBank };
     }
 
-    private MockReport BuildGradedReport(
-        Round round, RoundAnalysis analysis, IReadOnlyDictionary<MockDocument, DocumentText> documents)
+    private MockReport BuildGradedReport(Round round, IReadOnlyDictionary<MockDocument, DocumentText> documents)
     {
         var mock = round.Mock;
         var session = round.Session;
         var times = MockTimes.Compute(session, time.GetUtcNow());
-        var suggestions = RoundGrader.CanGrade(session) ? null : analysis.GetSuggestions(round);
+        var suggestions = analyses.Get(session, documents).GetSuggestions(round);
         var eventsByStage = GroupByStage(session.Events);
         var marks = MockGrades.Of(session.Events);
         return new MockReport(mock, session, times.Total, [.. mock.Stages.Select(BuildStage)], documents);
@@ -73,7 +65,7 @@ internal sealed class MockReportBuilder(
             marks.GetGrade(MockRole.Candidate, place),
             marks.GetGrade(MockRole.Interviewer, place),
             marks.GetEvidence(MockRole.Interviewer, place),
-            suggestions?[place.Stage][place.Number].Passage);
+            suggestions[place.Stage][place.Number].Passage);
     }
 
     private static ILookup<int, MockEvent> GroupByStage(ImmutableArray<MockEvent> events)
@@ -94,7 +86,7 @@ internal sealed class MockReportBuilder(
     }
 
     /// <summary>A drill belongs to its own stage even if it's thrown during another.</summary>
-    private IEnumerable<ThrownDrill> ListDrills(Round round, int stage)
+    private static IEnumerable<ThrownDrill> ListDrills(Round round, int stage)
     {
         if (stage != round.LastStage)
         {
@@ -105,14 +97,12 @@ internal sealed class MockReportBuilder(
         {
             var place = new MockPlace(stage, index);
             var prediction = string.Join('\n', ListPredictions(round, index));
-            var hasShownPrediction = prediction.Length > 0 && (round.HasEarlierRules || !round.Session.IsAlone);
-            if (!hasShownPrediction && !round.Session.Has(MockEventKind.Answered, place))
+            if (prediction.Length == 0 && !round.Session.Has(MockEventKind.Answered, place))
             {
                 continue;
             }
 
-            var isRepaired = round.IsLegacy ? runs.IsFixed(round.Mock, round.Session, place) : null;
-            yield return new ThrownDrill(prompt, prediction, isRepaired)
+            yield return new ThrownDrill(prompt, prediction)
             {
                 Fix = FixChoice.ListForDrill(round, index).FirstOrDefault(),
             };
@@ -122,7 +112,7 @@ internal sealed class MockReportBuilder(
     private static IEnumerable<string> ListPredictions(Round round, int drill)
     {
         return round.Lines
-            .Where(line => !line.IsRemark && (IsReply(line) || IsPrediction(line)))
+            .Where(line => IsReply(line) || IsPrediction(line))
             .Select(line => line.Words);
 
         bool IsReply(TranscriptLine line) =>

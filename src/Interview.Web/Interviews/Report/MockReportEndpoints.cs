@@ -15,10 +15,8 @@ namespace Interview.Web.Interviews.Report;
 internal static class MockReportEndpoints
 {
     public static IServiceCollection AddMockReports(this IServiceCollection services) =>
-        services.AddPerBank<LegacyFixRuns>().AddPerBank<MockReportBuilder>().AddPerBank<RoundAnalysisCache>()
-            .AddPerBank<RunWidgetFactory>()
-            .AddPerBank<RoundReviewEditor>()
-            .AddHostedService<SnapshotBackfillService>();
+        services.AddPerBank<MockReportBuilder>().AddPerBank<RoundAnalysisCache>()
+            .AddPerBank<RunWidgetFactory>();
 
     public static void MapMockReports(this IEndpointRouteBuilder routes)
     {

@@ -42,7 +42,7 @@ internal sealed class RoomCommand
     public Settings ToSettings(IScenario scenario) => Settings.Read(scenario, GetValues(scenario.Parameters)).Settings;
 
     /// <summary>The form's values for the given parameters.</summary>
-    public ImmutableArray<KeyValuePair<string, string>> GetValues(ImmutableArray<Parameter> parameters) =>
+    private ImmutableArray<KeyValuePair<string, string>> GetValues(ImmutableArray<Parameter> parameters) =>
     [
         .. from parameter in parameters
            where Form.ContainsKey(parameter.Name)

@@ -5,7 +5,6 @@ using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
 using Interview.Mocks.Solo;
-using Interview.Mocks.Verdicts;
 using Interview.Questions;
 using Interview.Web.Interviews.Coding;
 using Interview.Web.Interviews.Partners.Meeting;
@@ -147,8 +146,6 @@ internal static class RoomCommandEndpoints
             "option" when place is not null => round => FixOptions.Choose(round, place, command.Option ?? ""),
             "continue" => SoloRound.Continue,
             "run-design" => RecordedRun.Record,
-            "end" when loadedRound.Session.IsStarted && RoundGrader.CanGrade(loadedRound.Session) =>
-                LegacyRoomCommands.EndConversation,
             "stage" when FormText.ParseInt(command.Stage) is { } stage && stage >= 0 && stage < mock.Stages.Length =>
                 round => stage == round.Stage ? [] : RoundAgenda.BeginStage(stage),
             "ask" when mock.FindPrompt(place) is not null => _ => [RoundAgenda.Ask(place!.Stage, place.Number)],
@@ -157,16 +154,11 @@ internal static class RoomCommandEndpoints
             "mark" when mock.FindPoint(place) is not null && MockGrades.IsValidGrade(command.Mark ?? "") =>
                 round => [new(round.Session.Role, MockEventKind.Marked, $"{place} {command.Mark}")],
             "claim" when bank.Claims.FirstOrDefault(claim => claim.Id == command.Claim) is { } claim =>
-                CreateCandidateHandler(
-                    MockEventKind.Claimed,
-                    DesignClaimResult.Search(claim, command.ToSettings(claim.Scenario), time, cancel)),
-            "repair" when DrillFixAttempt.Of(mock, place) is { } repair => CreateCandidateHandler(
-                MockEventKind.Repaired,
-                repair with { Settings = repair.Broken.With(command.GetValues(repair.Choices)).Settings }),
+                CreateClaimHandler(DesignClaimResult.Search(claim, command.ToSettings(claim.Scenario), time, cancel)),
             _ => null,
         };
     }
 
-    private static Func<Round, NewMockEvent[]> CreateCandidateHandler(MockEventKind kind, object content) =>
-        _ => [new(MockRole.Candidate, kind, $"{content}")];
+    private static Func<Round, NewMockEvent[]> CreateClaimHandler(DesignClaimResult result) =>
+        _ => [new(MockRole.Candidate, MockEventKind.Claimed, $"{result}")];
 }

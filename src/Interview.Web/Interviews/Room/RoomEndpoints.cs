@@ -27,8 +27,6 @@ internal static class RoomEndpoints
         routes.MapPost("/mock/sessions/{id:guid}/act", RoomCommandEndpoints.Execute);
         routes.MapPost("/mock/sessions/{id:guid}/step", SoloEndpoints.Execute);
         routes.MapPost("/mock/sessions/{id:guid}/reply", SoloEndpoints.RequestReply);
-        routes.MapPost("/mock/sessions/{id:guid}/turn", LegacyRoomCommands.RedirectTurn);
-        routes.MapPost("/mock/sessions/{id:guid}/follow-up", LegacyRoomCommands.RedirectTurn);
         routes.MapPost("/mock/sessions/{id:guid}/papers/{paper}", SaveDocument);
         routes.MapPut("/mock/sessions/{id:guid}/papers/{paper}", SaveDraft).WithMetadata(DraftEndpoints.SizeLimit);
         routes.MapPost("/mock/sessions/{id:guid}/swap", SwapRoles);

@@ -4,6 +4,7 @@ using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Questions;
 using Interview.Questions.Mocks;
+using Interview.Web.Interviews.Report;
 using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Components;
 
@@ -21,9 +22,6 @@ public sealed partial class RoomPage
     /// <summary>Set if the user stays in the partner queue during this round.</summary>
     [SupplyParameterFromQuery] public string? Line { get; set; }
 
-    /// <summary>The pane that a link in an earlier release's brief opens: <c>board</c> or <c>talk</c>.</summary>
-    [SupplyParameterFromQuery] public string? Show { get; set; }
-
     [CascadingParameter] private HttpContext Context { get; set; } = null!;
 
     [Inject] private QuestionBank Bank { get; set; } = null!;
@@ -35,6 +33,8 @@ public sealed partial class RoomPage
     [Inject] private Matches Matches { get; set; } = null!;
 
     [Inject] private TimeProvider Time { get; set; } = null!;
+
+    [Inject] private NavigationManager Navigation { get; set; } = null!;
 
     private MockSession? _session;
     private MockInterview? _mock;
@@ -57,6 +57,12 @@ public sealed partial class RoomPage
         _session = await Sessions.Find(user, Id, Context.RequestAborted);
         if (_session is null)
         {
+            return;
+        }
+
+        if (_session.FrozenReport is not null)
+        {
+            Navigation.NavigateTo(MockReportEndpoints.GetUrl(Id));
             return;
         }
 

@@ -1,10 +1,9 @@
 using System.Net.Http.Headers;
-using System.Text;
 using System.Text.Json;
 
 namespace Interview.Web.Interviews.Speech;
 
-/// <summary>Calls the speech-to-text and text-to-speech server. Any failure results in no response.</summary>
+/// <summary>Calls the speech-to-text server. Any failure results in no response.</summary>
 internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<SpeechClient> log) : IDisposable
 {
     private const int MaxResponseBytes = 4 * 1024 * 1024;
@@ -20,15 +19,12 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
     };
 
     /// <summary>Whether speech-to-text is configured.</summary>
-    public bool CanTranscribe => settings?.TranscriptionModel is not null;
-
-    /// <summary>Whether text-to-speech is configured.</summary>
-    public bool CanSynthesize => settings?.VoiceModel is not null;
+    public bool CanTranscribe => settings is not null;
 
     /// <summary>Transcribes a WAV file. The text may be empty. Returns null if the request fails.</summary>
     public async Task<string?> Transcribe(byte[] wav, CancellationToken cancel)
     {
-        var model = settings!.TranscriptionModel!;
+        var model = settings!.TranscriptionModel;
 
         // OpenAI's gpt-transcribe takes a list of languages; Whisper-compatible servers take one.
         var languageField = model.Contains("gpt-transcribe", StringComparison.Ordinal) ? "languages[]" : "language";
@@ -39,19 +35,7 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
             { new StringContent("json"), "\"response_format\"" },
             { CreateWavContent(wav), "\"file\"", "\"speech.wav\"" },
         };
-        return await Post("transcriptions", model, form, ParseTranscription, cancel);
-    }
-
-    /// <summary>Converts text to an MP3 file. Returns null if there's no response.</summary>
-    public async Task<byte[]?> Synthesize(string text, CancellationToken cancel)
-    {
-        // Send a Content-Length, because some servers don't accept chunked requests.
-        using var request = new StringContent(
-            JsonSerializer.Serialize(
-                new { model = settings!.VoiceModel, voice = settings.Voice, input = text, response_format = "mp3" }),
-            Encoding.UTF8,
-            "application/json");
-        return await Post("speech", settings.VoiceModel!, request, sound => sound.Length > 0 ? sound : null, cancel);
+        return await Post(model, form, cancel);
     }
 
     public void Dispose() => _client.Dispose();
@@ -63,14 +47,12 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
         JsonSerializer.Deserialize<Transcription>(json, JsonSerializerOptions.Web)?.Text?.Trim()
             ?? throw new JsonException();
 
-    private async Task<T?> Post<T>(
-        string path, string model, HttpContent content, Func<byte[], T?> read, CancellationToken cancel)
-        where T : class
+    private async Task<string?> Post(string model, HttpContent content, CancellationToken cancel)
     {
         var address = new UriBuilder(settings!.Endpoint);
         var basePath = address.Path.Replace(
             Uri.EscapeDataString(ModelPlaceholder), Uri.EscapeDataString(model), StringComparison.Ordinal);
-        address.Path = $"{basePath.TrimEnd('/')}/audio/{path}";
+        address.Path = $"{basePath.TrimEnd('/')}/audio/transcriptions";
         using var request = new HttpRequestMessage(HttpMethod.Post, address.Uri) { Content = content };
         if (settings.Key is { } key)
         {
@@ -81,19 +63,19 @@ internal sealed partial class SpeechClient(SpeechSettings? settings, ILogger<Spe
         {
             using var response = await _client.SendAsync(request, cancel);
             response.EnsureSuccessStatusCode();
-            return read(await response.Content.ReadAsByteArrayAsync(cancel));
+            return ParseTranscription(await response.Content.ReadAsByteArrayAsync(cancel));
         }
         catch (Exception exception) when (!cancel.IsCancellationRequested
             && exception is HttpRequestException or OperationCanceledException or JsonException)
         {
             // Don't log the message: the server may quote the text or the API key in it.
-            LogFailure(path, exception.GetType().Name, (int?)(exception as HttpRequestException)?.StatusCode ?? 0);
+            LogFailure( exception.GetType().Name, (int?)(exception as HttpRequestException)?.StatusCode ?? 0);
             return null;
         }
     }
 
-    [LoggerMessage(LogLevel.Warning, "The speech endpoint didn't answer /audio/{Path}: {Kind}, status {Status}.")]
-    private partial void LogFailure(string path, string kind, int status);
+    [LoggerMessage(LogLevel.Warning, "The speech endpoint didn't transcribe: {Kind}, status {Status}.")]
+    private partial void LogFailure(string kind, int status);
 
     private sealed record Transcription(string? Text);
 }

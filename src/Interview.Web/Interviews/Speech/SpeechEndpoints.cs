@@ -1,6 +1,4 @@
-using Interview.Data.Mocks;
 using Interview.Web.Interviews.Ai;
-using Interview.Web.Shared.Visitors;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Interview.Web.Interviews.Speech;
@@ -22,21 +20,7 @@ internal static class SpeechEndpoints
     public static void MapSpeech(this IEndpointRouteBuilder routes)
     {
         // Audio is sent with PUT, which a page on another site can't send. A posted form would be buffered on disk.
-        routes.MapPut("/mock/sessions/{id:guid}/transcription", TranscribeInRound);
         routes.MapPut("/speak/transcription", Transcribe);
-        routes.MapPost("/mock/sessions/{id:guid}/speech", LegacySpeechEndpoint.Speak);
-    }
-
-    private static async Task<IResult> TranscribeInRound(
-        Guid id, SpeechClient endpoint, AiRateLimiter limits, MockSessions sessions, HttpContext context)
-    {
-        var session = await sessions.Find(context.User.GetVisitorId(), id, context.RequestAborted);
-        if (session is { IsAlone: true, IsEnded: false })
-        {
-            return await Transcribe(endpoint, limits, context);
-        }
-
-        return CreateErrorResult(StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> Transcribe(SpeechClient endpoint, AiRateLimiter limits, HttpContext context)
@@ -74,5 +58,5 @@ internal static class SpeechEndpoints
     }
 
     /// <summary>Includes a body so that an error page doesn't replace the response.</summary>
-    public static ContentHttpResult CreateErrorResult(int status) => TypedResults.Text("", statusCode: status);
+    private static ContentHttpResult CreateErrorResult(int status) => TypedResults.Text("", statusCode: status);
 }

@@ -3,21 +3,14 @@ using Interview.Web.Shared.Configuration;
 
 namespace Interview.Web.Interviews.Speech;
 
-/// <summary>
-/// The settings for an OpenAI-compatible audio server. The browser handles transcription or synthesis if no model is
-/// set for it.
-/// </summary>
+/// <summary>The settings for an OpenAI-compatible audio server. Without one, the browser transcribes.</summary>
 /// <param name="Endpoint">The server's address, such as <c>https://api.openai.com/v1</c>.</param>
 /// <param name="Key">The API key, or null if the server doesn't require one.</param>
-/// <param name="TranscriptionModel">The model that turns speech into text; null for none.</param>
-/// <param name="VoiceModel">The model that turns text into speech; null for none.</param>
-/// <param name="Voice">One of that model's voices.</param>
+/// <param name="TranscriptionModel">The model that turns speech into text.</param>
 /// <param name="Timeout">The request timeout.</param>
-internal sealed record SpeechSettings(
-    Uri Endpoint, string? Key, string? TranscriptionModel, string? VoiceModel, string Voice, TimeSpan Timeout)
+internal sealed record SpeechSettings(Uri Endpoint, string? Key, string TranscriptionModel, TimeSpan Timeout)
 {
     private const string DefaultTimeoutSeconds = "60";
-    private const string DefaultVoice = "alloy";
 
     /// <summary>After this long, the conversation has moved on.</summary>
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(30);
@@ -31,16 +24,9 @@ internal sealed record SpeechSettings(
     {
         var hasOwnEndpoint = Read("SpeechEndpoint") is not null;
         var transcriptionModel = Read("TranscriptionModel");
-        var voiceModel = Read("VoiceModel");
-        if (transcriptionModel is null && voiceModel is null)
+        if (transcriptionModel is null)
         {
-            if (!hasOwnEndpoint)
-            {
-                return null;
-            }
-
-            throw new SettingException(
-                "Interviewer:SpeechEndpoint has no model; set Interviewer:TranscriptionModel or VoiceModel.");
+            return null;
         }
 
         var endpointSetting = hasOwnEndpoint ? "SpeechEndpoint" : "Endpoint";
@@ -58,8 +44,6 @@ internal sealed record SpeechSettings(
                 endpoint, configuration.IsEnabled("Interviewer:AllowHttp"), $"Interviewer:{endpointSetting}"),
             AiSettings.ParseApiKey(Read(keySetting), $"Interviewer:{keySetting}"),
             transcriptionModel,
-            voiceModel,
-            Read("Voice") ?? DefaultVoice,
             timeout < MaxTimeout ? timeout : MaxTimeout);
 
         string? Read(string name) => configuration[$"Interviewer:{name}"] is { Length: > 0 } value ? value : null;

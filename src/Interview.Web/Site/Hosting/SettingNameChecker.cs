@@ -20,7 +20,7 @@ internal static class SettingNameChecker
         ["Interviewer"] =
         [
             "AllowHttp", "Endpoint", "Key", "Model", "ReasoningEffort", "RoundsPerHour", "Timeout",
-            "SpeechEndpoint", "SpeechKey", "TranscriptionModel", "VoiceModel", "Voice",
+            "SpeechEndpoint", "SpeechKey", "TranscriptionModel",
         ],
         ["Mail"] = ["Encryption", "Folder", "From", "Host", "Password", "Port", "User"],
         ["Metrics"] = ["Token"],

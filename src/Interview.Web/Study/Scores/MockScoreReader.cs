@@ -110,7 +110,7 @@ internal sealed class MockScoreReader(
 
     private static string DescribePoints(MockHistoryItem round, RoundResult? result, List<MockEvent> grades)
     {
-        if (result is { IsAssistantLed: true })
+        if (result is { HasAssistant: true })
         {
             return WithAssistant;
         }

@@ -7,7 +7,6 @@ using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
 using Interview.Web.Tests.Interviews.Solo;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace Interview.Web.Tests.Interviews.Report;
 
@@ -116,30 +115,6 @@ public sealed class FinishedRoundTests : IAsyncDisposable
         Assert.Contains("They overlap.", Text(await _browser.Page($"{room}?step=fix-1")), StringComparison.Ordinal);
         Assert.NotNull((await _browser.Page("/progress")).QuerySelector($"a[href='{room}/report']"));
         Assert.Empty((await _browser.Page($"{room}/report")).QuerySelectorAll($"a[href*='{Rehearsal.Slug}']"));
-    }
-
-    [Fact]
-    public async Task A_page_of_an_earlier_release_is_sent_to_its_room_when_it_polls()
-    {
-        var room = await _app.StartConversation(_browser);
-
-        using var response = await _browser.Send($"{room}/turn");
-
-        Assert.Equal(room, response.Target());
-    }
-
-    [Fact]
-    public async Task A_round_of_an_earlier_release_gets_its_snapshot_at_startup()
-    {
-        var room = await _app.StartConversation(_browser);
-        await Post($"{room}/act", ("act", "end"));
-        await _app.Query("UPDATE mock_sessions SET content_hash = NULL");
-
-        await _app.Services.GetServices<IHostedService>().OfType<SnapshotBackfillService>().Single()
-            .StartAsync(TestContext.Current.CancellationToken);
-        Edit(MockFile, Samples.Mock.Replace("Weighs speed.", "Weighs cost.", StringComparison.Ordinal));
-
-        Assert.Contains("Weighs speed.", await Report(room), StringComparison.Ordinal);
     }
 
     [Fact]

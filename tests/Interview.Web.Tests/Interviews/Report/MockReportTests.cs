@@ -25,9 +25,9 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Who_marked_their_own_interview_in_an_earlier_release_goes_on_and_sees_the_score()
+    public async Task A_candidate_whose_partner_left_grades_their_own_interview()
     {
-        var id = await Marked();
+        var id = await StartWithoutPartner();
         var report = Address(id);
         Assert.Equal("Not graded yet", Headline(await _candidate.Page(report)));
 
@@ -47,7 +47,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     [Fact]
     public async Task A_mark_can_be_taken_back_and_belongs_to_a_point_of_the_rubric()
     {
-        var report = Address(await Marked());
+        var report = Address(await StartWithoutPartner());
         using var met = await Mark(_candidate, report, "clarify", "met");
         using var open = await Mark(_candidate, report, "clarify", "open");
         Assert.Equal("Not graded yet", Headline(await _candidate.Page(report)));
@@ -86,6 +86,26 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     }
 
     [Fact]
+    public async Task A_critique_of_a_round_with_a_partner_stays_text_and_only_the_candidate_sees_it()
+    {
+        var id = await Start("candidate");
+        var room = $"/mock/sessions/{id}";
+        using var joined = await _partner.Submit(await _candidate.Invitation(room), "main form");
+        await Note(await Person(id, "interviewer_id"), id, MockEventKind.Started);
+        await app.AddEvents(room, [new(MockRole.Candidate, MockEventKind.Said, "How many replicas?")]);
+        await Note(await Person(id, "interviewer_id"), id, MockEventKind.Ended);
+        var prompt = (await _candidate.Page(Address(id))).QuerySelector("#assistant-prompt")!.TextContent;
+
+        using var copied = await _candidate.Submit(Address(id), "#assistant form", ("value", prompt));
+        using var saved = await _candidate.Submit(Address(id), "#assistant form", ("value", "<b>Staff: yes</b>"));
+
+        Assert.Contains("Me: How many replicas?", prompt, StringComparison.Ordinal);
+        Assert.NotNull((await _candidate.Page(copied.Target()!)).QuerySelector("#assistant [open] .callout"));
+        Assert.Equal("<b>Staff: yes</b>", (await _candidate.Page(Address(id))).Read(".critique .reply"));
+        Assert.Null((await _partner.Page(Address(id))).QuerySelector("#assistant, .critique"));
+    }
+
+    [Fact]
     public async Task A_stranger_neither_sees_nor_marks_an_interview()
     {
         var report = Address(await Start(""));
@@ -109,7 +129,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     [Fact]
     public async Task A_link_shows_the_report_to_anyone_until_it_is_withdrawn()
     {
-        var report = Address(await Marked());
+        var report = Address(await StartWithoutPartner());
         using var marked = await Mark(_candidate, report, "clarify", "met");
         using var shared = await _candidate.Submit(report, "#share form", ("shared", "on"));
         Assert.Equal($"{report}#share", shared.Target());
@@ -145,7 +165,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         const string Notes = "<b>I ask how many replicas there are</b>";
         const string Label = "<img src=x>";
         const string Estimate = "writes = 6M / day";
-        var id = await Marked();
+        var id = await StartWithoutPartner();
         var person = await Person(id, "candidate_id");
         await Documents.Write(person, id, MockDocument.Notes, Notes, basedOn: null, Cancel);
         await Documents.Write(person, id, MockDocument.Sizing, Estimate, basedOn: null, Cancel);
@@ -170,7 +190,7 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
     [Fact]
     public async Task Mocks_lists_what_is_open_and_Progress_how_the_others_went()
     {
-        var (first, second) = (await Marked(), await Start(""));
+        var (first, second) = (await StartWithoutPartner(), await Start(""));
         using var marked = await Mark(_candidate, Address(first), "clarify", "met");
         await Note(await Person(first, "candidate_id"), first, MockEventKind.Ended);
 
@@ -199,20 +219,8 @@ public sealed class MockReportTests(DesignTests.DesignedApp app) : IClassFixture
         return Guid.Parse(answer.Target()!.Split('/')[^1]);
     }
 
-    /// <summary>Creates a solo interview with a grade stored by an earlier release.</summary>
-    private async Task<Guid> Marked()
-    {
-        var id = StoredRounds.GetId(await app.StartConversation(_candidate, "lost-read"));
-        await app.Query(
-            """
-            INSERT INTO mock_events (session_id, number, at, "by", kind, text)
-            SELECT id, last_change + 1, created_at, 'Candidate', 'Marked', '0.0 open'
-            FROM mock_sessions WHERE upper(id) = $id;
-            UPDATE mock_sessions SET last_change = last_change + 1 WHERE upper(id) = $id
-            """,
-            ("$id", id.ToString().ToUpperInvariant()));
-        return id;
-    }
+    private async Task<Guid> StartWithoutPartner() =>
+        StoredRounds.GetId(await app.StartConversation(_candidate, "lost-read"));
 
     private async Task Note(Guid person, Guid id, MockEventKind kind) =>
         Assert.Equal(

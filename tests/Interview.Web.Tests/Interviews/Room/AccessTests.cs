@@ -55,7 +55,6 @@ public sealed class AccessTests(App app)
     [InlineData("/review")]
     [InlineData("/papers/Notes")]
     [InlineData("/papers/Notes/versions")]
-    [InlineData("/speech")]
     [InlineData("/swap")]
     public async Task A_form_that_is_not_ours_changes_nothing(string part)
     {

@@ -53,17 +53,6 @@ public sealed class FixChoiceTests(App app)
         Assert.Contains("doesn't fix it", (await _partner.Page(room)).LastLine(), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task The_form_of_earlier_releases_still_runs_its_settings_but_does_not_count()
-    {
-        var room = await ShowRun();
-
-        var page = await _browser.Act(room, "repair", ("place", LostUpdate), ("style", "atomic-increment"));
-
-        Assert.Contains("atomic increment", page.LastLine(), StringComparison.Ordinal);
-        Assert.Null(await ReadReportedFix(room));
-    }
-
     private async Task<string> ShowRun()
     {
         var room = await _browser.StartWith(_partner);

@@ -112,7 +112,6 @@ public sealed class InputTests(App app)
     [InlineData("answer", "place", "4")]
     [InlineData("mark", "mark", "perfect")]
     [InlineData("claim", "claim", "none")]
-    [InlineData("repair", "place", "3.0")]
     public async Task What_no_button_sends_does_nothing(string act, string name, string value)
     {
         var room = await _browser.StartWith(_partner);

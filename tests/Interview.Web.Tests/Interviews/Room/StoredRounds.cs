@@ -2,14 +2,13 @@ using Interview.Data.Mocks;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Solo;
-using Interview.Mocks.Tests;
 using Interview.Questions;
 using Interview.Web.Tests.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Interviews.Room;
 
-/// <summary>Puts the solo conversations of earlier releases into an app's database.</summary>
+/// <summary>Reads and changes the rounds in an app's database.</summary>
 internal static class StoredRounds
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -26,29 +25,11 @@ internal static class StoredRounds
         return SoloRound.Of(Round.Of(app.Services.GetRequiredService<QuestionBank>(), session!))!;
     }
 
-    /// <summary>Stores a conversation in which nothing has been said, and returns its URL.</summary>
+    /// <summary>Stores a round whose partner left before anything was said, and returns its URL.</summary>
     public static async Task<string> StartConversation(this App app, HttpClient browser, string mock = Rehearsal.Slug)
     {
         var room = await CreateRoom(app, browser, mock, InterviewLevel.Senior);
         await app.AddEvents(room, RoundAgenda.StartEvents);
-        return room;
-    }
-
-    /// <summary>Stores a round of data format 6 with its own snapshot, and returns its URL.</summary>
-    public static async Task<string> Restore(this App app, HttpClient browser, StoredRound round)
-    {
-        var room = await CreateRoom(app, browser, "url-shortener", round.Level);
-        foreach (var (paper, document) in round.Papers)
-        {
-            using var saved = await browser.Send($"{room}/papers/{paper}", ("text", document.Text));
-            saved.EnsureSuccessStatusCode();
-        }
-
-        // A stored review cites events by number, and saving a document uses one up.
-        await Update(app, room, "last_change = 0");
-        await app.AddEvents(room, round.Events.Select(stored => new NewMockEvent(stored.By, stored.Kind, stored.Text)));
-        await Update(app, room, "content_hash = NULL");
-        await app.Services.GetRequiredService<MockSessions>().BackfillSnapshots(_ => StoredRound.Snapshot, Cancel);
         return room;
     }
 

@@ -18,9 +18,7 @@ internal sealed class AudioServer : IAsyncDisposable
         builder.Logging.ClearProviders();
         _site = builder.Build();
         _site.MapPost("/v1/audio/transcriptions", Transcribe);
-        _site.MapPost("/v1/audio/speech", Speak);
         _site.MapPost("/v1/deployments/stt/audio/transcriptions", Transcribe);
-        _site.MapPost("/v1/deployments/tts/audio/speech", Speak);
         _site.Start();
     }
 
@@ -41,9 +39,4 @@ internal sealed class AudioServer : IAsyncDisposable
         var text = $" {request.Headers.Authorization}, {form["model"]}, {file.FileName}, {file.Length} bytes\n";
         return Fault ?? Results.Json(new { text });
     }
-
-    private IResult Speak(Order order) =>
-        Fault ?? Results.Text($"{order.Model} as {order.Voice}: {order.Input}", "audio/mpeg");
-
-    private sealed record Order(string Model, string Voice, string Input);
 }

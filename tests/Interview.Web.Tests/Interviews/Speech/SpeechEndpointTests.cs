@@ -28,7 +28,6 @@ public sealed class SpeechEndpointTests
         using var endpoint = CreateEndpoint(server.Address + "/deployments/{model}?api-version=1", "stt");
 
         Assert.NotNull(await endpoint.Transcribe([0], Cancel));
-        Assert.NotNull(await endpoint.Synthesize("Hello", Cancel));
     }
 
     private static SpeechClient CreateEndpoint(string url, string transcriptionModel)
@@ -36,7 +35,6 @@ public sealed class SpeechEndpointTests
         using var configuration = new ConfigurationManager();
         configuration["Interviewer:SpeechEndpoint"] = url;
         configuration["Interviewer:TranscriptionModel"] = transcriptionModel;
-        configuration["Interviewer:VoiceModel"] = "tts";
         return new SpeechClient(SpeechSettings.Load(configuration), NullLogger<SpeechClient>.Instance);
     }
 }

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Json;
-using Interview.Mocks.Tests;
 using Interview.Web.Interviews.Ai;
 using Interview.Web.Tests.Hosting;
 using Interview.Web.Tests.Interviews.Room;
@@ -12,6 +11,8 @@ namespace Interview.Web.Tests.Interviews.Speech;
 
 public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
 {
+    private const string Url = "/speak/transcription";
+
     private readonly SpeakingApp _app;
     private readonly HttpClient _browser;
 
@@ -37,17 +38,15 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
     }
 
     [Fact]
-    public async Task Only_up_to_a_minute_of_sound_from_one_s_own_round_is_taken()
+    public async Task Only_up_to_a_minute_of_sound_is_taken()
     {
-        var address = $"{await _browser.StartMock()}/transcription";
-        var others = $"{await _app.CreateClient().StartMock()}/transcription";
+        await _browser.StartMock();
         var slower = Wav(seconds: 1);
         slower[25] = 1; // the rate of its samples
 
-        Assert.Equal(HttpStatusCode.RequestEntityTooLarge, await Status(Say(address, Wav(seconds: 61))));
-        Assert.Equal(HttpStatusCode.UnsupportedMediaType, await Status(Say(address, slower)));
-        Assert.Equal(HttpStatusCode.UnsupportedMediaType, await Status(Say(address, [])));
-        Assert.Equal(HttpStatusCode.NotFound, await Status(Say(others, Wav(seconds: 1))));
+        Assert.Equal(HttpStatusCode.RequestEntityTooLarge, await Status(Say(Url, Wav(seconds: 61))));
+        Assert.Equal(HttpStatusCode.UnsupportedMediaType, await Status(Say(Url, slower)));
+        Assert.Equal(HttpStatusCode.UnsupportedMediaType, await Status(Say(Url, [])));
     }
 
     [Fact]
@@ -63,53 +62,24 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
     [Trait("Category", "CI")]
     public async Task A_visitor_gets_400_clips_an_hour()
     {
-        var address = $"{await _browser.StartMock()}/transcription";
+        await _browser.StartMock();
         var minute = Wav(seconds: 60);
         for (var clips = 0; clips < AiRateLimiter.MaxClipsPerVisitor; clips += 4)
         {
-            Assert.Equal(HttpStatusCode.OK, await Status(Say(address, minute)));
+            Assert.Equal(HttpStatusCode.OK, await Status(Say(Url, minute)));
         }
 
-        Assert.Equal(HttpStatusCode.TooManyRequests, await Status(Say(address, Wav(seconds: 1))));
-    }
-
-    [Fact]
-    public async Task The_interviewer_s_lines_of_one_s_own_round_are_spoken_and_no_others()
-    {
-        var room = await _app.Restore(_browser, StoredRound.UnderWay);
-        var page = await _browser.Act(room, "answer", ("place", "4.0"));
-        var lines = page.QuerySelectorAll("#lines > li").ToLookup(line => line.Matches(".mine"));
-        Assert.NotNull(page.QuerySelector("#lines scenario-widget"));
-
-        var spoken = "";
-        foreach (var line in lines[false])
-        {
-            using var answer = await Hear(room, line.Id!["line-".Length..]);
-            spoken += await answer.Content.ReadAsStringAsync(Cancel);
-        }
-
-        Assert.StartsWith("mouth as alloy: ", spoken, StringComparison.Ordinal);
-        Assert.Contains("minutes. Design a URL shortener", spoken, StringComparison.Ordinal);
-        Assert.Contains("Links don't expire", spoken, StringComparison.Ordinal);
-        Assert.DoesNotContain(page.QuerySelector(".widget-sentence")!.TextContent, spoken, StringComparison.Ordinal);
-        Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(room, lines[true].First().Id!["line-".Length..])));
-        Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(room, "999")));
-        Assert.Equal(HttpStatusCode.NotFound, await Status(Hear(await _app.CreateClient().StartMock(), "1")));
+        Assert.Equal(HttpStatusCode.TooManyRequests, await Status(Say(Url, Wav(seconds: 1))));
     }
 
     [Theory]
     [InlineData(StatusCodes.Status500InternalServerError)]
     [InlineData(StatusCodes.Status200OK)]
-    public async Task After_an_error_or_an_empty_answer_the_round_goes_on_in_writing(int status)
+    public async Task An_error_or_an_empty_answer_is_reported_as_a_bad_gateway(int status)
     {
-        var room = await _app.StartConversation(_browser);
         _app.Audio.Fault = Results.StatusCode(status);
 
-        Assert.Equal(HttpStatusCode.BadGateway, await Status(Say($"{room}/transcription", Wav(seconds: 1))));
-        Assert.Equal(HttpStatusCode.BadGateway, await Status(Hear(room, "1")));
-
-        var page = await _browser.Act(room, "say", ("text", "How many keys?"));
-        Assert.Equal("How many keys?", page.QuerySelector("#lines .mine")!.TextContent.Trim());
+        Assert.Equal(HttpStatusCode.BadGateway, await Status(Say(Url, Wav(seconds: 1))));
     }
 
     private static byte[] Wav(int seconds) =>
@@ -131,8 +101,6 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
         return await _browser.PutAsync(new Uri(address, UriKind.Relative), sound, Cancel);
     }
 
-    private Task<HttpResponseMessage> Hear(string room, string line) => _browser.Send($"{room}/speech", ("line", line));
-
     /// <summary>The app with an endpoint for speech, and no model.</summary>
     public sealed class SpeakingApp : App
     {
@@ -147,7 +115,6 @@ public sealed class SpeechTests : IClassFixture<SpeechTests.SpeakingApp>
         protected override void ConfigureWebHost(IWebHostBuilder builder) => base.ConfigureWebHost(builder
             .UseSetting("Interviewer:SpeechEndpoint", Audio.Address)
             .UseSetting("Interviewer:SpeechKey", "key")
-            .UseSetting("Interviewer:TranscriptionModel", "ears")
-            .UseSetting("Interviewer:VoiceModel", "mouth"));
+            .UseSetting("Interviewer:TranscriptionModel", "ears"));
     }
 }

@@ -8,8 +8,10 @@ public sealed class SpeechSettingsTests
 {
     private const string Chat = "Endpoint=https://chat.example/v1 Key=chat";
 
-    [Fact]
-    public void A_chat_model_alone_gets_no_voice() => Assert.Null(Read(Chat));
+    [Theory]
+    [InlineData(Chat)]
+    [InlineData("SpeechEndpoint=https://speech.example VoiceModel=mouth Voice=nova")]
+    public void Without_a_transcription_model_the_browser_listens(string settings) => Assert.Null(Read(settings));
 
     [Theory]
     [InlineData("", "chat.example", "chat")]
@@ -17,15 +19,14 @@ public sealed class SpeechSettingsTests
     [InlineData("SpeechEndpoint=https://speech.example/v1", "speech.example", null)]
     public void The_chat_model_s_key_goes_only_to_its_own_server(string more, string host, string? key)
     {
-        var settings = Read($"{Chat} VoiceModel=mouth {more}")!;
+        var settings = Read($"{Chat} TranscriptionModel=ears {more}")!;
 
         Assert.Equal((host, key), (settings.Endpoint.Host, settings.Key));
     }
 
     [Theory]
-    [InlineData("VoiceModel=mouth", "Interviewer:SpeechEndpoint is empty")]
-    [InlineData("SpeechEndpoint=https://speech.example", "Interviewer:SpeechEndpoint has no model")]
-    [InlineData("VoiceModel=m SpeechEndpoint=http://speech.example", "Interviewer:SpeechEndpoint is \"http:")]
+    [InlineData("TranscriptionModel=ears", "Interviewer:SpeechEndpoint is empty")]
+    [InlineData("TranscriptionModel=m SpeechEndpoint=http://speech.example", "Interviewer:SpeechEndpoint is \"http:")]
     public void A_value_that_cannot_be_used_is_named(string settings, string says) =>
         Assert.StartsWith(
             says, Assert.Throws<SettingException>(() => Read(settings)).Message, StringComparison.Ordinal);

@@ -21,7 +21,7 @@ internal sealed class FeedbackChoices
     {
         var marks = MockGrades.Of(round.Session.Events);
         var byGrade = round.Script.Points.ToLookup(
-            point => marks.GetGrade(MockRole.Interviewer, RuleFindings.GetPosition(point)));
+            point => marks.GetGrade(MockRole.Interviewer, MockPlace.Of(point)));
         var met = byGrade[true].ToList();
         var missed = byGrade[false].ToList();
         var ungraded = byGrade[null].ToList();
@@ -59,7 +59,7 @@ internal sealed class FeedbackChoices
             return null;
         }
 
-        var point = Changes.FirstOrDefault(offered => $"{RuleFindings.GetPosition(offered)}" == change);
+        var point = Changes.FirstOrDefault(offered => $"{MockPlace.Of(offered)}" == change);
         if (point is null)
         {
             return null;

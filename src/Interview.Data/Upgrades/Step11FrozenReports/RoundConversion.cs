@@ -1,0 +1,90 @@
+using System.Text.Json.Nodes;
+using Interview.Data.Upgrades.Step11FrozenReports.Grading;
+using Interview.Mocks.Conversation;
+using Interview.Mocks.Reports;
+using Interview.Mocks.Rounds;
+using Interview.Mocks.Verdicts;
+
+namespace Interview.Data.Upgrades.Step11FrozenReports;
+
+/// <summary>What the upgrade adds to one round.</summary>
+internal sealed class RoundConversion
+{
+    public RoundConversion(Round round)
+    {
+        var session = round.Session;
+        LastEventAt = session.Events[^1].At;
+        if (CritiqueText.Rewrite(round) is { } critique)
+        {
+            AddedEvents.Add(ReviewLog.CreateEvent(new Critique(critique)));
+        }
+
+        RoundResult? unfinishedResult = null;
+        if (StepsReport.IsFormat7(session))
+        {
+            var steps = new StepsReport(round);
+            Report = steps.Write();
+            unfinishedResult = steps.SumUpUnfinished();
+        }
+        else if (NeedsEarlierRules(new OldRound(round)))
+        {
+            Report = new ConversationReport(new OldRound(round)).Write();
+        }
+
+        if (Report is null)
+        {
+            return;
+        }
+
+        if (!session.IsEnded)
+        {
+            AddedEvents.Add(new NewMockEvent(MockRole.Interviewer, MockEventKind.Ended));
+        }
+
+        if ((unfinishedResult ?? RewriteResult(session)) is { } result)
+        {
+            AddedEvents.Add(ReviewLog.CreateEvent(result));
+        }
+    }
+
+    /// <summary>The report, or null if the current rules show the round as it was.</summary>
+    public FrozenReport? Report { get; }
+
+    public List<NewMockEvent> AddedEvents { get; } = [];
+
+    /// <summary>The time of the added events, so that an abandoned round's clock doesn't run until today.</summary>
+    public DateTimeOffset LastEventAt { get; }
+
+    private static bool NeedsEarlierRules(OldRound round)
+    {
+        if (round.Session.IsAlone)
+        {
+            return !round.Session.HasSteps;
+        }
+
+        return round.IsLegacy && round.GetLines(OldCueKind.Run).Any();
+    }
+
+    /// <summary>The stored result in the form that Progress and the plan read, or null if it has that form.</summary>
+    private static RoundResult? RewriteResult(MockSession session)
+    {
+        var prefix = $"{OldReviewLog.ResultTag} ";
+        var stored = session.Events.LastOrDefault(mockEvent =>
+            mockEvent.Kind == MockEventKind.Reviewed && mockEvent.Text.StartsWith(prefix, StringComparison.Ordinal));
+        if (stored is null)
+        {
+            return null;
+        }
+
+        var json = stored.Text[prefix.Length..];
+        var result = EventJson.Read<RoundResult>(json);
+        if ((bool?)JsonNode.Parse(json)!["isAssistantLed"] == true)
+        {
+            return result with { HasAssistant = true };
+        }
+
+        // A frozen round has no steps to redo.
+        var next = result.Next.RemoveAll(step => step.Kind == RoundNextStepKind.Redo);
+        return result.IsRedone || next.Length == result.Next.Length ? null : result with { Next = next };
+    }
+}
