@@ -29,8 +29,6 @@ internal sealed class RaftServers
     public static ImmutableArray<RaftServerView> ReadServers(Trace trace) =>
         [.. new RaftServers(trace)._servers.OrderBy(pair => pair.Key).Select(pair => pair.Value)];
 
-    private static bool IsServer(Lane lane) => lane.Role.StartsWith(Server, StringComparison.Ordinal);
-
     private RaftServerView ApplyEvent(RaftServerView server, TraceEvent traceEvent)
     {
         var next = traceEvent.Kind switch

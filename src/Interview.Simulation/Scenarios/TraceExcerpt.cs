@@ -41,14 +41,10 @@ internal static class TraceExcerpt
                 excerptIndexes[i] = builder.Add(happened.Lane, happened.Kind, happened.Text, happened.Changes);
             }
 
-            if (excerptIndexes[i] is not null && happened.Data is not null)
-            {
-                builder.SetData(happened.Data);
-            }
-
-            if (excerptIndexes[i] is not null && happened.Name is not null)
+            if (excerptIndexes[i] is not null)
             {
                 builder.Name(happened.Name);
+                builder.SetData(happened.Data);
             }
         }
 

@@ -86,7 +86,7 @@ public sealed class TraceBuilder
     internal void Name(string? name) => _events[^1] = _events[^1] with { Name = name };
 
     /// <summary>Sets the latest event's <see cref="TraceEvent.Data"/>.</summary>
-    internal void SetData(object data) => _events[^1] = _events[^1] with { Data = data };
+    internal void SetData(object? data) => _events[^1] = _events[^1] with { Data = data };
 
     /// <summary>Attaches data to the send event of the message that the last event sent or received.</summary>
     internal void SetMessageData(object data) => _events[LastSend] = _events[LastSend] with { Data = data };

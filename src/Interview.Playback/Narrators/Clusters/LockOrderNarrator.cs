@@ -1,6 +1,5 @@
 using Interview.Questions.Stories;
 using Interview.Simulation.Programs;
-using Interview.Simulation.Traces;
 
 namespace Interview.Playback.Narrators.Clusters;
 

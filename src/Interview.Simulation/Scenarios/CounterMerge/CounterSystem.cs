@@ -61,13 +61,7 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Mer
         var next = state with { Merges = state.Merges.With(lane, merges + 1) };
         if (merges == Uncounted)
         {
-            var countName = $"{own} counts {Likes(lane == A ? model.AddedByA : model.AddedByB)}";
-            yield return Can(countName, next, writer =>
-            {
-                writer.AddEvent(lane, Sentence(countName));
-                writer.Send(lane, otherLane, own, $"{own} sends its state to {other}.");
-                writer.SetMessageLabel("state");
-            });
+            yield return CountLikes(next, lane);
         }
 
         if (state.Merges[otherLane] == Uncounted || merges == model.Repeats)
@@ -94,6 +88,19 @@ internal sealed class CounterSystem(CounterMergeModel model) : GuardedSystem<Mer
             var afterLoss = state.HasLost ? null : state with { HasLost = true };
             yield return Resent($"the state from {other}", state, afterLoss, (otherLane, lane, other));
         }
+    }
+
+    private GuardedCommand<MergeState> CountLikes(MergeState next, int lane)
+    {
+        var own = Lanes[lane].Id;
+        var otherLane = 1 - lane;
+        var name = $"{own} counts {Likes(lane == A ? model.AddedByA : model.AddedByB)}";
+        return Can(name, next, writer =>
+        {
+            writer.AddEvent(lane, Sentence(name));
+            writer.Send(lane, otherLane, own, $"{own} sends its state to {Lanes[otherLane].Id}.");
+            writer.SetMessageLabel("state");
+        });
     }
 }
 

@@ -150,6 +150,12 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         writer => writer.Exchange(
             Service, Broker, "The service publishes the event.", "The event is in the broker's log.", label: "event"));
 
+    private static GuardedCommand<DualWriteState> PublishFromRelay(DualWriteState state) => Can(
+        "the relay publishes the event",
+        state with { Relay = RelayStep.Mark, Published = state.Published + 1 },
+        writer => writer.Exchange(
+            Relay, Broker, "The relay publishes the event.", "The event is in the broker's log.", label: "event"));
+
     private static IEnumerable<GuardedCommand<DualWriteState>> GetRelayCommands(DualWriteState state)
     {
         const string FetchName = "the relay reads the unpublished changes";
@@ -164,15 +170,7 @@ internal sealed class DualWriteSystem : GuardedSystem<DualWriteState>
         }
         else if (state.Relay == RelayStep.Publish)
         {
-            yield return Can(
-                "the relay publishes the event",
-                state with { Relay = RelayStep.Mark, Published = state.Published + 1 },
-                writer => writer.Exchange(
-                    Relay,
-                    Broker,
-                    "The relay publishes the event.",
-                    "The event is in the broker's log.",
-                    label: "event"));
+            yield return PublishFromRelay(state);
         }
         else if (state.Relay == RelayStep.Mark)
         {

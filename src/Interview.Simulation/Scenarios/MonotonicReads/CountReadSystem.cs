@@ -111,20 +111,23 @@ internal sealed class CountReadSystem(MonotonicReadsModel model) : GuardedSystem
             writer.Receive(Client, string.Empty, $"The client sees {value}.");
             writer.SetData(new CountSeen(value));
         });
+        yield return LoseAnswer(state, $"{name}, and the answer is lost", replica, forwards, value);
+    }
 
-        var lost = $"{name}, and the answer is lost";
+    private static GuardedCommand<CountReadState> LoseAnswer(
+        CountReadState state, string name, int replica, bool forwards, int value)
+    {
         if (state.Losses == 0)
         {
-            yield return Cannot(lost, state, "This run can lose only one response.", Client, TraceEventKind.Drop);
-            yield break;
+            return Cannot(name, state, "This run can lose only one response.", Client, TraceEventKind.Drop);
         }
 
-        var loss = Can(lost, state with { Read = state.Read + 1, Losses = 0 }, writer =>
+        var loss = Can(name, state with { Read = state.Read + 1, Losses = 0 }, writer =>
         {
             TraceRead(writer, replica, forwards, value);
             writer.Drop(Client, string.Empty, "The answer does not reach the client.");
         });
-        yield return loss with { Kind = TraceEventKind.Drop };
+        return loss with { Kind = TraceEventKind.Drop };
     }
 
     private string WhyNot(int replica) => model.Routing == MonotonicReadsScenario.Alternate
