@@ -15,7 +15,7 @@ public sealed class DeletionLogTests
         "Scorecards.cs",
 
         // These convert the rows of earlier releases.
-        "Format8Test.cs", "Step01NumericAnswers.cs", "Step02ShortInterviewDrafts.cs",
+        "Format8Test.cs", "Step01NumericAnswers.cs", "Step02ShortInterviewDrafts.cs", "Step12CandidateRooms.cs",
 
         // This undoes an import, which is an edit like any other that a restore takes back.
         "ItemImports.cs",
@@ -24,7 +24,7 @@ public sealed class DeletionLogTests
         "AppliedUpdate.cs", "SetUpdateWriter.cs", "TestSplit.cs",
 
         // These delete rows along with a user, a member, or a candidate.
-        "CandidateMocks.cs", "InvitationStore.Bookkeeping.cs", "LearnerMatches.cs", "LearnerMocks.cs",
+        "FrozenInterviews.cs", "InvitationStore.Bookkeeping.cs", "LearnerMatches.cs", "LearnerMocks.cs",
         "LearnerTable.cs", "TrialRuns.cs",
 
         // These delete rows that expire, or that were queued and are done.

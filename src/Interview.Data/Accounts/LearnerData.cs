@@ -30,7 +30,9 @@ public sealed class LearnerData
 
         // The learner wrote these, but they're part of other people's records.
         tables["events as interviewer"] = Read(db => LearnerMocks.ListEventsAsInterviewer(db, learner));
-        tables["private notes as interviewer"] = Read(db => LearnerMocks.ListPrivateNotes(db, learner));
+        tables["private notes as interviewer"] = Read(db => LearnerMocks.ListPrivateNotes(db, learner))
+            .Concat(Read(db => LearnerMocks.ListFrozenPrivateNotes(db, learner))
+                .Where(notes => notes is MockPaperRow { Text.Length: > 0 }));
         tables["feedback to partners"] = Read(db => LearnerMatches.ListSeatsWithFeedbackFrom(db, learner)
             .Select(seat => new { seat.Match.StartsAt, seat.Feedback }));
         return tables;

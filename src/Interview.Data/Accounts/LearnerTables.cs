@@ -5,6 +5,7 @@ using Interview.Data.Model;
 using Interview.Data.Partners;
 using Interview.Data.Questions;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Members;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
@@ -86,13 +87,6 @@ internal static class LearnerTables
         new LearnerTable<MockPaperRow>("notes of mock interviews", LearnerMocks.QueryDocuments),
         new LearnerTable<MockVersionRow>("earlier notes of mock interviews", LearnerMocks.QueryVersions),
         new LearnerTable<MockEventRow>("events of mock interviews", LearnerMocks.QueryEvents),
-        new LearnerTable<CandidateInterviewRow>(
-            "interviews for hiring teams",
-            (db, learner) => db.CandidateInterviews.Where(
-                row => LearnerMocks.QueryAsCandidate(db, learner)
-                    .Select(sessionRow => sessionRow.Id)
-                    .Contains(row.SessionId)),
-            row => new { row.SessionId }),
         new LearnerTable<MockSessionRow>(
             "mock interviews",
             LearnerMocks.QueryAsCandidate,
@@ -168,6 +162,7 @@ internal static class LearnerTables
         await InvitationStore.ReplaceVisitor(db, learner, account: null);
         await TeamOffboarding.LeaveAll(db, learner, now);
         await LearnerMocks.RemoveParticipant(db, learner);
+        await FrozenInterviews.DeletePrivateNotes(db, learner);
         await LearnerMatches.RemoveLearner(db, learner);
         await DeletionLog.RemoveItems(db, learner);
         await DeleteRows(db, learner);

@@ -1,6 +1,6 @@
 using Interview.Data.Drafts;
 using Interview.Data.Model;
-using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Interviews;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
 
@@ -27,14 +27,13 @@ internal static class LearnerMocks
             row => QueryAsCandidate(db, learner).Select(sessionRow => sessionRow.Id).Contains(row.SessionId));
 
     /// <summary>Queries the events that a learner can see in their interviews as the candidate.</summary>
-    /// <remarks>The interviewer's grades are visible after the end, except in a hiring team's interview.</remarks>
+    /// <remarks>The interviewer's grades are visible after the end.</remarks>
     public static IQueryable<MockEventRow> QueryEvents(InterviewDb db, Guid learner) =>
         from row in db.MockEvents
         where QueryAsCandidate(db, learner).Select(session => session.Id).Contains(row.SessionId)
             && (row.Kind != MockEventKind.Marked
                 || row.By == MockRole.Candidate
-                || (db.MockEvents.Any(end => end.SessionId == row.SessionId && end.Kind == MockEventKind.Ended)
-                    && !db.MockSessions.Any(session => session.Id == row.SessionId && session.IsAssessed)))
+                || db.MockEvents.Any(end => end.SessionId == row.SessionId && end.Kind == MockEventKind.Ended))
         select row;
 
     /// <summary>Queries a learner's messages, questions, and grades as the interviewer.</summary>
@@ -46,9 +45,19 @@ internal static class LearnerMocks
         db.MockPapers.Where(
             row => row.Paper == MockDocument.Private && QueryLedIds(db, learner).Contains(row.SessionId));
 
+    /// <summary>Returns the notes that a learner took in hiring teams' frozen interviews, in the same form.</summary>
+    public static IQueryable<MockPaperRow> ListFrozenPrivateNotes(InterviewDb db, Guid learner) =>
+        FrozenInterviews.QueryOwn(db, learner).Select(row => new MockPaperRow
+        {
+            SessionId = row.Id,
+            Paper = MockDocument.Private,
+            Text = FrozenResult.Deserialize(row.FrozenReport!).PrivateNotes,
+            Number = 0,
+        });
+
     /// <summary>
-    /// Removes a user and their private notes from interviews that others own: those they conducted for a partner, and
-    /// those a hiring team conducted with them. Notifies anyone in those rooms.
+    /// Removes a user and their private notes from the interviews that they conducted for a partner, and deletes teams'
+    /// copies of their own. Notifies anyone in those rooms.
     /// </summary>
     public static async Task RemoveParticipant(InterviewDb db, Guid learner)
     {
@@ -60,13 +69,8 @@ internal static class LearnerMocks
                 row => row.Paper == MockDocument.Private
                     && conducted.Select(sessionRow => sessionRow.Id).Contains(row.SessionId))
             .ExecuteDeleteAsync();
-
-        // A team keeps only what it could read, and only the author can read a document's earlier versions.
-        await QueryVersions(db, learner).ExecuteDeleteAsync();
         await conducted.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, (Guid?)null));
-        await QueryAsCandidate(db, learner)
-            .Where(row => row.IsAssessed)
-            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, (Guid?)null));
+        await FrozenInterviews.DeleteCopies(db, QueryAsCandidate(db, learner));
     }
 
     /// <summary>Deletes the interview that a query finds, with its drafts. Returns false if it finds none.</summary>
@@ -79,6 +83,7 @@ internal static class LearnerMocks
         }
 
         await MockSeats.MarkParticipantsChanged(db, query);
+        await FrozenInterviews.DeleteCopies(db, query);
         var deleted = await query.ExecuteDeleteAsync();
         if (deleted == 0)
         {
@@ -95,8 +100,6 @@ internal static class LearnerMocks
         .Where(row => row.InterviewerId == visitor)
         .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InterviewerId, account));
 
-    /// <summary>Queries the interviews a learner conducted, except for teams they can no longer review for.</summary>
-    private static IQueryable<Guid> QueryLedIds(InterviewDb db, Guid learner) => db.MockSessions
-        .Where(row => row.InterviewerId == learner && !TeamOffboarding.QueryRevokedRooms(db).Contains(row.Id))
-        .Select(row => row.Id);
+    private static IQueryable<Guid> QueryLedIds(InterviewDb db, Guid learner) =>
+        db.MockSessions.Where(row => row.InterviewerId == learner).Select(row => row.Id);
 }

@@ -1,5 +1,4 @@
 using Interview.Data.Model;
-using Interview.Data.Teams.Reports;
 using Interview.Data.Writing;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
@@ -62,19 +61,6 @@ public sealed class MockInvitations
         }
 
         return new MockInvitation(session.Mock, GetRole(session, user), session.Level, session.Minutes);
-    }
-
-    /// <summary>Returns the hiring team that hosts an invitation link's interview, or null if there's none.</summary>
-    public async Task<MockHost?> FindHost(string inviteKey, CancellationToken cancel = default)
-    {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var session = await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel);
-        if (session is null)
-        {
-            return null;
-        }
-
-        return await CandidateMocks.FindHost(db, session, cancel);
     }
 
     /// <summary>Returns the schedule of an invitation link's interview, or null if it isn't scheduled.</summary>

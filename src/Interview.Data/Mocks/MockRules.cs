@@ -70,14 +70,11 @@ internal static class MockRules
     public static bool CanRead(MockRole role, MockDocument document) =>
         document != MockDocument.Private || role == MockRole.Interviewer;
 
-    /// <summary>
-    /// Determines whether the viewer can see an event. The partner's grades are revealed at the end, except to a job
-    /// applicant.
-    /// </summary>
+    /// <summary>Determines whether the viewer can see an event. A partner's grades are revealed at the end.</summary>
     public static bool CanSee(MockSession session, MockEvent mockEvent) =>
         mockEvent.Kind != MockEventKind.Marked
         || mockEvent.By == session.Role
-        || (session.IsEnded && !session.IsApplicant);
+        || session.IsEnded;
 
     private static bool HasValidText(NewMockEvent next) => next.Kind switch
     {
@@ -104,12 +101,12 @@ internal static class MockRules
     private static bool IsAllowedNow(MockSession session, NewMockEvent next) => next.Kind switch
     {
         MockEventKind.Started => !session.IsStarted && (session.IsAlone || session.HasPartner),
-        MockEventKind.Marked => session.IsStarted && !session.IsApplicant && !session.HasSteps,
+        MockEventKind.Marked => session.IsStarted && !session.HasSteps,
         MockEventKind.Reviewed when next.Text.StartsWith(ModelReviewTag, StringComparison.Ordinal) =>
-            session is { IsEnded: true, IsAssessed: false, Role: MockRole.Candidate },
+            session is { IsEnded: true, Role: MockRole.Candidate },
         MockEventKind.Reviewed => session is { IsAlone: true, IsEnded: true },
         MockEventKind.Swapped =>
-            session is { IsEnded: true, HasPartner: true, IsAssessed: false, NextRound: null, Match: null },
+            session is { IsEnded: true, HasPartner: true, NextRound: null, Match: null },
 
         MockEventKind.Planned => session is { IsAlone: true, IsStarted: true, IsEnded: false, HasSteps: false },
 

@@ -1,5 +1,4 @@
 using Interview.Data.Model;
-using Interview.Data.Teams.Members;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
 
@@ -11,25 +10,17 @@ internal static class MockSeats
     /// <summary>
     /// Queries the interviews in which a user has a seat. No lookup for that user returns any others.
     /// </summary>
-    public static IQueryable<MockSessionRow> QueryForUser(InterviewDb db, Guid user)
-    {
-        var revokedRooms = TeamOffboarding.QueryRevokedRooms(db);
-        return db.MockSessions.Where(
-            row => row.CandidateId == user || (row.InterviewerId == user && !revokedRooms.Any(id => id == row.Id)));
-    }
+    public static IQueryable<MockSessionRow> QueryForUser(InterviewDb db, Guid user) =>
+        db.MockSessions.Where(row => row.CandidateId == user || row.InterviewerId == user);
 
     /// <summary>
     /// Queries the interview that an invitation link points to, if it hasn't ended and has an open seat.
     /// </summary>
-    public static IQueryable<MockSessionRow> QueryJoinable(InterviewDb db, string inviteKey)
-    {
-        var revokedRooms = TeamOffboarding.QueryRevokedRooms(db);
-        return db.MockSessions.Where(row => row.InviteKey == inviteKey
+    public static IQueryable<MockSessionRow> QueryJoinable(InterviewDb db, string inviteKey) =>
+        db.MockSessions.Where(row => row.InviteKey == inviteKey
             && row.MatchId == null
             && (row.CandidateId == null || row.InterviewerId == null)
-            && !revokedRooms.Any(id => id == row.Id)
             && !db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));
-    }
 
     /// <summary>Notifies the interviews' open pages to refresh their participants.</summary>
     public static async Task NotifyRooms(InterviewDb db, IQueryable<MockSessionRow> sessions)

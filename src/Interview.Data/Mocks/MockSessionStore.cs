@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using Interview.Data.Model;
-using Interview.Data.Teams.Members;
-using Interview.Data.Teams.Reports;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Microsoft.EntityFrameworkCore;
@@ -47,9 +45,7 @@ internal static class MockSessionStore
             .OrderBy(eventRow => eventRow.Number)
             .Select(eventRow => new MockEvent(eventRow.Number, eventRow.At, eventRow.By, eventRow.Kind, eventRow.Text))
             .ToListAsync(cancel);
-        var isClosed = row.IsAssessed && await TeamOffboarding.QueryRevokedRooms(db).ContainsAsync(row.Id, cancel);
-        var host = await CandidateMocks.FindHost(db, row, cancel);
-        var session = ToSession(row, role, events, isClosed, host);
+        var session = ToSession(row, role, events);
         var snapshots = await MockSnapshots.Load(db, [row], cancel);
         return session with
         {
@@ -78,13 +74,9 @@ internal static class MockSessionStore
     /// <param name="row">The interview.</param>
     /// <param name="role">The reader's role.</param>
     /// <param name="events">What happened, in order.</param>
-    /// <param name="isClosed">Whether its interviewer can no longer review for the team.</param>
-    /// <param name="host">The hosting team, or null for a practice interview.</param>
-    public static MockSession ToSession(
-        MockSessionRow row, MockRole role, IEnumerable<MockEvent> events, bool isClosed, MockHost? host)
+    public static MockSession ToSession(MockSessionRow row, MockRole role, IEnumerable<MockEvent> events)
     {
         var hasBothSeats = row.CandidateId is not null && row.InterviewerId is not null;
-        var isRevoked = row.IsAssessed && isClosed;
         return new MockSession(
             row.Id,
             row.Mock,
@@ -92,13 +84,12 @@ internal static class MockSessionStore
             row.Minutes,
             role,
             row.InviteKey,
-            HasPartner: hasBothSeats && !isRevoked,
+            HasPartner: hasBothSeats,
             row.ScheduledFor,
             row.CreatedAt,
             row.ShareKey,
             [.. events])
         {
-            Host = host,
             Match = row.MatchId,
             FrozenReport = row.FrozenReport is { } json ? FrozenReport.Deserialize(json) : null,
         };

@@ -183,8 +183,7 @@ public sealed class MockSessions
 
     /// <summary>
     /// Deletes an interview for both participants. The candidate can do this, or the interviewer if there's no
-    /// candidate. A hiring team's interview is deleted with its candidate data instead. A matched round must have
-    /// ended.
+    /// candidate. A matched round must have ended.
     /// </summary>
     /// <returns><see cref="MockOutcome.NotFound"/> unless it's an interview that the user can delete.</returns>
     public Task<MockOutcome> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
@@ -194,10 +193,7 @@ public sealed class MockSessions
             var unmatchedOrEnded = sessionQuery.Where(row => row.MatchId == null
                 || db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));
 
-            // A hiring team's interview can be deleted here only if it has no candidate and no events.
-            var deletable = unmatchedOrEnded.Where(row => (row.CandidateId == user && !row.IsAssessed)
-                || (row.CandidateId == null
-                    && !(row.IsAssessed && db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id))));
+            var deletable = unmatchedOrEnded.Where(row => row.CandidateId == user || row.CandidateId == null);
             var wasDeleted = await LearnerMocks.TryDelete(db, deletable);
             if (!wasDeleted)
             {

@@ -26,7 +26,7 @@ public sealed class MockShareLinks
         return _transactions.Run<MockCommandResult<string>>(async db =>
         {
             db.MarkLearnerChanged(candidate);
-            var own = db.MockSessions.Where(row => row.Id == id && row.CandidateId == candidate && !row.IsAssessed);
+            var own = db.MockSessions.Where(row => row.Id == id && row.CandidateId == candidate);
             var changed = await own.ExecuteUpdateAsync(rows =>
                 rows.SetProperty(row => row.ShareKey, row => isShared ? row.ShareKey ?? newKey : null));
             if (changed == 0)

@@ -49,8 +49,7 @@ public sealed class MockSummaries
             row.Round.ScheduledFor,
             row.Round.CreatedAt,
             row.IsStarted,
-            row.EndedAt is not null,
-            row.Round.IsAssessed)
+            row.EndedAt is not null)
         {
             EndedAt = row.EndedAt,
             Snapshot = snapshots.GetValueOrDefault(row.Round.Id),
@@ -65,7 +64,6 @@ public sealed class MockSummaries
     {
         await using var db = await _contexts.CreateDbContextAsync(cancel);
         var finishedRounds = MockSeats.QueryForUser(db, person)
-            .Where(row => !row.IsAssessed || row.InterviewerId == person)
             .Where(
                 row => db.MockEvents.Any(
                     eventRow => eventRow.SessionId == row.Id && eventRow.Kind == MockEventKind.Ended));

@@ -1,6 +1,6 @@
 namespace Interview.Data.Model;
 
-/// <summary>An interview in the mock room that belongs to a candidate's report.</summary>
+/// <summary>Links a mock to a candidate's report. The table is empty once the database is upgraded.</summary>
 internal sealed class CandidateInterviewRow
 {
     public required Guid CandidateId { get; init; }

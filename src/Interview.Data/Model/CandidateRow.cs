@@ -115,9 +115,7 @@ internal sealed record CandidateRow
     /// <summary>A decision that the team won't tell the candidate from here.</summary>
     public Decision? DismissedDecision { get; init; }
 
-    /// <summary>
-    /// The positions of the answers to open an interview with, as JSON, or null to use the suggestions.
-    /// </summary>
+    /// <summary>Unused. Data formats 3 and 4 stored the positions of the answers to open an interview with.</summary>
     public string? Openers { get; init; }
 
     /// <summary>When the person asked the team to delete their data, or null.</summary>

@@ -40,7 +40,7 @@ internal sealed class LiveInterviewRow
 
     public DateTimeOffset? CanceledAt { get; init; }
 
-    /// <summary>A <c>FrozenReport</c> as JSON, which is shown instead of questions and scorecards.</summary>
+    /// <summary>A <c>FrozenResult</c> as JSON, for an interview that has no set, panel, or decision.</summary>
     public string? FrozenReport { get; init; }
 
     /// <summary>The decision on this interview. The candidate's row has the decision on their test.</summary>

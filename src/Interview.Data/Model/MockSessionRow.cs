@@ -35,7 +35,7 @@ internal sealed class MockSessionRow
 
     public required DateTimeOffset CreatedAt { get; init; }
 
-    /// <summary>Whether this is a hiring team's interview, whose grades are hidden from the candidate.</summary>
+    /// <summary>Whether a hiring team hosted it. No such row is left once the database is upgraded.</summary>
     public bool IsAssessed { get; init; }
 
     /// <summary>The match that this round belongs to, or null unless the app matched the partners.</summary>

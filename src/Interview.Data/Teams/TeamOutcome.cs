@@ -159,12 +159,6 @@ public enum TeamOutcome
     /// <summary>The correction to undo isn't the question's latest.</summary>
     NotLatestCorrection,
 
-    /// <summary>The session isn't a finished interview between the member and the candidate.</summary>
-    InvalidInterview,
-
-    /// <summary>The interview is already attached to a report.</summary>
-    AlreadyAttached,
-
     /// <summary>The interviewer's notes exceed their maximum length.</summary>
     NotesTooLong,
 

@@ -48,12 +48,13 @@ internal static class TeamQueries
     }
 
     /// <summary>Queries the live interviews of the candidates that the member can see, and their own.</summary>
+    /// <remarks>Frozen interviews are left out, because they have no set, scorecards, or decision.</remarks>
     public static IQueryable<LiveInterviewRow> QueryInterviews(this TeamContext work)
     {
         var user = work.User;
         var teamCandidates = work.QueryTeamCandidates();
         var interviews = work.Db.LiveInterviews
-            .Where(row => teamCandidates.Any(candidate => candidate.Id == row.CandidateId));
+            .Where(row => row.FrozenReport == null && teamCandidates.Any(candidate => candidate.Id == row.CandidateId));
         if (work.VisibleAssessments is not { } visible)
         {
             return interviews;

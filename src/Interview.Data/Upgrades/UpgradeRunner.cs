@@ -25,6 +25,7 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
         (9, typeof(Step09Corrections)),
         (10, typeof(MockSnapshotsStep)),
         (11, typeof(FrozenReportsStep)),
+        (12, typeof(Step12CandidateRooms)),
     ];
 
     public async Task RunPending(InterviewDb db, CancellationToken cancel)

@@ -79,7 +79,6 @@ public sealed class VisitorHistories
         .Where(user => !db.Candidates.Any(candidate => candidate.BrowserId == user.Id))
         .Where(user => !db.Sessions.Any(
             session => session.UserId == user.Id && session.Quiz.StartsWith(GradedAttempts.QuizSlugPrefix)))
-        .Where(user => !db.MockSessions.Any(mock => mock.CandidateId == user.Id && mock.IsAssessed))
         .Where(user => db.Attempts.Any(row => row.UserId == user.Id)
             || db.MockSessions.Any(row => row.CandidateId == user.Id && row.InviteKey == null)
             || db.ShortInterviews.Any(row => row.UserId == user.Id)

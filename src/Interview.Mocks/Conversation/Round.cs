@@ -65,7 +65,7 @@ internal sealed class Round
 
     public Whiteboard Board => field ??= Whiteboard.Parse(GetDocumentText(MockDocument.Board));
 
-    public bool HasDesignRuns => Mock.Workload is { IsOfferedInRounds: true } && !Session.IsAssessed;
+    public bool HasDesignRuns => Mock.Workload is { IsOfferedInRounds: true };
 
     /// <summary>A run shows the workload, which would give away the answers of the earlier stages.</summary>
     public bool CanRunDesign => IsRunOffered && Stage >= DesignStage && !Session.IsEnded;

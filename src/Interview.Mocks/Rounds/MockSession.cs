@@ -42,22 +42,11 @@ public sealed record MockSession(
     /// <summary>The drills from the candidate's ten-minute interviews, loaded with the other rounds.</summary>
     public ImmutableArray<SeenDrill> SeenDrills { get; init; } = [];
 
-    /// <summary>The hiring team that hosts the interview, or null for a practice interview.</summary>
-    public MockHost? Host { get; init; }
-
     /// <summary>The ID of the partner match that this round belongs to, if any.</summary>
     public Guid? Match { get; init; }
 
-    /// <summary>Whether a hiring team hosts the interview.</summary>
-    public bool IsAssessed => Host is not null;
-
-    /// <summary>
-    /// Whether the viewer is a hiring team's candidate, who can't see grades, rubrics, or model answers.
-    /// </summary>
-    public bool IsApplicant => IsAssessed && Role == MockRole.Candidate;
-
     /// <summary>Whether the person may read the report, which has the rubric and the model answers.</summary>
-    public bool ShowsReport => (IsAlone && !HasSteps) || Role == MockRole.Interviewer || (IsEnded && !IsApplicant);
+    public bool ShowsReport => (IsAlone && !HasSteps) || Role == MockRole.Interviewer || IsEnded;
 
     /// <summary>Whether this is a round without a partner.</summary>
     public bool IsAlone => InviteKey is null;

@@ -9,7 +9,6 @@ namespace Interview.Mocks.Rounds;
 /// <param name="CreatedAt">When it was set up.</param>
 /// <param name="IsStarted">Whether its clock was started.</param>
 /// <param name="IsEnded">Whether the interview has ended.</param>
-/// <param name="IsAssessed">Whether a hiring team hosts the interview.</param>
 public sealed record MockSummary(
     Guid Id,
     string Mock,
@@ -19,8 +18,7 @@ public sealed record MockSummary(
     DateTimeOffset? ScheduledFor,
     DateTimeOffset CreatedAt,
     bool IsStarted,
-    bool IsEnded,
-    bool IsAssessed)
+    bool IsEnded)
 {
     /// <summary>When it ended, or null if it hasn't.</summary>
     public DateTimeOffset? EndedAt { get; init; }

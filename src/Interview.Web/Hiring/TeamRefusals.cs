@@ -84,8 +84,6 @@ internal static class TeamRefusals
         TeamOutcome.InvalidCorrectionReason => $"Enter a reason of up to {Corrections.MaxReasonLength} characters.",
         TeamOutcome.InvalidCorrection => "This correction doesn't apply to the question as it's scored now.",
         TeamOutcome.NotLatestCorrection => "You can undo only a question's latest correction.",
-        TeamOutcome.InvalidInterview => "Use the link to a finished interview that you held with this candidate.",
-        TeamOutcome.AlreadyAttached => "This interview is already in a report.",
         TeamOutcome.SetNotPublished =>
             "This set isn't in use yet. Ask a curator to invite someone, or to get it approved.",
         TeamOutcome.UpdateInUse => "It's too late to undo: someone has started or changed the test since.",

@@ -9,6 +9,7 @@ using Interview.Data.Teams.Lines;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Databases;
+using Interview.Data.Tests.Mocks;
 using Interview.Data.Tests.Partners;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Tests.Teams;
@@ -127,8 +128,7 @@ public abstract class AccountMergeTests(Database database)
         var (user, assessment) = (team.Curator, await Assessment(team));
         var candidate = await team.Invites(assessment);
         await database.Seats.Start(candidate.Key, user, Cancel);
-        await database.CandidateMocks.Create(
-            user, team.Id, candidate.Candidate, "url-shortener", InterviewLevel.Senior, 45, null, Cancel);
+        await Round.Between(database, await database.Visitors.Create(Cancel), user);
         await database.Mocks.Create(user, "url-shortener", InterviewLevel.Senior, 45, partner: null, Cancel);
         var visitor = await Learner.StartPractice(database);
         await visitor.Answers(0, "1");

@@ -79,18 +79,16 @@ internal sealed class FilledTables(Database database)
         return owner;
     }
 
-    /// <summary>Holds a mock interview that a hiring team adds to a report.</summary>
+    /// <summary>Starts a hiring team's test, and holds a mock interview with one of its members.</summary>
     public async Task<TestTeam> TalkToTeam(Guid learner)
     {
         var team = await TestTeam.Create(database);
         var asked = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a"));
         var assessment = await team.Assesses(await team.Publishes(new FixedPart(asked.Id)));
         var key = (await team.Invites(assessment)).Key;
-        var candidate = (await database.Seats.Start(key, learner, Learner.Cancel))!.Value;
+        await database.Seats.Start(key, learner, Learner.Cancel);
         var round = await Round.Between(database, learner, team.Reviewer);
         await round.Clock(MockEventKind.Started, MockEventKind.Ended);
-        Assert.Equal(TeamOutcome.Succeeded, await database.CandidateMocks.Attach(
-            team.Reviewer, team.Id, candidate, round.Id, Learner.Cancel));
         return team;
     }
 

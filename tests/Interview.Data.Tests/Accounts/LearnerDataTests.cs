@@ -89,17 +89,6 @@ public abstract class LearnerDataTests(Database database)
     }
 
     [Fact]
-    public async Task A_former_member_exports_nothing_from_the_team_s_interviews()
-    {
-        var team = await _tables.TalkToTeam(await database.Visitors.Create(Learner.Cancel));
-        Assert.NotEmpty((await _tables.Export(team.Reviewer))["events as interviewer"]);
-
-        await database.TeamStore.Remove(team.Owner, team.Id, team.Reviewer, Learner.Cancel);
-
-        Assert.Empty((await _tables.Export(team.Reviewer))["events as interviewer"]);
-    }
-
-    [Fact]
     public async Task Text_saved_after_the_end_of_an_interview_is_exported()
     {
         var round = await Round.Alone(database);

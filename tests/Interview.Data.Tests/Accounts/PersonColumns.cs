@@ -16,6 +16,7 @@ internal static class PersonColumns
         "reviews.candidate_id", "live_interviews.candidate_id", "interview_id", "candidate_links.candidate_id",
         "candidate_links.person_id", // groups a team's candidates, who aren't accounts
         "deletions.subject", // stays with the ID that a backup may still have
+        "candidate_interviews.interviewer_id", // its table is empty once the database is upgraded
         "candidates.learner_id", // made for one attempt, and never has an account
     ];
 

@@ -13,6 +13,7 @@ using Interview.Data.Questions;
 using Interview.Data.Reminders;
 using Interview.Data.Sessions;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
 using Interview.Data.Teams.Members;
@@ -122,7 +123,7 @@ public abstract class Database : IAsyncLifetime
 
     public CandidateReviews Reviews => Services.GetRequiredService<CandidateReviews>();
 
-    public CandidateMocks CandidateMocks => Services.GetRequiredService<CandidateMocks>();
+    public FrozenInterviews FrozenInterviews => Services.GetRequiredService<FrozenInterviews>();
 
     public Corrections Corrections => Services.GetRequiredService<Corrections>();
 

@@ -45,11 +45,6 @@ public abstract class LeakTests(Database database)
         CandidateFiles.Export: Curator
         CandidateLists.FindRounds: Viewer
         CandidateLists.ListPage: Viewer
-        CandidateMocks.Annotate: Reviewer
-        CandidateMocks.Attach: Reviewer
-        CandidateMocks.Create: Reviewer
-        CandidateMocks.ListForAssessment: Viewer
-        CandidateMocks.ListForCandidate: Viewer
         CandidateProfiles.CorrectEmail: Curator
         CandidateProfiles.Find: Viewer
         CandidateProfiles.ListForTeam: Viewer
@@ -89,6 +84,8 @@ public abstract class LeakTests(Database database)
         Estimates.Save: Reviewer
         Estimates.Withdraw: Reviewer
         Exposures.GetForAssessment: Viewer
+        FrozenInterviews.ListForAssessment: Viewer
+        FrozenInterviews.ListForCandidate: Viewer
         GradingTeams.GetReport: Viewer
         GradingTeams.SetGrader: Reviewer
         GradingTeams.SetOneReviewer: Curator
@@ -127,7 +124,6 @@ public abstract class LeakTests(Database database)
         NotificationPreferences.GetForMember: Viewer
         NotificationPreferences.Save: Viewer
         OpenReviews.ListForMember: Reviewer
-        Openers.SaveGrade: Reviewer
         OrphanedGrants.Keep: Owner
         OrphanedGrants.ListForTeam: Owner
         OrphanedGrants.Withdraw: Owner

@@ -16,8 +16,6 @@ using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Trackers;
 using Interview.Data.Teams.Updates;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Tests.Mocks;
-using Interview.Mocks.Rounds;
 using Interview.Questions;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -66,11 +64,6 @@ internal sealed class TeamThings
         var running = await Attempt.Start(database, (await team.Invites(assessment)).Key);
         await Correct(team, assessment, asked);
 
-        var interview = await database.CandidateMocks.Create(
-            team.Reviewer, team.Id, attempt.Candidate, "chat", InterviewLevel.Senior, 45, null, Learner.Cancel);
-        var held = await Round.Between(database, attempt.Browser, team.Reviewer);
-        await held.Clock(MockEventKind.Started, MockEventKind.Ended);
-
         var item = await Item(team);
         await database.TeamStore.Invite(team.Owner, team.Id, TeamRole.Viewer, Learner.Cancel);
         var invitations = (await database.TeamStore.ListInvitations(team.Owner, team.Id, Learner.Cancel))!;
@@ -93,8 +86,6 @@ internal sealed class TeamThings
             ["key"] = keys[0].Id,
             ["webhook"] = webhook!.Id,
             ["delivery"] = deliveries[0].Id,
-            ["session"] = interview!.Value,
-            ["held"] = held.Id,
             ["running"] = running.Candidate,
         };
         await AddLiveInterview(team, ids);
@@ -200,7 +191,6 @@ internal sealed class TeamThings
             _invited,
         "candidate" when method.DeclaringType == typeof(EarlierDeadlines) => _invited,
         "candidate" when method.Name == nameof(Candidates.Extend) => _ids["running"],
-        "session" when method.Name == nameof(CandidateMocks.Attach) => _ids["held"],
         "set" when method.Name == nameof(SetLifecycle.Delete) => _ids["unused"],
         { } name when _ids.TryGetValue(name, out var id) => id,
         "id" => _item.Id,
@@ -223,10 +213,8 @@ internal sealed class TeamThings
         "panel" => new List<Guid> { Team.Reviewer },
         "scorecard" => new Scorecard([new([0])], Recommendation.Yes, "Some words"),
         "date" => _terms.KeepUntil.AddYears(1),
-        "mock" => "chat",
-        "level" => InterviewLevel.Senior,
         "minutes" or "extraMinutes" => 45,
-        "scheduledFor" or "deadline" or "writeEmail" => null,
+        "deadline" or "writeEmail" => null,
         "startBy" => _terms.OpensAt.AddDays(1),
         "address" => "https://hooks.example.org/",
         "assessments" or "secret" => null,
@@ -269,7 +257,6 @@ internal sealed class TeamThings
         "interviewIds" => new List<Guid> { _ids["interview"] },
         "points" => 1.0,
         "slot" or "estimate" => 0,
-        "mark" when method.DeclaringType == typeof(Openers) => OpenerGrade.Explained,
         "mark" => new RubricGrade(0, []),
         "marks" => new List<RubricGrade>(),
         var name => throw new InvalidOperationException($"What is a {name}?"),

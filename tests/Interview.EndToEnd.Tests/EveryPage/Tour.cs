@@ -226,12 +226,6 @@ internal sealed partial class Tour(IServiceProvider services)
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
-        var held = await GetService<CandidateMocks>().Create(
-            _owner, _team, marked, Mock, InterviewLevel.Senior, 45, scheduledFor: null, Cancel);
-        var room = (await GetService<MockSessions>().Find(_owner, held!.Value, Cancel))!;
-        await GetService<MockInvitations>()
-            .Join(await GetService<VisitorAccounts>().Create(Cancel), room.InviteKey!, Cancel);
-        await Note(room.Id, MockEventKind.Started, MockEventKind.Ended);
         var start = $"/teams/{_team}/assessments/{_assessment}";
         _samples["/teams/{}/sets/{}"] = [$"/teams/{_team}/sets/{set}"];
         _samples["/teams/{}/assessments/{}"] = [start];
@@ -240,7 +234,7 @@ internal sealed partial class Tour(IServiceProvider services)
         _samples["/teams/{}/assessments/{}/candidates/{}"] =
             [$"{start}/candidates/{marked}", $"{start}/candidates/{unmarked}"];
         _samples["/teams/{}/assessments/{}/candidates/{}/report/interviews/{}"] =
-            [$"{start}/candidates/{marked}/report/interviews/{held}"];
+            [$"{start}/candidates/{marked}/report/interviews/{Missing}"]; // only an upgrade creates one
         _samples["/teams/{}/assessments/new"] = [$"/teams/{_team}/assessments/new?set={set}&version=1"];
         _samples["/assess/{}"] = [$"/assess/{(await Invite()).Key}"];
         var shared = await GetService<ReportLinks>().Share(_owner, _team, _assessment, 7, Cancel);

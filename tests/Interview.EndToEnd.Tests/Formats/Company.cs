@@ -103,8 +103,6 @@ internal sealed class Company(IServiceProvider services)
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<CandidateDecisions>().Decide(owner, team, candidate, Decision.Advance, "Clear", Cancel));
-        Assert.NotNull(await GetService<CandidateMocks>().Create(
-            owner, team, candidate, "url-shortener", InterviewLevel.Senior, 45, scheduledFor: null, Cancel));
         Assert.Equal(
             TeamOutcome.Succeeded,
             (await GetService<ReportLinks>().Share(owner, team, assessment, days: 7, Cancel)).Outcome);

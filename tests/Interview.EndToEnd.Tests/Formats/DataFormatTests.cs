@@ -31,7 +31,9 @@ public sealed class DataFormatTests(Chromium chromium, ProviderTests.ConnectedAp
         await App.Stop();
         await UseServices();
 
-        Assert.Equal(["question_ratings"], App.Database.EmptyTables()); // unused, and yet to be dropped
+        // The app no longer writes to these tables.
+        Assert.Equal(
+            ["candidate_interviews", "question_ratings"], App.Database.EmptyTables().Order(StringComparer.Ordinal));
         if (Environment.GetEnvironmentVariable("DATA_FORMAT") is { Length: > 0 } format)
         {
             var file = Path.Combine(Repository.Formats, format);

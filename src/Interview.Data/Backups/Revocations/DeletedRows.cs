@@ -67,6 +67,9 @@ internal static class DeletedRows
             throw new InvalidOperationException("In the backup, they're the only member of a team that's in use.");
         }
 
+        // An old backup is upgraded after this, and a room that a team hosted has to outlive its candidate's account.
+        await db.MockSessions.Where(row => row.IsAssessed && row.CandidateId == user)
+            .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CandidateId, (Guid?)null));
         if (deletion.Kind == DeletionKind.User)
         {
             await UserActs.WithdrawAndDelete(db, user, deletion.At);

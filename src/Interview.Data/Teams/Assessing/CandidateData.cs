@@ -146,9 +146,7 @@ public sealed class CandidateData
         await AuditLog.RedactCandidate(db, row);
         await DemographicSurveys.CountDeleted(db, row);
         await WebhookEvents.DeleteForCandidate(db, row);
-        var candidate = db.Candidates.Where(candidateRow => candidateRow.Id == row.Id);
-        await CandidateMocks.DeleteTeamHosted(db, candidate);
-        await InvitationStore.Delete(candidate);
+        await InvitationStore.Delete(db.Candidates.Where(candidateRow => candidateRow.Id == row.Id));
         await DeleteDrafts(db, row);
     }
 

@@ -33,7 +33,6 @@ internal static class MemberMerge
         await ReplaceUserId(db.ItemEvents, nameof(ItemEventRow.By));
         await ReplaceUserId(db.Decisions, nameof(DecisionRow.By));
         await ReplaceUserId(db.InterviewDecisions, nameof(InterviewDecisionRow.By));
-        await ReplaceUserId(db.CandidateInterviews, nameof(CandidateInterviewRow.InterviewerId));
         await db.QuestionSets.Where(row => row.ChangedBy == from)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ChangedBy, to));
 

@@ -1,11 +1,9 @@
 using Interview.Data.Accounts;
 using Interview.Data.Deletions;
 using Interview.Data.Drafts;
-using Interview.Data.Mocks;
 using Interview.Data.Model;
 using Interview.Data.Questions;
 using Interview.Data.Teams.Assessing;
-using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Microsoft.EntityFrameworkCore;
 
@@ -19,7 +17,6 @@ namespace Interview.Data.Teams.Members;
 /// <list type="bullet">
 /// <item>Page, form, and download access ends immediately: <see cref="TeamAuthorizer"/> checks each time.</item>
 /// <item>Losing the right to manage revokes their invitations to new members.</item>
-/// <item>Losing the right to review revokes their access to candidates' interview rooms.</item>
 /// <item>A role change clears a viewer's assigned assessments, so a new viewer sees none.</item>
 /// <item>Leaving deletes their trial runs and their drafts on the team's pages.</item>
 /// <item>Keys and similar access stay, as others rely on them. <see cref="OrphanedGrants"/> lets owners decide.</item>
@@ -29,7 +26,6 @@ namespace Interview.Data.Teams.Members;
 internal static class TeamOffboarding
 {
     private static readonly List<TeamRole> ManagerRoles = ListRolesWith(TeamRight.Manage);
-    private static readonly List<TeamRole> ReviewerRoles = ListRolesWith(TeamRight.Review);
 
     /// <summary>Queries the member invitations whose creators are still allowed to invite.</summary>
     public static IQueryable<MemberInvitationRow> QueryAuthorizedInvitations(InterviewDb db) =>
@@ -42,18 +38,6 @@ internal static class TeamOffboarding
                 && member.UserId == creation.By
                 && ManagerRoles.Contains(member.Role))));
 
-    /// <summary>
-    /// Queries the interviews in candidate reports whose interviewers can no longer review for that team.
-    /// </summary>
-    public static IQueryable<Guid> QueryRevokedRooms(InterviewDb db) =>
-        from interview in db.CandidateInterviews
-        join candidate in db.Candidates on interview.CandidateId equals candidate.Id
-        join assessment in db.Assessments on candidate.AssessmentId equals assessment.Id
-        where !db.Members.Any(member => member.OrganizationId == assessment.OrganizationId
-            && member.UserId == interview.InterviewerId
-            && ReviewerRoles.Contains(member.Role))
-        select interview.SessionId;
-
     /// <summary>Changes a member's role. Returns false if the user isn't a member.</summary>
     public static async Task<bool> TryChangeRole(InterviewDb db, Guid teamId, Guid member, TeamRole role)
     {
@@ -65,7 +49,7 @@ internal static class TeamOffboarding
             return false;
         }
 
-        await RevokeLostAccess(db, teamId, member);
+        await DeleteUnauthorizedInvitations(db, teamId);
         return true;
     }
 
@@ -78,7 +62,7 @@ internal static class TeamOffboarding
             return false;
         }
 
-        await RevokeLostAccess(db, teamId, member);
+        await DeleteUnauthorizedInvitations(db, teamId);
         await TrialRuns.Delete(db, teamId, member);
         await FormDrafts.DeleteForSubject(
             db, db.Users.Where(row => row.Id == member).Select(row => row.Id), teamId);
@@ -135,24 +119,18 @@ internal static class TeamOffboarding
                 .SetProperty(content => content.PreviousRevisedSource, (string?)null));
         await items.ExecuteDeleteAsync();
 
-        await CandidateMocks.DeleteTeamHosted(
-            db, db.Candidates.Where(row => assessments.Any(assessmentRow => assessmentRow.Id == row.AssessmentId)));
-
         // Assessments reference set versions, so delete them first.
         await assessments.ExecuteDeleteAsync();
         await db.Organizations.Where(row => row.Id == teamId).ExecuteDeleteAsync();
     }
 
-    /// <summary>Deletes invitations so that a later role can't revive them, and notifies open rooms.</summary>
-    private static async Task RevokeLostAccess(InterviewDb db, Guid teamId, Guid member)
+    /// <summary>Deletes invitations so that a later role can't revive them.</summary>
+    private static async Task DeleteUnauthorizedInvitations(InterviewDb db, Guid teamId)
     {
         var authorized = QueryAuthorizedInvitations(db);
         await db.MemberInvitations
             .Where(row => row.OrganizationId == teamId && !authorized.Any(invitation => invitation.Id == row.Id))
             .ExecuteDeleteAsync();
-        await MockSeats.NotifyRooms(db, db.MockSessions.Where(
-            row => row.InterviewerId == member
-                && db.CandidateInterviews.Any(interviewRow => interviewRow.SessionId == row.Id)));
     }
 
     private static IQueryable<MemberRow> QueryMember(InterviewDb db, Guid teamId, Guid member) =>

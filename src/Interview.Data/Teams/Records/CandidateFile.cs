@@ -32,8 +32,11 @@ public sealed record CandidateFile(
     /// <summary>The reviewers' comments on the whole attempt.</summary>
     public ImmutableArray<string> Comments { get; init; } = [];
 
-    /// <summary>The notes on each live interview, the oldest first; may be empty.</summary>
+    /// <summary>The notes on each frozen interview, the oldest first; may be empty.</summary>
     public ImmutableArray<string> Interviews { get; init; } = [];
+
+    /// <summary>What was typed and drawn in each frozen interview, the oldest first.</summary>
+    public IReadOnlyList<CandidateFileWork> FrozenInterviews { get; init; } = [];
 
     /// <summary>The interviews with a question set, and their scorecards and decisions.</summary>
     public IReadOnlyList<CandidateFileInterview> LiveInterviews { get; init; } = [];

@@ -111,6 +111,10 @@ public sealed class CandidateFiles
         .Where(board => db.LiveInterviews.Any(live => live.Id == board.InterviewId && live.CandidateId == row.Id))
         .ToDictionaryAsync(board => board.InterviewId, board => board.Drawing, cancel);
 
+    private static Task<List<FrozenInterview>> LoadFrozenInterviews(
+        InterviewDb db, CandidateRow row, CancellationToken cancel) => FrozenInterviews.Load(
+            db, FrozenInterviews.Query(db).Where(live => live.CandidateId == row.Id), reviewer: null, cancel);
+
     private static CandidateFileView CreateTeamView() =>
         new(NamesMembers: true, new HashSet<string>(StringComparer.Ordinal)) { HasReserved = true };
 
@@ -129,10 +133,7 @@ public sealed class CandidateFiles
 
         var comments = await db.Reviews.Where(reviewRow => reviewRow.CandidateId == row.Id && reviewRow.Comment != "")
             .OrderBy(reviewRow => reviewRow.At).Select(reviewRow => reviewRow.Comment).ToListAsync(cancel);
-        var interviews = await db.CandidateInterviews.Where(interviewRow => interviewRow.CandidateId == row.Id)
-            .OrderBy(interviewRow => interviewRow.SessionId)
-            .Select(interviewRow => interviewRow.Notes)
-            .ToListAsync(cancel);
+        var interviews = await LoadFrozenInterviews(db, row, cancel);
         var decisions = await db.Decisions.Where(decisionRow => decisionRow.CandidateId == row.Id)
             .OrderBy(decisionRow => decisionRow.Id)
             .Select(decisionRow => new DecisionEntry(
@@ -146,7 +147,7 @@ public sealed class CandidateFiles
         return file with
         {
             Comments = [.. comments],
-            Interviews = [.. interviews],
+            Interviews = [.. interviews.Select(interview => interview.Result.Notes)],
             Decisions = [.. decisions.Where(entry => entry.At <= until)],
             Message = row.DecisionSentAt is { } sent ? (sent, row.DecisionMessage) : null,
         };
@@ -211,6 +212,7 @@ public sealed class CandidateFiles
             Evidence = [.. evidence],
             IsInterviewOnly = assessment.IsInterviewOnly,
             LiveInterviews = await CandidateFileInterview.Load(work, row, view, cancel),
+            FrozenInterviews = (await LoadFrozenInterviews(db, row, cancel)).ConvertAll(CandidateFileWork.Of),
             Boards = await LoadBoards(db, row, cancel),
             DeletionAskedAt = row.DeletionAskedAt,
             Recipients = await FileRecipients.Load(work, row, endedAt, view.NamesMembers, cancel),

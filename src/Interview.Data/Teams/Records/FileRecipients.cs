@@ -28,7 +28,8 @@ public sealed record FileRecipients(int Members, ImmutableArray<string> Systems,
         var team = work.TeamId;
         var members = await db.Members.Where(memberRow => memberRow.OrganizationId == team).ToListAsync(cancel);
         var acts = await LoadActs(work, row, namesMembers, cancel);
-        var firstInterviewAt = await db.LiveInterviews.Where(live => live.CandidateId == row.Id)
+        var firstInterviewAt = await db.LiveInterviews
+            .Where(live => live.CandidateId == row.Id && live.FrozenReport == null)
             .MinAsync(live => (DateTimeOffset?)live.CreatedAt, cancel);
         var interviewers = await db.PanelMembers
             .Where(member => db.LiveInterviews.Any(live => live.Id == member.InterviewId && live.CandidateId == row.Id))

@@ -1,5 +1,6 @@
 using Interview.Data.Deletions;
 using Interview.Data.Model;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Members;
 using Microsoft.EntityFrameworkCore;
 
@@ -15,14 +16,14 @@ public sealed class ReportLinks
     private readonly TimeProvider _time;
     private readonly TeamAuthorizer _authorizer;
     private readonly CohortCache _cohorts;
-    private readonly CandidateMocks _interviews;
+    private readonly FrozenInterviews _interviews;
 
     internal ReportLinks(
         IDbContextFactory<InterviewDb> contexts,
         TimeProvider time,
         TeamAuthorizer authorizer,
         CohortCache cohorts,
-        CandidateMocks interviews)
+        FrozenInterviews interviews)
     {
         _contexts = contexts;
         _time = time;
@@ -127,7 +128,7 @@ public sealed class ReportLinks
             assessment.Terms.Title,
             link.ExpiresAt,
             [.. ranking.Select(candidate => candidate with { Email = null })],
-            [.. await _interviews.LoadInterviews(work, named, cancel)])
+            [.. await _interviews.LoadVisible(work, named, cancel)])
         {
             Scale = board.Scale,
         };

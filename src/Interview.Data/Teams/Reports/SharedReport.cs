@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Lines;
 
 namespace Interview.Data.Teams.Reports;
@@ -7,13 +8,13 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="TeamName">The name of the team.</param>
 /// <param name="Title">The assessment's title.</param>
 /// <param name="Ranking">The candidates who have finished, highest score first.</param>
-/// <param name="Interviews">Their interviews in the mock room, the oldest first.</param>
+/// <param name="Interviews">Their frozen interviews, the oldest first.</param>
 public sealed record SharedReport(
     string TeamName,
     string Title,
     DateTimeOffset ExpiresAt,
     ImmutableArray<RankedCandidate> Ranking,
-    ImmutableArray<CandidateMock> Interviews)
+    ImmutableArray<FrozenInterview> Interviews)
 {
     /// <summary>The passing score and margin of error.</summary>
     public required ScoreScale Scale { get; init; }

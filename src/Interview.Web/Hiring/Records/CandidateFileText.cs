@@ -43,6 +43,11 @@ internal static class CandidateFileText
                 DescribeInterview(file, interview).Concat(DescribeDecisions(decisions, message)));
         }
 
+        foreach (var (index, work) in file.FrozenInterviews.Index())
+        {
+            AddSection($"Whiteboard interview {index + 1}", DescribeWork(work));
+        }
+
         AddSection(
             "Comments and decisions",
             DescribeEvaluations(file).Concat(DescribeDecisions(file.Decisions, file.Message)));
@@ -147,13 +152,7 @@ internal static class CandidateFileText
     private static IEnumerable<Line> DescribeInterview(CandidateFile file, LiveInterview interview)
     {
         yield return ("Status", LiveInterviewText.GetLabel(interview.Status));
-        if (Whiteboard.Parse(file.Boards.GetValueOrDefault(interview.Id, "")) is { Area: not null } board)
-        {
-            var arrowLabels = board.Arrows.Where(arrow => arrow.Text.Length > 0)
-                .Select(arrow => $"{arrow.From.Name} to {arrow.To.Name}: {arrow.Text}");
-            yield return ("Drawing", string.Join('\n', arrowLabels.Prepend(board.Summary)));
-        }
-
+        yield return DescribeDrawing(file.Boards.GetValueOrDefault(interview.Id, ""));
         foreach (var card in interview.Scorecards)
         {
             var recommendation = LiveInterviewText.GetLabel(card.Recommendation);
@@ -165,6 +164,17 @@ internal static class CandidateFileText
                 yield return (item.Title, $"{LiveInterviewText.DescribePoints(answer, item)}\n{answer.Notes}");
             }
         }
+    }
+
+    private static IEnumerable<Line> DescribeWork(CandidateFileWork work) =>
+        [.. work.Text.Select(line => (line.Label, (string?)line.Text)), .. work.Drawings.Select(DescribeDrawing)];
+
+    private static Line DescribeDrawing(string drawing)
+    {
+        var board = Whiteboard.Parse(drawing);
+        var arrowLabels = board.Arrows.Where(arrow => arrow.Text.Length > 0)
+            .Select(arrow => $"{arrow.From.Name} to {arrow.To.Name}: {arrow.Text}");
+        return ("Drawing", board.Area is null ? null : string.Join('\n', arrowLabels.Prepend(board.Summary)));
     }
 
     private static string DescribeGrade(CandidateFileGrade grade)

@@ -10,7 +10,6 @@ using Interview.Practice;
 using Interview.Questions;
 using Interview.Web.Hiring.PassingScores;
 using Interview.Web.Hiring.People;
-using Interview.Web.Interviews.Report;
 using Interview.Web.Shared.Controls;
 using Microsoft.AspNetCore.Components;
 
@@ -21,13 +20,13 @@ public sealed partial class CandidatePage
 {
     private const int MinQuestionsPerRow = 2;
 
-    private readonly List<ReportedMock> _mockInterviews = [];
     private CandidateProfile? _profile;
     private CandidateRecord? _record;
     private Assessment? _assessment;
     private AttemptTime? _time;
     private CandidateReport? _report;
     private IReadOnlyList<LiveInterview> _liveInterviews = [];
+    private IReadOnlyList<FrozenInterview> _frozenInterviews = [];
     private IReadOnlyList<CandidateProfile> _similar = [];
 
     /// <summary>The ID of the record's assessment.</summary>
@@ -44,11 +43,9 @@ public sealed partial class CandidatePage
 
     [Inject] private CandidateResults Results { get; set; } = null!;
 
-    [Inject] private CandidateMocks Rooms { get; set; } = null!;
+    [Inject] private FrozenInterviews FrozenInterviews { get; set; } = null!;
 
     [Inject] private Scorecards Scorecards { get; set; } = null!;
-
-    [Inject] private MockReportBuilder MockReports { get; set; } = null!;
 
     [Inject] private QuestionBank Bank { get; set; } = null!;
 
@@ -171,10 +168,7 @@ public sealed partial class CandidatePage
         }
 
         _report = await Reports.GetReport(User, Id, CandidateId);
-        foreach (var room in await Rooms.ListForCandidate(User, Id, CandidateId) ?? [])
-        {
-            _mockInterviews.Add(new ReportedMock(room, await MockReports.Build(room.Session, Context.RequestAborted)));
-        }
+        _frozenInterviews = await FrozenInterviews.ListForCandidate(User, Id, CandidateId) ?? [];
     }
 
     private async Task LoadInterviews(List<Guid> records)

@@ -15,7 +15,7 @@ internal sealed class ExportTables(
     QuestionBank bank,
     AssessmentReports reports,
     AttemptTimes attempts,
-    CandidateMocks interviews,
+    FrozenInterviews interviews,
     CandidateProfiles profiles,
     Scorecards scorecards)
 {
@@ -48,25 +48,25 @@ internal sealed class ExportTables(
             BuildCandidatesTable(ranking, times),
             BuildQuestionsTable(statistics.Items),
             BuildOptionsTable(statistics.Items),
-            BuildInterviewsTable(CandidateMockResult.List(bank, ranking, allInterviews)),
+            BuildInterviewsTable(ScoredInterview.List(ranking, allInterviews)),
             .. ScorecardTables.Build(liveInterviews ?? []),
         ];
     }
 
     /// <summary>Builds the interviews table, with one row per stage.</summary>
-    private static ExportTable BuildInterviewsTable(ImmutableArray<CandidateMockResult> results) => ExportTable.Of(
+    private static ExportTable BuildInterviewsTable(List<ScoredInterview> interviews) => ExportTable.Of(
         "interviews",
         "Interviews",
-        results.SelectMany(result => result.Stages, (result, stage) => (Result: result, Stage: stage)),
-        ("number", "Candidate", entry => entry.Result.Candidate.Number),
-        ("name", "Name", entry => entry.Result.Candidate.Name),
-        ("interview", "Interview", entry => entry.Result.Title),
+        interviews.SelectMany(scored => scored.Result.Stages, (scored, stage) => (Interview: scored, Stage: stage)),
+        ("number", "Candidate", entry => entry.Interview.Candidate.Number),
+        ("name", "Name", entry => entry.Interview.Candidate.Name),
+        ("interview", "Interview", entry => entry.Interview.Result.Report.Title),
         ("date", "Date (UTC)",
-            entry => entry.Result.At.UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)),
+            entry => entry.Interview.At.UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)),
         ("stage", "Stage", entry => entry.Stage.Name),
-        ("points", "Points", entry => entry.Stage.Marked.Count == 0 ? null : RoundValue(entry.Stage.Marked.Sum)),
-        ("pointsMarked", "Points marked", entry => entry.Stage.Marked.Count),
-        ("email", "Email", entry => entry.Result.Candidate.Email));
+        ("points", "Points", entry => entry.Stage.Graded == 0 ? null : RoundValue(entry.Stage.Met)),
+        ("pointsMarked", "Points marked", entry => entry.Stage.Graded),
+        ("email", "Email", entry => entry.Interview.Candidate.Email));
 
     private static ExportTable BuildOptionsTable(ImmutableArray<ItemReport> items) => ExportTable.Of(
         "options",

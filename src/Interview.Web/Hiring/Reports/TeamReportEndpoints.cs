@@ -14,8 +14,6 @@ internal static class TeamReportEndpoints
         assessment.MapGrading();
         assessment.MapEstimates();
         assessment.MapLegacyReports();
-        assessment.MapCandidateInterviews();
-        routes.MapOpenerGrades();
         assessment.MapExports();
     }
 }

@@ -10,12 +10,7 @@ namespace Interview.Web.Interviews.Report;
 internal sealed record MockHistoryItem(MockSummary Session, MockInterview Mock)
 {
     /// <summary>The interview's title, which hides the task from the candidate until the clock starts.</summary>
-    public string Title => Session switch
-    {
-        { Role: MockRole.Interviewer } or { IsStarted: true } => Mock.Title,
-        { IsAssessed: true } => "Interview with a hiring team",
-        _ => "Mock interview",
-    };
+    public string Title => Session.Role == MockRole.Interviewer || Session.IsStarted ? Mock.Title : "Mock interview";
 
     /// <summary>Finds each round's mock, and skips coding rounds.</summary>
     public static IEnumerable<MockHistoryItem> List(IEnumerable<MockSummary> sessions, QuestionBank bank) =>

@@ -23,18 +23,17 @@ internal static class MockCalendarEndpoints
         }
 
         var room = new Uri(site.ToAbsolute($"/mock/room/{key}", context.Request).ToString());
-        var host = await invitations.FindHost(key, context.RequestAborted);
-        return TypedResults.Text(BuildCalendar(appointment, room, host), "text/calendar; charset=utf-8");
+        return TypedResults.Text(BuildCalendar(appointment, room), "text/calendar; charset=utf-8");
     }
 
     /// <summary>Builds the file. It doesn't name the system to design, since the candidate would see it.</summary>
-    internal static string BuildCalendar(MockAppointment appointment, Uri room, MockHost? host = null)
+    internal static string BuildCalendar(MockAppointment appointment, Uri room)
     {
         var calendar = new Calendar { ProductId = "-//Interview//Mock interview//EN", Method = "PUBLISH" };
         calendar.Events.Add(new CalendarEvent
         {
             Uid = $"{appointment.Id:n}@interview",
-            Summary = HostLabels.GetTitle(host),
+            Summary = "Mock interview",
             Description = $"{room}",
             Url = room,
             Start = new CalDateTime(appointment.At.UtcDateTime, "UTC"),

@@ -48,7 +48,7 @@ public sealed partial class RoomPage
     private bool IsWaitingForPartner => Line is not null && _session is { IsAlone: true, IsEnded: false };
 
     private bool CanUseVoice =>
-        _session is { Role: MockRole.Candidate, IsEnded: false, IsAssessed: false, IsAlone: false };
+        _session is { Role: MockRole.Candidate, IsEnded: false, IsAlone: false };
 
     /// <inheritdoc/>
     protected override async Task OnInitializedAsync()
@@ -78,20 +78,8 @@ public sealed partial class RoomPage
 
     private static int GetLatestEventNumber(MockSession session) => session.Events.LastOrDefault()?.Number ?? 0;
 
-    private static string GetTitle(MockInterview mock, MockSession session)
-    {
-        if (!session.KnowsTask)
-        {
-            return HostLabels.GetTitle(session.Host);
-        }
-
-        if (session is { IsApplicant: true, Host: { } host })
-        {
-            return $"{host.Team}: {mock.Title}";
-        }
-
-        return mock.Title;
-    }
+    private static string GetTitle(MockInterview mock, MockSession session) =>
+        session.KnowsTask ? mock.Title : "Mock interview";
 
     private DocumentText GetDocument(MockDocument kind) =>
         _documents.GetValueOrDefault(kind) ?? new DocumentText("", Number: 0);

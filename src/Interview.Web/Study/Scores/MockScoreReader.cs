@@ -66,11 +66,6 @@ internal sealed class MockScoreReader(
             return row with { IsOnlyListed = true, Note = "You were the interviewer" };
         }
 
-        if (round.Session.IsAssessed)
-        {
-            return row with { IsOnlyListed = true, Note = "With a hiring team" };
-        }
-
         row = row with { OwnAccount = new Score(log.Result?.Said ?? 0, log.Result?.SaidOutOf ?? 0) };
         if (log.Result is not { IsFirstTries: true, OutOf: > 0 } result)
         {

@@ -97,11 +97,10 @@ internal sealed class DayReader(
         return Coach.Plan(syllabus.WithOwnQuestions([]), goal, new StudyHistory([], [], []), today);
     }
 
-    /// <summary>A hiring team's interviews aren't practice, so they're left out.</summary>
     private async Task<ImmutableArray<MockSummary>> ListEndedMocks(Guid user, CancellationToken cancel)
     {
         var summaries = await mocks.ListForUser(user, cancel);
-        return summaries.RemoveAll(summary => !summary.IsEnded || summary.IsAssessed);
+        return summaries.RemoveAll(summary => !summary.IsEnded);
     }
 
     /// <summary>Lists the guides and scenarios that the learner has marked as read.</summary>

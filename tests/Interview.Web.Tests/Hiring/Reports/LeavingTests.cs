@@ -6,7 +6,6 @@ using Interview.Data.Teams.Sets;
 using Interview.Web.Hiring.Sets;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
-using Interview.Web.Tests.Interviews.Room;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Interview.Web.Tests.Hiring.Reports;
@@ -56,34 +55,6 @@ public sealed class LeavingTests(TeamApp app) : IAsyncLifetime
         await friend.Page($"/teams/{_team.Id}", HttpStatusCode.NotFound);
         await friend.Page(theirs, HttpStatusCode.NotFound);
         await friend.Page(others);
-    }
-
-    [Theory]
-    [MemberData(nameof(Ways))]
-    public async Task Their_open_room_closes_the_candidate_is_told_and_the_marks_stay(string way)
-    {
-        var report = await _team.AddAttempt(_assessment, "Some Name", "0");
-        var interview = await LiveInterview.Open(app, _leaver, report);
-        var room = interview.Room;
-        await interview.Start(_leaver);
-        await interview.Act(_leaver, "mark", ("place", "0.0"), ("mark", "met"));
-        var form = (await _leaver.Page(room)).QuerySelector("form[action$='/act']")!;
-        using var theirs = await OpenRoom.Follow(_leaver, room);
-        using var candidates = await OpenRoom.Follow(interview.Candidate, room);
-
-        await Goes(way);
-
-        Assert.False(await theirs.WaitForChange());
-        Assert.True(await candidates.WaitForChange());
-        Assert.Contains("Your interviewer has left", await Text(interview.Candidate, room), StringComparison.Ordinal);
-        await _leaver.Page(room, HttpStatusCode.NotFound);
-        await _leaver.Page($"{room}/report", HttpStatusCode.NotFound);
-        Assert.Null((await _leaver.Page(interview.Link)).QuerySelector("main form"));
-        Assert.Null((await _leaver.Page("/mock")).QuerySelector($"a[href='{room}']"));
-        using var mark = await Send(_leaver, $"{room}/mark", form, ("point", "0.0"), ("mark", "missed"));
-        await interview.Act(interview.Candidate, "end");
-        var viewer = await _team.Gets(TeamRole.Viewer);
-        Assert.Contains("1 of 1 graded", await Text(viewer, report), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -108,23 +108,21 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     }
 
     [Fact]
-    public async Task An_interview_in_the_mock_room_joins_the_report_with_its_marks_and_notes()
+    public async Task A_frozen_interview_is_hidden_from_a_grader_and_from_other_teams()
     {
         var team = await HiringTeam.Create(app);
         var reviewer = await team.Gets(TeamRole.Reviewer);
         var viewer = await team.Gets(TeamRole.Viewer);
         var report = await team.AddAttempt(await team.Assesses(TeamApp.Written), "Some Name", Answer);
-        await HoldInterview(team, report);
-        using var noted = await team.Browser.Submit(report, "form[action$='/notes']", ("notes", "Knows <quorums>."));
+        await AddFrozenInterview(report);
 
         var page = await viewer.Page(report);
 
         Assert.Equal(
-            ["Clarify: 1 of 1 points", "Explain: not graded", "Defend: not graded", "Drills: not graded"],
-            Texts(page, "section[aria-labelledby=interviews] li"));
+            ["Clarify: 1 of 1 points", "Explain: not graded"], Texts(page, "section[aria-labelledby=interviews] li"));
         Assert.Equal(["Knows <quorums>."], Texts(page, "section[aria-labelledby=interviews] blockquote"));
         var whole = page.QuerySelector("section[aria-labelledby=interviews] a")!.GetAttribute("href")!;
-        Assert.Contains("Interviewer: met", Texts(await viewer.Page(whole), ".mark"));
+        Assert.Contains("Met: Asks about reads.", Texts(await viewer.Page(whole), "p"));
         Assert.Null((await reviewer.Page(report)).QuerySelector("#interviews"));
         await reviewer.Page(whole, HttpStatusCode.NotFound);
         await (await HiringTeam.Create(app)).Browser.Page(whole, HttpStatusCode.NotFound);
@@ -136,18 +134,11 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         var team = await HiringTeam.Create(app);
         var (viewer, reviewer) = (await team.Gets(TeamRole.Viewer), await team.Gets(TeamRole.Reviewer));
         var assessment = await team.Assesses(TeamApp.Written);
-        await HoldInterview(team, await team.AddAttempt(assessment, "=1+1", Answer));
+        await AddFrozenInterview(await team.AddAttempt(assessment, "=1+1", Answer));
         using var shared = await team.Browser.Submit(assessment, "form:has([name=days])", ("days", "7"));
         var link = new Uri((await shared.Page()).QuerySelector("#report-link")!.GetAttribute("value")!).PathAndQuery;
 
-        Assert.Equal(
-            [
-                "'=1+1: Clarify, 1 marked",
-                "'=1+1: Answer, 0 marked",
-                "'=1+1: Follow-ups, 0 marked",
-                "'=1+1: What if, 0 marked",
-            ],
-            await Stages(viewer));
+        Assert.Equal(["'=1+1: Clarify, 1 marked", "'=1+1: Answer, 0 marked"], await Stages(viewer));
         Assert.Empty(await Stages(reviewer));
         const string Shown = "section[aria-labelledby=interviews] li";
         Assert.Equal("Clarify: 1 of 1 points", Texts(await viewer.Page(link), Shown)[0]);
@@ -230,17 +221,35 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
         await manager.Page(link, HttpStatusCode.NotFound);
     }
 
-    /// <summary>The owner holds an interview in which the candidate meets the only point of the first stage.</summary>
-    private async Task HoldInterview(HiringTeam team, string report)
+    /// <summary>Stores a frozen interview, whose interviewer has since left, for the candidate of a report.</summary>
+    private async Task AddFrozenInterview(string report)
     {
-        var room = (await LiveInterview.Open(app, team.Browser, report)).Room;
-        var link = (await team.Browser.Page(room)).QuerySelector("#invite")!.GetAttribute("value")!;
-        using var joined = await app.CreateClient().Submit(new Uri(link).AbsolutePath, "form[action$='/join']");
-        Assert.Equal(room, joined.Target());
-        using var started = await team.Browser.Submit(room, "form[action$='/act']", ("act", "start"));
-        using var ended = await team.Browser.Submit(room, "form[action$='/act']", ("act", "end"));
-        using var marked = await team.Browser.Submit(
-            $"{room}/report", "form[action$='/mark']", ("point", "0.0"), ("mark", "met"));
+        const string Stored = """
+            {
+                "Report": {
+                    "Title": "A lost read",
+                    "Headline": "1 of 1 graded points",
+                    "Sections": [
+                        { "Title": "Clarify", "Score": "", "Lines": [{ "Label": "Met", "Text": "Asks about reads." }] }
+                    ]
+                },
+                "Stages": [
+                    { "Name": "Clarify", "Title": "Clarify", "Met": 1, "Graded": 1 },
+                    { "Name": "Answer", "Title": "Explain", "Met": 0, "Graded": 0 }
+                ],
+                "Notes": "Knows <quorums>."
+            }
+            """;
+        await app.Query(
+            """
+            INSERT INTO live_interviews (id, candidate_id, set_id, version, items, key, created_at, created_by,
+                started_at, ended_at, shows_widget, shows_board, frozen_report)
+            VALUES ($id, upper($candidate), $none, 0, '[]', $id, 1, $id, 1, 2, 0, 0, $stored)
+            """,
+            ("$id", Guid.NewGuid()),
+            ("$candidate", report.Split('/')[^2]),
+            ("$none", Guid.Empty),
+            ("$stored", Stored));
     }
 
     private static string[] Texts(IHtmlDocument page, string selector) =>
