@@ -194,7 +194,6 @@ public static class DataServices
         .AddService<AssessmentReports>()
         .AddService<AttemptTimes>()
         .AddService<CandidateResults>()
-        .AddService<CandidateReviews>()
         .AddService<CandidateDecisions>()
         .AddService<InterviewDecisions>()
         .AddService<FrozenInterviews>()

@@ -141,9 +141,6 @@ public enum TeamOutcome
     /// <summary>The review or survey can be submitted only once.</summary>
     AlreadySubmitted,
 
-    /// <summary>The attempt's code is awaiting its verdict.</summary>
-    StillJudging,
-
     /// <summary>No candidates are selected, or more than a page of them.</summary>
     InvalidSelection,
 

@@ -25,10 +25,7 @@ internal static class TeamEndpoints
         routes.MapCandidateScreens();
         team.MapKeys();
         team.MapWebhooks();
-        team.MapLegacyRoutes();
-        team.MapLegacyDecisions();
-        team.MapLegacySets();
-        team.MapLegacyImports();
+        team.MapTeamRedirects();
         routes.MapGet($"/quiz/{SetTrial.Slug}", () => TypedResults.LocalRedirect("/teams"));
         routes.MapGet(
             SetTrial.Route, (Guid team, Guid set) => TypedResults.LocalRedirect($"/teams/{team}/sets/{set}"));

@@ -12,7 +12,6 @@ using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Teams.Webhooks;
 using Interview.Playback.Formatting;
-using Interview.Web.Shared;
 
 namespace Interview.Web.Hiring;
 
@@ -77,7 +76,6 @@ internal static class TeamRefusals
         TeamOutcome.GradeNotNeeded => "This answer doesn't need another grade.",
         TeamOutcome.InvalidGrades => "Grade each written answer against its rubric.",
         TeamOutcome.AlreadySubmitted => "You've already submitted this form.",
-        TeamOutcome.StillJudging => "This candidate's code is still being tested. Try again in a moment.",
         TeamOutcome.InvalidSelection => $"Select 1 to {CandidateDecisions.MaxRounds} candidates.",
         TeamOutcome.InvalidDecisionReason =>
             $"Enter a reason of up to {Numbers.FormatCount(CandidateDecisions.MaxReasonLength)} characters.",
@@ -146,14 +144,5 @@ internal static class TeamRefusals
         TeamOutcome.NotFound => StatusCodes.Status404NotFound,
         TeamOutcome.InvalidMinutes or TeamOutcome.InvalidDeadline => StatusCodes.Status400BadRequest,
         _ => StatusCodes.Status409Conflict,
-    };
-
-    /// <summary>Reads the <c>problem</c> parameter of a redirect, including the codes of earlier releases.</summary>
-    public static TeamOutcome? Parse(string? code) => code switch
-    {
-        "person" => TeamOutcome.InvalidPerson,
-        "full" => TeamOutcome.Full,
-        "start" => TeamOutcome.InvalidMinutes,
-        _ => FormText.ParseEnum<TeamOutcome>(code),
     };
 }

@@ -16,10 +16,6 @@ internal static class FormText
     public static int? ParseInt(string? text) =>
         int.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    /// <summary>Parses IDs, and skips any text that isn't one.</summary>
-    public static List<Guid> ParseIds(IEnumerable<string?> texts) =>
-        [.. texts.Where(text => Guid.TryParse(text, out _)).Select(text => Guid.Parse(text!))];
-
     /// <summary>Parses an enum value, or returns null if the text isn't one.</summary>
     public static T? ParseEnum<T>(string? text, bool ignoreCase = false)
         where T : struct, Enum =>

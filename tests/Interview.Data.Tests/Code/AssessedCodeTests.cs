@@ -91,9 +91,7 @@ public abstract class AssessedCodeTests(Database database)
         await Submit(attempt, judgment: null);
 
         Assert.True(await Answer(team, attempt) is { IsBeingJudged: true, Score: null });
-        Assert.Equal(
-            TeamOutcome.StillJudging,
-            await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, [], "", Learner.Cancel));
+        Assert.Equal(TeamOutcome.GradeNotNeeded, await team.Grades(team.Reviewer, attempt.Candidate, new(0, [0])));
         Assert.Equal(0, await CountNotifications(team));
     }
 
@@ -109,10 +107,7 @@ public abstract class AssessedCodeTests(Database database)
         Assert.Empty(await database.Log.ListForUser(attempt.Seat.Learner, Learner.Cancel));
         Assert.Equal(1, waiting.ReviewsMissing);
 
-        RubricGrade[] right = [new(0, [0])];
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await database.Reviews.Submit(team.Reviewer, team.Id, attempt.Candidate, right, "", Learner.Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await team.Grades(team.Reviewer, attempt.Candidate, new(0, [0])));
 
         Assert.Equal(1, (await Answer(team, attempt)).Score);
         Assert.Equal((1, 1), await Counted(team, assessment));

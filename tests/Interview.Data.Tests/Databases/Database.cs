@@ -121,8 +121,6 @@ public abstract class Database : IAsyncLifetime
 
     public AssessmentReports TeamReports => Services.GetRequiredService<AssessmentReports>();
 
-    public CandidateReviews Reviews => Services.GetRequiredService<CandidateReviews>();
-
     public FrozenInterviews FrozenInterviews => Services.GetRequiredService<FrozenInterviews>();
 
     public Corrections Corrections => Services.GetRequiredService<Corrections>();

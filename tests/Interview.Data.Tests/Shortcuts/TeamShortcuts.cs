@@ -1,6 +1,8 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 
 namespace Interview.Data.Tests.Shortcuts;
@@ -47,6 +49,15 @@ internal static class TeamShortcuts
     {
         var result = await invitations.Invite(user, team, assessment, new(people) { InvitesAgain = true }, cancel);
         return new(result.Outcome, result.Value?.Links);
+    }
+
+    /// <summary>Grades the first answer that waits for the member.</summary>
+    public static async Task<TeamOutcome> GradeNext(
+        this BlindGrading grading, Guid user, Guid team, Guid assessment, RubricGrade grade, CancellationToken cancel)
+    {
+        var questions = await grading.ListByQuestion(user, team, assessment, cancel);
+        var next = questions!.SelectMany(question => question.Answers).First(answer => answer.Own is null);
+        return await grading.SaveGrade(user, team, assessment, next.Attempt, grade, cancel);
     }
 
     public static Task<TeamResult<Guid>> Start(

@@ -54,7 +54,6 @@ public abstract class LeakTests(Database database)
         CandidateProfiles.Rename: Curator
         CandidateResults.Find: Viewer
         CandidateResults.ListPage: Viewer
-        CandidateReviews.Submit: Reviewer
         CandidateScreens.FindForMember: Viewer
         CandidateScreens.Show: Reviewer
         CandidateScreens.ShowBoard: Reviewer
@@ -173,7 +172,6 @@ public abstract class LeakTests(Database database)
         TeamStore.Remove: Viewer
         TeamStore.Rename: Owner
         TeamStore.RequireApproval: Owner
-        TeamStore.RequireSetApproval: Owner
         TeamStore.Withdraw: Owner
         TrackedCandidates.FindAssessment: Curator
         TrackedCandidates.Link: Curator

@@ -258,7 +258,6 @@ internal sealed class TeamThings
         "points" => 1.0,
         "slot" or "estimate" => 0,
         "mark" => new RubricGrade(0, []),
-        "marks" => new List<RubricGrade>(),
         var name => throw new InvalidOperationException($"What is a {name}?"),
     };
 }

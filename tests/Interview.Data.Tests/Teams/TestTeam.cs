@@ -1,6 +1,8 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Items;
+using Interview.Data.Teams.Marking;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Accounts;
@@ -147,6 +149,14 @@ internal sealed class TestTeam
     /// <summary>A set that asks some questions, for a point each.</summary>
     public static SetDraft Draft(params SetPart[] parts) =>
         new("Senior", new SetDefinition([new SetSection("Core", 1, 30, IsShuffled: false, [.. parts])], []));
+
+    public async Task<TeamOutcome> Grades(Guid member, Guid candidate, RubricGrade grade)
+    {
+        await using var db = Database.Context();
+        var row = await db.Candidates.SingleAsync(other => other.Id == candidate, Learner.Cancel);
+        return await Database.Services.GetRequiredService<BlindGrading>()
+            .SaveGrade(member, Id, row.AssessmentId, row.SessionId!.Value, grade, Learner.Cancel);
+    }
 
     /// <summary>Confirms every member's email address.</summary>
     public async Task ConfirmsAddresses()

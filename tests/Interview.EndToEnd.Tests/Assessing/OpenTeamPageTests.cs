@@ -62,7 +62,7 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
     [Fact]
     public async Task An_import_preview_closes_after_a_demotion()
     {
-        await Page.GotoAsync($"{_team.Address}/import");
+        await Page.GotoAsync($"{_team.Address}/items?add=paste");
         await Page.GetByLabel("Your text").FillAsync("Question\tA\tB\tAnswer\nWhich expires?\tMutex\tLease\tB");
 
         await ExpectPageToClose(Page.Locator(".import-card [type=checkbox]"), "change", TeamRole.Viewer);
@@ -107,7 +107,7 @@ public sealed class OpenTeamPageTests(Chromium chromium, PostgreSqlAppProcess ap
     [Fact]
     public async Task The_error_bar_has_the_pages_text_color()
     {
-        await Page.GotoAsync($"{_team.Address}/import");
+        await Page.GotoAsync($"{_team.Address}/items?add=paste");
 
         var color = await Page.EvaluateAsync<string>("getComputedStyle(document.body).color");
 

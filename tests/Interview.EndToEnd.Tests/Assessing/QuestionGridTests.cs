@@ -94,7 +94,7 @@ public sealed class QuestionGridTests(Chromium chromium, AppProcess app) : Brows
         var (email, teamUrl, _) = await App.CreateTeamWithSet();
         await new AccountPages(Page, App) { Email = email }.SignIn(HiringTeam.Password);
         await Expect(Page.Locator("h1")).ToHaveTextAsync("Account");
-        await Page.GotoAsync($"{teamUrl}/import");
+        await Page.GotoAsync($"{teamUrl}/items?add=paste");
         await Page.GetByLabel("Your text").FillAsync(Sheet);
         await Expect(Page.Locator(".import-card")).ToHaveCountAsync(2);
         await Page.UntilReady();

@@ -9,6 +9,7 @@ using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Items;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Members;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
@@ -222,10 +223,11 @@ internal sealed partial class Tour(IServiceProvider services)
         _assessment = (await GetService<Assessments>().Create(
             _owner, _team, set, 1, TeamSetup.Terms, Cancel)).Value;
         var marked = await Answer();
-        var unmarked = await Answer();
+        var grade = new RubricGrade(0, [0]) { Comment = "Clear" };
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await GetService<CandidateReviews>().Submit(_owner, _team, marked, [new(0, [0])], "Clear", Cancel));
+            await GetService<BlindGrading>().GradeNext(_owner, _team, _assessment, grade, Cancel));
+        var unmarked = await Answer();
         var start = $"/teams/{_team}/assessments/{_assessment}";
         _samples["/teams/{}/sets/{}"] = [$"/teams/{_team}/sets/{set}"];
         _samples["/teams/{}/assessments/{}"] = [start];

@@ -23,8 +23,10 @@ using Interview.Data.Teams.Updates;
 using Interview.Data.Teams.Webhooks;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
+using Interview.EndToEnd.Tests.App;
 using Interview.Mocks.Rounds;
 using Interview.Questions;
+using Interview.Questions.Kinds.Open;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -85,15 +87,13 @@ internal sealed class Company(IServiceProvider services)
         Assert.NotNull(await teams.Invite(owner, team, TeamRole.Viewer, Cancel));
         await LetColleaguesJoin(owner, team);
         await teams.RequireApproval(owner, team, isWanted: true, Cancel);
-        await teams.RequireSetApproval(owner, team, isWanted: false, Cancel);
         var asked = await Publish(owner, colleague, team, GetService<OwnQuestions>().NewIds().First(), Item);
+        await teams.RequireApproval(owner, team, isWanted: false, Cancel);
         var assessment = await Assess(owner, team, asked.Id);
         await Connect(owner, team, assessment);
         var candidate = await Answer(owner, team, assessment);
 
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await GetService<CandidateReviews>().Submit(owner, team, candidate, [], "Clear", Cancel));
+        await GradeWrittenAnswer(owner, team);
         Assert.Equal(
             TeamOutcome.Succeeded,
             await GetService<GradingTeams>().SetGrader(owner, team, assessment, colleague, isWanted: true, Cancel));
@@ -288,7 +288,16 @@ internal sealed class Company(IServiceProvider services)
     }
 
     /// <summary>Takes the assessment, switching devices partway through.</summary>
-    private async Task<Guid> Answer(Guid user, Guid team, Guid assessment)
+    private async Task GradeWrittenAnswer(Guid user, Guid team)
+    {
+        var assessment = await Assess(user, team, Repository.Bank.Questions.OfType<OpenQuestion>().First().Id);
+        await Answer(user, team, assessment, OpenQuestion.Submission("", "I'd use an outbox."));
+        var grade = new RubricGrade(0, [0]) { Comment = "Clear" };
+        Assert.Equal(
+            TeamOutcome.Succeeded, await GetService<BlindGrading>().GradeNext(user, team, assessment, grade, Cancel));
+    }
+
+    private async Task<Guid> Answer(Guid user, Guid team, Guid assessment, string? answer = null)
     {
         var seats = GetService<AssessmentSeats>();
         var links = (await GetService<IdempotentInvitations>().InviteAll(
@@ -299,6 +308,12 @@ internal sealed class Company(IServiceProvider services)
         var browser = await visitors.Create(Cancel);
         var candidate = (await seats.Continue(key, browser, Cancel))!.Value;
         var seat = (await seats.Find(browser, candidate, Cancel))!;
+        if (answer is not null)
+        {
+            await GetService<QuizSessions>()
+                .Answer(new Submission(seat.Learner, seat.Session, 0, 1, answer, null), Cancel);
+        }
+
         Assert.Equal(
             SessionOutcome.Succeeded, await GetService<QuizSessions>().Finish(seat.Learner, seat.Session, Cancel));
         return candidate;

@@ -116,7 +116,7 @@ public sealed class EarlierDeadlineTests(MailingApp app) : IClassFixture<Mailing
     private Task<HttpResponseMessage> SaveSettings(DateTimeOffset closes, params (string, string)[] button) =>
         _owner.Sends(
             $"{_test}/terms",
-            "change",
+            "invite",
             [("title", "Renamed"), ("minutes", "30"), ("closes", ToInput(closes)), .. button]);
 
     private async Task<IReadOnlyList<Candidate>> ListInvited()

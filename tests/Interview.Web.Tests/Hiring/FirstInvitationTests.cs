@@ -5,6 +5,7 @@ using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Members;
+using Interview.Data.Teams.Messages;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Data.Visitors;
@@ -23,6 +24,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
 
     private static readonly (string, string)[] Choices =
     [
+        ("send", "on"),
         ("set", "backend"), ("help", "None"), ("contact", "Kim"), ("contactEmail", "kim@example.org"),
         ("welcome", Welcome), ("extraMost", "25"),
     ];
@@ -35,9 +37,9 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var (owner, _, team) = await Team();
         var start = (await owner.Browser.Page(team)).QuerySelector(".head a")!.GetAttribute("href")!;
 
-        using var previewed = await owner.Sends(start, "start", [.. Choices, ("people", Ines), ("step", "preview")]);
+        using var previewed = await owner.Sends(start, "invite", [.. Choices, ("people", Ines), ("step", "preview")]);
         Assert.Empty(await app.Emails());
-        using var sent = await owner.Sends(start, "start", [.. Choices, ("people", Ines)]);
+        using var sent = await owner.Sends(start, "invite", [.. Choices, ("people", Ines)]);
 
         var email = Assert.Single(await app.Emails());
         Assert.Equal(("ines@example.org", "kim@example.org"), (email.Address, email.ReplyTo));
@@ -62,11 +64,12 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     public async Task An_edited_email_goes_to_oneself_first_and_keeps_its_link()
     {
         var (owner, address, team) = await Team();
-        (string, string)[] edited = [("people", Ines), ("edits", "on"), ("letter", "Dear {name}: {minutes} minutes.")];
+        (string, string)[] edited =
+            [("people", Ines), ("send", "on"), ("edits", "on"), ("letter", "Dear {name}: {minutes} minutes.")];
 
-        using var sampled = await owner.Sends($"{team}/start", "start", [.. edited, ("step", "sample")]);
+        using var sampled = await owner.Sends($"{team}/start", "invite", [.. edited, ("step", "sample")]);
         var sample = Assert.Single(await app.Emails());
-        using var sent = await owner.Sends($"{team}/start", "start", edited);
+        using var sent = await owner.Sends($"{team}/start", "invite", edited);
 
         Assert.Equal(address, sample.Address);
         Assert.Equal("Dear Ines Duarte: 60 minutes.\n\n(their personal link)\n", sample.Text);
@@ -81,7 +84,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var people = $"{Ines}\n{string.Join('\n', Enumerable.Range(1, 12).Select(row => $"Sam\tsam{row}@example"))}";
 
         using var refused = await owner.Sends(
-            $"{team}/start", "start", [.. Choices, ("people", people), ("colleagues", "on")]);
+            $"{team}/start", "invite", [.. Choices, ("people", people), ("colleagues", "on")]);
 
         var page = await refused.Page();
         Assert.Equal(
@@ -99,7 +102,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
     public async Task A_new_link_is_emailed_to_who_got_the_old_one_that_way()
     {
         var (owner, _, team) = await Team();
-        using var sent = await owner.Sends($"{team}/start", "start", ("people", Ines));
+        using var sent = await owner.Sends($"{team}/start", "invite", ("people", Ines), ("send", "on"));
         var list = (await sent.Page()).QuerySelector("main a.primary")!.GetAttribute("href")!;
         var old = LinkIn(Assert.Single(await app.Emails()));
         var candidate = Member.FindCandidate(await owner.Browser.Page(list));
@@ -118,7 +121,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var (reviewer, reviewerAddress) = await app.Register();
         var key = await GetService<TeamStore>().Invite(owner.Id, IdOf(team), TeamRole.Reviewer, Cancel);
         await GetService<TeamStore>().Join(reviewer.Id, key!, Cancel);
-        using var sent = await owner.Sends($"{team}/start", "start", [.. Choices, ("people", Ines)]);
+        using var sent = await owner.Sends($"{team}/start", "invite", [.. Choices, ("people", Ines)]);
         var link = LinkIn(Assert.Single(await app.Emails()));
 
         var candidate = await Finish(link);
@@ -153,11 +156,10 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var id = (await GetService<LiveInterviews>().Start(owner.Id, IdOf(team), IdOf(set), request, Cancel)).Value;
         using var scored = await owner.Sends($"{team}/interviews/{id}", "scorecard", ("Form.Recommendation", "No"));
         var page = scored.Target()!.Split('#')[0];
-        using var decided = await owner.Browser
-            .SubmitEarlierForm(page, "decide", ("decision", "Decline"), ("reason", "Vague"));
+        Assert.Null(await app.Decide(owner.Id, IdOf(team), id, Decision.Decline, "Vague"));
 
-        using var told = await owner.Browser
-            .SubmitEarlierForm($"{set}/decisions", "send", ("Decline", $"{id}"), ("DeclineMessage", "No."));
+        var letter = new DecisionMailing(Decision.Decline, "No.", [id]);
+        await GetService<DecisionEmails>().Send(owner.Id, IdOf(team), letter, "https://localhost/");
 
         Assert.Equal(
             address == "" ? [] : [(address, "Your interview with Payments: Senior", "Hi Ines,\n\nNo.\n")],
@@ -171,7 +173,7 @@ public sealed class FirstInvitationTests(MailingApp app) : IClassFixture<Mailing
         var (owner, address, team) = await Team();
         using var chosen = await owner.Sends($"{team}/settings", "choose", ("wanted", "DeletionAsked"));
         Assert.Equal("DeletionAsked", Value(Assert.Single((await chosen.Page()).QuerySelectorAll("[checked]"))));
-        using var sent = await owner.Sends($"{team}/start", "start", [.. Choices, ("people", Ines)]);
+        using var sent = await owner.Sends($"{team}/start", "invite", [.. Choices, ("people", Ines)]);
         var link = LinkIn(Assert.Single(await app.Emails()));
 
         await Finish(link);

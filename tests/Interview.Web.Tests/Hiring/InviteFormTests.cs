@@ -117,22 +117,6 @@ public sealed class InviteFormTests(SmallApp app)
         Assert.Empty(shown.QuerySelectorAll("#invitation-link, #public-link"));
     }
 
-    [Theory]
-    [InlineData("?q=ann", "?q=ann")]
-    [InlineData("?colleagues=on", "/invite?colleagues=on")]
-    public async Task The_earlier_candidates_page_redirects(string query, string target)
-    {
-        var (owner, page) = await Assessment();
-        var assessment = Member.GetListUrl(page);
-
-        using var opened = await owner.Browser.GetAsync(
-            new Uri($"{assessment}/candidates{query}", UriKind.Relative), TestContext.Current.CancellationToken);
-        using var posted = await owner.Browser.Post($"{assessment}/candidates", ("_handler", "invite"));
-
-        Assert.Equal((assessment + target, page), ($"{opened.Headers.Location}", $"{posted.Headers.Location}"));
-        Assert.Equal(HttpStatusCode.TemporaryRedirect, posted.StatusCode);
-    }
-
     private static string People(int count) =>
         string.Join('\n', Enumerable.Range(1, count).Select(number => $"Some Name <p{number}@example.org>"));
 

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Keys;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Sets;
 using Interview.Data.Tests.Shortcuts;
 using Interview.Questions;
@@ -45,8 +46,8 @@ public sealed class LiveInterviewPageTests(AppWithClock app) : IClassFixture<App
         (string, string)[] fields =
             [("Form.Found", "0 0"), ("Form.Found", "0 2"), ("Form.Recommendation", "Yes"), ("Form.Summary", "=1+1")];
         using var second = await owner.Sends(interview, "scorecard", fields);
-        using var decided = await owner.Browser
-            .SubmitEarlierForm(report, "decide", ("decision", "Advance"), ("reason", "Improving"));
+        var ids = interview.Split('/');
+        Assert.Null(await app.Decide(owner.Id, Guid.Parse(ids[2]), Guid.Parse(ids[4]), Decision.Advance, "Improving"));
 
         Assert.Matches("(?s)Some Name.*25%.*Advance", await Read(owner.Browser, $"{set}/interviews"));
         Assert.Contains("<b>Lost", await Read(owner.Browser, report), StringComparison.Ordinal);

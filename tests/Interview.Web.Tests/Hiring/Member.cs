@@ -71,7 +71,7 @@ internal sealed class Member
     /// <summary>Publishes a set with one fixed question, and returns its URL.</summary>
     public async Task<string> Publishes(string team, string question = "replication/overlap")
     {
-        using var created = await Sends(team, "new-set", ("title", "Senior"));
+        using var created = await Sends(team, "new-set");
         var address = created.Target()!;
         var (id, set) = (Guid.Parse(team.Split('/')[^1]), Guid.Parse(address.Split('/')[^1]));
         var sets = _app.Services.GetRequiredService<QuestionSets>();
@@ -86,9 +86,10 @@ internal sealed class Member
     {
         using var created = await Sends(
             $"{team}/assessments/new?set={set.Split('/')[^1]}&version=1",
-            "create",
+            "invite",
             ("title", "Senior engineer"),
-            ("minutes", "30"));
+            ("minutes", "30"),
+            ("later", "on"));
         return created.Target()!;
     }
 

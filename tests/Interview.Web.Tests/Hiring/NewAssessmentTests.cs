@@ -23,12 +23,12 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         var (owner, team, set) = await CreateDraft();
         var url = $"/teams/{team}/start?set={set}";
 
-        using var first = await owner.Sends(url, "start", Ann, ("extra", "0"));
+        using var first = await owner.Sends(url, "invite", Ann, ("extra", "0"));
         await CloseTests(owner, team);
-        using var second = await owner.Sends(url, "start", Ann, ("extra", "0"));
+        using var second = await owner.Sends(url, "invite", Ann, ("extra", "0"));
         await CloseTests(owner, team);
         await Get<QuestionSets>().Save(owner.Id, team, set, "Ours", Define(minutes: 40), Cancel);
-        using var third = await owner.Sends(url, "start", ("later", "on"));
+        using var third = await owner.Sends(url, "invite", ("later", "on"));
 
         var assessments = await Get<Assessments>().ListForTeam(owner.Id, team, Cancel);
         Assert.Equal(
@@ -43,9 +43,9 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         var (owner, team, set) = await CreateDraft();
         var url = $"/teams/{team}/start";
 
-        using var first = await owner.Sends(url, "start", ("set", $"{set}"), Ann);
-        using var again = await owner.Sends(url, "start", ("set", $"{set}"), Ann);
-        using var other = await owner.Sends(url, "start", ("set", $"{set}"), ("people", "Bob <bob@example.org>"));
+        using var first = await owner.Sends(url, "invite", ("set", $"{set}"), Ann);
+        using var again = await owner.Sends(url, "invite", ("set", $"{set}"), Ann);
+        using var other = await owner.Sends(url, "invite", ("set", $"{set}"), ("people", "Bob <bob@example.org>"));
 
         Assert.NotNull((await again.Page()).QuerySelector("[name=known]"));
         Assert.Equal(2, Assert.Single((await Get<Assessments>().ListForTeam(owner.Id, team, Cancel))!).Candidates);
@@ -57,10 +57,10 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         var (owner, team, set) = await CreateDraft();
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await Get<TeamStore>().RequireSetApproval(owner.Id, team, isWanted: true, Cancel));
+            await Get<TeamStore>().RequireApproval(owner.Id, team, isWanted: true, Cancel));
         var terms = TermsForm.CreateDefault("Ours", 30, Get<TimeProvider>().GetUtcNow());
 
-        using var refused = await owner.Sends($"/teams/{team}/start?set={set}", "start", Ann);
+        using var refused = await owner.Sends($"/teams/{team}/start?set={set}", "invite", Ann);
         await Get<Assessments>().PublishAndCreate(
             owner.Id, team, new FirstAssessment(new("Ours", Define(30)), terms) { SetId = set }, Cancel);
 
@@ -74,7 +74,7 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         var (owner, team, _) = await CreateDraft();
 
         using var sent = await owner.Sends(
-            $"/teams/{team}/start", "start", Ann, ("exercise", "on"), ("days", "5"), ("survey", "on"));
+            $"/teams/{team}/start", "invite", Ann, ("exercise", "on"), ("days", "5"), ("survey", "on"), ("send", "on"));
 
         var email = Assert.Single(await app.Emails());
         var page = await app.CreateClient().Page(
@@ -93,20 +93,10 @@ public sealed class NewAssessmentTests(MailingApp app) : IClassFixture<MailingAp
         owner.Browser.DefaultRequestHeaders.AcceptLanguage.ParseAdd("en-US");
         var people = string.Join('\n', Enumerable.Range(1, count).Select(number => $"p{number}@example.org"));
 
-        using var preview = await owner.Sends($"/teams/{team}/start", "start", ("people", people), ("step", "preview"));
+        using var preview = await owner.Sends(
+            $"/teams/{team}/start", "invite", ("people", people), ("step", "preview"), ("send", "on"));
 
         Assert.Equal(label, (await preview.Page()).QuerySelector("#send")!.TextContent);
-    }
-
-    [Fact]
-    public async Task The_earlier_form_for_copying_a_template_still_works()
-    {
-        var (owner, team, _) = await CreateDraft();
-
-        using var copied = await owner.Sends($"/teams/{team}/sets/ready", "copy", ("set", "backend"));
-
-        var copy = await Get<QuestionSets>().Find(owner.Id, team, Guid.Parse(copied.Target()!.Split('/')[^1]), Cancel);
-        Assert.Equal("Backend engineer", copy!.Title);
     }
 
     private static SetDefinition Define(int minutes) =>

@@ -65,7 +65,7 @@ public sealed class ReservedAccessTests(DefaultTeamsApp app) : IClassFixture<Def
         var start = $"/teams/{team.Id}/start";
 
         var notice = (await owner.Browser.Page(start)).QuerySelector("#public-templates code");
-        using var sent = await owner.Sends(start, "start", ("set", "senior"), ("people", "Ines <ines@example.org>"));
+        using var sent = await owner.Sends(start, "invite", ("set", "senior"), ("people", "Ines <ines@example.org>"));
 
         Assert.Equal($"{team.Id}", notice?.TextContent);
         Assert.Equal(

@@ -17,7 +17,7 @@ public sealed class SettingsDraftTests(SmallApp app)
         var closes = (await owner.Browser.Page(settings)).QuerySelector("[name=closes]")!.GetAttribute("value")!;
         using var saved = await owner.Sends(
             settings,
-            "change",
+            "invite",
             [("title", "Senior"), ("minutes", "30"), ("closes", closes), ("welcome", "Written later.")]);
         var draft = new Draft("""{"welcome":["Typed earlier."]}""", 0);
         await app.Services.GetRequiredService<FormDrafts>()

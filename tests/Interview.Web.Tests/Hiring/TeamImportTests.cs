@@ -120,21 +120,6 @@ public sealed class TeamImportTests(SmallApp app) : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("import")]
-    [InlineData("import/0d01c13e-0000-0000-0000-000000000000")]
-    [InlineData("sets/import")]
-    public async Task An_old_URL_opens_the_dialog_only_for_curators(string path)
-    {
-        var url = $"/teams/{_team}/{path}";
-        var viewer = await _member.Invites($"/teams/{_team}", TeamRole.Viewer);
-
-        using var response = await _member.Browser.GetAsync(new Uri(url, UriKind.Relative), Cancel);
-
-        Assert.Equal($"/teams/{_team}/items?add=paste", response.Target());
-        await viewer.Browser.Page(url, HttpStatusCode.NotFound);
-    }
-
-    [Theory]
     [InlineData($"{Lease}B\nWhy?,,,Because", "Unchanged New")]
     [InlineData($"{Lease}A", "Changed")]
     [InlineData($"{Lease}A\n{Lease}B", "New Unchanged")]

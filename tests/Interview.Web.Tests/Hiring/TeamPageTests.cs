@@ -78,9 +78,9 @@ public sealed class TeamPageTests(SmallApp app)
         var terms = (await owner.Assesses(team, set)).Replace("/invite", "/terms", StringComparison.Ordinal);
         (string, string)[] typed = [("title", "Staff"), ("minutes", "75"), ("step", "preview")];
 
-        using var changed = await owner.Sends(terms, "change", typed);
+        using var changed = await owner.Sends(terms, "invite", typed);
         using var created = await owner.Sends(
-            $"{team}/assessments/new?set={set.Split('/')[^1]}&version=1", "create", typed);
+            $"{team}/assessments/new?set={set.Split('/')[^1]}&version=1", "invite", typed);
 
         Assert.All(await Task.WhenAll(changed.Page(), created.Page()), page => Assert.Contains(
             "Staff. It takes 75 minutes.", page.QuerySelector("#mail")!.TextContent, StringComparison.Ordinal));
@@ -198,12 +198,9 @@ public sealed class TeamPageTests(SmallApp app)
         }
 
         var token = leaving.QuerySelector("[name=__RequestVerificationToken]")!.GetAttribute("value")!;
-        using var created = await viewer.Browser.Post(
-            $"{team}/sets", ("__RequestVerificationToken", token), ("title", "Mine"));
         using var promoted = await viewer.Browser.Post(
             $"{team}/members/{viewer.Id}/role", ("__RequestVerificationToken", token), ("role", "Owner"));
-        Assert.Equal(
-            (HttpStatusCode.NotFound, HttpStatusCode.NotFound), (created.StatusCode, promoted.StatusCode));
+        Assert.Equal(HttpStatusCode.NotFound, promoted.StatusCode);
     }
 
     [Fact]
@@ -225,17 +222,6 @@ public sealed class TeamPageTests(SmallApp app)
     }
 
     [Fact]
-    public async Task A_set_without_a_title_is_refused_beside_its_field()
-    {
-        var owner = await Member.Register(app);
-        var team = await owner.CreatesTeam();
-
-        using var refused = await owner.Sends(team, "new-set", ("title", " "));
-
-        Assert.StartsWith("Enter a title", await Problem(refused), StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task Terms_that_cannot_be_read_are_refused_in_words_and_the_rest_stays_as_typed()
     {
         var owner = await Member.Register(app);
@@ -243,13 +229,13 @@ public sealed class TeamPageTests(SmallApp app)
         var terms = (await owner.Assesses(team, await owner.Publishes(team)))
             .Replace("/invite", "/terms", StringComparison.Ordinal);
 
-        using var empty = await owner.Sends(terms, "change");
+        using var empty = await owner.Sends(terms, "invite");
         Assert.Equal("Enter a title.", await Problem(empty));
         foreach (var minutes in new[] { "", "many", "1.5", "99999999999" })
         {
             using var refused = await owner.Sends(
                 terms,
-                "change",
+                "invite",
                 [("title", "Staff"), ("title", "Twice"), ("minutes", minutes), ("shows", "All"), ("focus", "on")]);
 
             Assert.Equal("Set a time limit from 1 minute to 24 hours.", await Problem(refused));
@@ -291,31 +277,6 @@ public sealed class TeamPageTests(SmallApp app)
         var pages = await Task.WhenAll(member.Page(), key.Page());
         Assert.All(pages, page => Assert.Empty(
             page.QuerySelectorAll("button").Single(button => button.TextContent == "Revoke").ClassList));
-    }
-
-    [Fact]
-    public async Task A_page_of_an_earlier_release_that_is_still_open_keeps_working()
-    {
-        var owner = await Member.Register(app);
-        var team = await owner.CreatesTeam();
-        var token = Token(await owner.Browser.Page(team));
-
-        using var created = await owner.Browser.Post($"{team}/sets", token, ("title", "Senior"));
-        Assert.Equal("Senior", (await owner.Browser.Page(created.Target()!)).Title);
-        var assessment = (await owner.Assesses(team, await owner.Publishes(team))).Split('/')[^2];
-        var candidates = $"assessments/{assessment}/candidates";
-        (string, string)[] buttons =
-        [
-            ("keys", "withdraw"), ("webhooks", "remove"), ("webhooks", "again"),
-            (candidates, "withdraw"), (candidates, "close"),
-        ];
-        foreach (var (page, form) in buttons)
-        {
-            using var passed = await owner.Browser.Post($"{team}/{page}", token, ("_handler", form));
-
-            Assert.Equal(HttpStatusCode.TemporaryRedirect, passed.StatusCode);
-            Assert.Equal($"{team}/{page}/{form}", passed.Headers.Location!.OriginalString);
-        }
     }
 
     [Fact]

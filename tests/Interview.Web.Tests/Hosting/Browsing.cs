@@ -48,7 +48,7 @@ internal static class Browsing
             named.GetAttribute("formaction") ?? filled.GetAttribute("action") ?? address, [.. hidden, .. fields]);
     }
 
-    /// <summary>Posts a named form that a page had in an earlier release.</summary>
+    /// <summary>Posts a named form from a tab that's older than the page's current state.</summary>
     public static async Task<HttpResponseMessage> SubmitEarlierForm(
         this HttpClient browser, string address, string form, params (string Name, string Value)[] fields)
     {

@@ -33,19 +33,6 @@ public sealed class MissingFormTests(SmallApp app)
     }
 
     [Fact]
-    public async Task A_form_of_the_earlier_import_page_opens_the_Add_dialog()
-    {
-        var owner = await Member.Register(app);
-        var team = await owner.CreatesTeam();
-        var token = ReadFields(await owner.Browser.Page(team), "new-set").Where(field => field.Name != "_handler");
-
-        using var response =
-            await owner.Browser.Post($"{team}/import/{Guid.NewGuid()}", [.. token, ("_handler", "save")]);
-
-        Assert.Equal($"{team}/items?add=paste", response.Target());
-    }
-
-    [Fact]
     public async Task A_page_that_still_exists_says_that_the_form_did_not_go_through()
     {
         var owner = await Member.Register(app);

@@ -105,7 +105,7 @@ public sealed class BlindGrading
                 return TeamOutcome.InvalidGrades;
             }
 
-            await GradeStore.Save(work, graded, [mark], comment: null);
+            await GradeStore.Save(work, graded, mark);
             return TeamOutcome.Succeeded;
         }, cancel);
 

@@ -9,25 +9,23 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Marking;
 
 /// <summary>
-/// Saves a member's grades for an attempt. The caller must have locked the session and validated the grades.
+/// Saves a member's grade for an answer. The caller must have locked the session and validated the grade.
 /// </summary>
 internal static class GradeStore
 {
-    /// <summary>Adds to or replaces the member's earlier grades and writes an audit entry.</summary>
-    /// <param name="attempt">The attempt before these grades are applied.</param>
-    /// <param name="comment">The member's comment on the whole attempt, or null to leave it unchanged.</param>
-    public static async Task Save(
-        TeamContext work, GradedAttempt attempt, IReadOnlyList<RubricGrade> marks, string? comment)
+    /// <summary>Adds or replaces the member's grade for one answer, and writes an audit entry.</summary>
+    /// <param name="attempt">The attempt before this grade is applied.</param>
+    public static async Task Save(TeamContext work, GradedAttempt attempt, RubricGrade grade)
     {
         var candidate = attempt.Candidate!;
         var member = work.User;
-        var items = attempt.Items.ToDictionary(item => item.Index);
+        var answer = attempt.Items.Single(item => item.Index == grade.Place);
         var before = attempt.Items.Select(item => item.FindGradeBy(member)).OfType<RubricGrade>().ToList();
-        var mergedGrades = marks.Select(mark => mark with { IsThird = IsThirdGrade(items[mark.Place], member) })
-            .UnionBy(before, mark => mark.Place)
+        var mergedGrades = before.Where(mark => mark.Place != grade.Place)
+            .Append(grade with { IsThird = IsThirdGrade(answer, member) })
             .OrderBy(mark => mark.Place);
         var reviewQuery = work.Db.Reviews.Where(row => row.CandidateId == candidate.Id && row.ReviewerId == member);
-        comment ??= await reviewQuery.Select(row => row.Comment).SingleOrDefaultAsync() ?? "";
+        var comment = await reviewQuery.Select(row => row.Comment).SingleOrDefaultAsync() ?? "";
         await reviewQuery.ExecuteDeleteAsync();
         work.Db.Reviews.Add(new ReviewRow
         {
@@ -37,21 +35,16 @@ internal static class GradeStore
             Comment = comment,
             At = work.Now,
         });
-        if (marks.Count > 0)
-        {
-            await Graders.TrySetGrader(work.Db, candidate.AssessmentId, member, marks: true);
-        }
-
-        await RequestThirdGrade(work, attempt, marks);
+        await Graders.TrySetGrader(work.Db, candidate.AssessmentId, member, marks: true);
+        await RequestThirdGrade(work, candidate.AssessmentId, answer, grade);
         await FinalResultPublisher.FlagCandidate(work, candidate.Id);
 
         // Omit the points and the candidate from the log, or an owner who grades could see what's meant to be blind.
-        var isChange = marks.Any(mark => before.Exists(reviewMark => reviewMark.Place == mark.Place));
-        var detail = marks is [var only] ? items[only.Place].Question.Title : "";
+        var isChange = answer.FindGradeBy(member) is not null;
         await work.WriteAuditEntry(
             isChange ? TeamAction.ChangedMark : TeamAction.MarkedAnswers,
             candidate.AssessmentId,
-            new AuditDetails { Detail = detail });
+            new AuditDetails { Detail = answer.Question.Title });
     }
 
     /// <summary>Removes the grades of an answer that has changed, as it can in a reopened attempt.</summary>
@@ -75,24 +68,15 @@ internal static class GradeStore
         }
     }
 
-    /// <summary>Notifies the other graders if these grades differ too much from another reviewer's.</summary>
+    /// <summary>Notifies the other graders if a grade differs too much from another reviewer's.</summary>
     private static async Task RequestThirdGrade(
-        TeamContext work, GradedAttempt attempt, IReadOnlyList<RubricGrade> marks)
+        TeamContext work, Guid assessment, AttemptItem answer, RubricGrade grade)
     {
-        var disagreeingReviewers = (
-            from item in attempt.Items
-            join mark in marks on item.Index equals mark.Place
-            let others = item.Marks.RemoveAll(grade => grade.Reviewer == work.User)
-            where others is [var other] && DoubleGrading.NeedThird(other.Mark.Found, mark.Found, item.Rubric.Length)
-            select others[0].Reviewer).ToList();
-        if (disagreeingReviewers.Count > 0)
+        var others = answer.Marks.RemoveAll(mark => mark.Reviewer == work.User);
+        if (others is [var other] && DoubleGrading.NeedThird(other.Mark.Found, grade.Found, answer.Rubric.Length))
         {
-            var assessment = attempt.Candidate!.AssessmentId;
             var graders = await Graders.QueryIds(work.Db, assessment).ToListAsync();
-
-            // A grader can give a third grade if at least one of the disagreements is with another reviewer.
-            var thirdGraders = graders.FindAll(id => disagreeingReviewers.Exists(reviewer => reviewer != id));
-            await TeamNotifications.NotifyGradesDue(work, assessment, thirdGraders);
+            await TeamNotifications.NotifyGradesDue(work, assessment, graders.FindAll(id => id != other.Reviewer));
         }
     }
 

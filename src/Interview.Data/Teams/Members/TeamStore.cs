@@ -168,22 +168,6 @@ public sealed class TeamStore
             return TeamOutcome.Succeeded;
         }, cancel);
 
-    /// <summary>Sets whether question sets alone require approval, for the form used by earlier releases.</summary>
-    public Task<TeamOutcome> RequireSetApproval(
-        Guid user, Guid teamId, bool isWanted, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
-        {
-            var updated = await work.Db.Organizations.Where(row => row.Id == teamId)
-                .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ReviewsSets, isWanted));
-            if (updated == 0)
-            {
-                return TeamOutcome.NotFound;
-            }
-
-            await work.WriteAuditEntry(TeamAction.ChangedSetReviews, teamId, isWanted ? "on" : "off");
-            return TeamOutcome.Succeeded;
-        }, cancel);
-
     /// <summary>Creates a single-use link to join the team, valid for a week.</summary>
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<string?> Invite(Guid user, Guid teamId, TeamRole role, CancellationToken cancel = default) =>

@@ -38,12 +38,6 @@ public sealed class CandidateDecisions
         CancellationToken cancel = default) =>
         _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
-            // An earlier release's form names the record, even if it's about an interview.
-            if (await FindStandaloneInterview(work, candidate) is { } interview)
-            {
-                return await _interviews.SaveAll(work, [interview], decision, reason);
-            }
-
             if (FindRefusal(decision, reason, roundCount: 1) is { } refusal)
             {
                 return refusal;
@@ -157,15 +151,6 @@ public sealed class CandidateDecisions
 
         return roundCount is 0 or > MaxRounds ? TeamOutcome.InvalidSelection : null;
     }
-
-    /// <summary>Finds the latest interview of a record without a test.</summary>
-    private static Task<Guid?> FindStandaloneInterview(TeamContext work, Guid candidate) => (
-        from row in work.QueryCandidate(candidate)
-        join assessment in work.Db.Assessments on row.AssessmentId equals assessment.Id
-        join interview in work.Db.LiveInterviews on row.Id equals interview.CandidateId
-        where assessment.IsInterviewOnly
-        orderby interview.CanceledAt != null, interview.Id descending
-        select (Guid?)interview.Id).FirstOrDefaultAsync();
 
     private static async Task<TeamResult<List<CandidateRow>>> LoadFinishedTests(TeamContext work, List<Guid> ids)
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Items;
 
 namespace Interview.Data.Teams.Reports;
 
@@ -10,6 +11,9 @@ namespace Interview.Data.Teams.Reports;
 /// <param name="Found">The zero-based indexes of the rubric points that the answer meets.</param>
 public sealed record RubricGrade(int Place, ImmutableArray<int> Found)
 {
+    /// <summary>The maximum length of a comment, in characters.</summary>
+    public const int MaxCommentLength = TeamItems.MaxCommentLength;
+
     /// <summary>The reviewer's comment on this answer, if any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? Comment { get; init; }
@@ -23,7 +27,7 @@ public sealed record RubricGrade(int Place, ImmutableArray<int> Found)
     /// </summary>
     internal bool IsValidFor(AttemptItem item) => Found.Distinct().Count() == Found.Length
         && Found.All(point => point >= 0 && point < item.Rubric.Length)
-        && (Comment?.Length ?? 0) <= CandidateReviews.MaxCommentLength;
+        && (Comment?.Length ?? 0) <= MaxCommentLength;
 
     internal static ImmutableArray<RubricGrade> Deserialize(string json) =>
         JsonSerializer.Deserialize<ImmutableArray<RubricGrade>>(json);

@@ -10,7 +10,7 @@ internal sealed class DecisionSaver(CandidateLists lists, CandidateDecisions tes
 {
     /// <summary>Returns an error message, or null.</summary>
     /// <param name="shown">What the member saw, from <see cref="ShownResults.Serialize"/>.</param>
-    public async Task<string?> Save(DecisionRequest request, string reason, string? shown)
+    public async Task<string?> Save(DecisionRequest request, string reason, string shown)
     {
         var (team, user, ids, decision, _) = request;
         var rounds = await lists.FindRounds(user, team, ids) ?? [];

@@ -11,14 +11,9 @@ internal static class ShownResults
         string.Join(' ', rounds.Select(round => $"{FormatScore(round)} {FormatDecision(round)}"));
 
     /// <summary>Returns an error message if a new decision is based on outdated results; otherwise, null.</summary>
-    /// <param name="serialized">What was shown. The forms of some earlier releases don't say.</param>
-    public static string? FindChange(string? serialized, IEnumerable<CandidateRound> rounds, Decision decision)
+    /// <param name="serialized">What was shown, from <see cref="Serialize"/>.</param>
+    public static string? FindChange(string serialized, IEnumerable<CandidateRound> rounds, Decision decision)
     {
-        if (string.IsNullOrEmpty(serialized))
-        {
-            return null;
-        }
-
         var shown = serialized.Split(' ').ToHashSet(StringComparer.Ordinal);
         foreach (var round in rounds)
         {

@@ -25,7 +25,7 @@ internal static class GradingEndpoints
             return TypedResults.NotFound();
         }
 
-        if (mark.Comment?.Length > CandidateReviews.MaxCommentLength)
+        if (mark.Comment?.Length > RubricGrade.MaxCommentLength)
         {
             return new RefusalResult(TeamRefusals.DescribeForTeam(TeamOutcome.CommentTooLong), mark.Comment);
         }

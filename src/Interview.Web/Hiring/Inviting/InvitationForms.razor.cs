@@ -1,6 +1,7 @@
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
 using Interview.Data.Teams.Members;
+using Interview.Web.Shared;
 using Microsoft.AspNetCore.Components;
 
 namespace Interview.Web.Hiring.Inviting;
@@ -27,7 +28,7 @@ public sealed partial class InvitationForms
 
     private Guid User => Context.GetMemberId();
 
-    private string? RefusalText => (_refusal ?? TeamRefusals.Parse(Problem)) is { } refusal
+    private string? RefusalText => (_refusal ?? FormText.ParseEnum<TeamOutcome>(Problem)) is { } refusal
         ? $"Nothing changed. {TeamRefusals.DescribeForTeam(refusal)}"
         : null;
 

@@ -117,23 +117,6 @@ public sealed class InviteForm
     public static string Hash(IEnumerable<string> texts) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', texts))), 0, HashBytes);
 
-    /// <summary>Fills in what the separate forms of earlier releases implied. They had no extra time field.</summary>
-    public void UpgradeLegacyPost(string formName)
-    {
-        switch (formName)
-        {
-            case "start" when Extra is null:
-                Send = "on";
-                break;
-            case "create" when Extra is null:
-                Later = "on";
-                break;
-            case "copy" when Extra is null:
-                Copy = "on";
-                break;
-        }
-    }
-
     /// <summary>Loads the rows of an upload or another sheet. They're never sent without a preview.</summary>
     public async Task LoadFile(HttpRequest request)
     {

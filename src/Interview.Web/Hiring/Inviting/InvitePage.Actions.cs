@@ -51,7 +51,6 @@ public sealed partial class InvitePage
     private async Task Submit()
     {
         _form = SentPeople ?? new();
-        _form.UpgradeLegacyPost(FormName);
         if (_form.Once is { Length: IdempotencyKeyLength } key)
         {
             _idempotencyKey = key;

@@ -45,20 +45,11 @@ public sealed partial class InvitePage
 
     [Inject] private TimeProvider Time { get; set; } = null!;
 
-    /// <summary>Each route keeps its form name from earlier releases, whose pages may still be open.</summary>
-    private string FormName => LastPathSegment.ToLowerInvariant() switch
-    {
-        "ready" => "copy",
-        "new" => "create",
-        "terms" => "change",
-        var name => name,
-    };
-
     private string LastPathSegment => Context.Request.Path.Value!.TrimEnd('/').Split('/')[^1];
 
     private bool IsNew => AssessmentId is null;
 
-    private bool IsSettings => FormName == "change";
+    private bool IsSettings => LastPathSegment.Equals("terms", StringComparison.OrdinalIgnoreCase);
 
     private bool IsAssessmentMissing => !IsNew && _assessment is null;
 

@@ -52,12 +52,10 @@ public sealed class TermsForm
 
     public string? Letter { get; init; }
 
-    /// <summary>The days that each candidate has to start. Null if the form is from an earlier release.</summary>
+    /// <summary>The days that each candidate has to start; may be empty.</summary>
     public string? Days { get; init; }
 
     public string? Survey { get; init; }
-
-    private bool IsFromEarlierRelease => Days is null;
 
     /// <summary>Creates the default terms for a new assessment.</summary>
     /// <param name="title">The title of the question set.</param>
@@ -99,9 +97,6 @@ public sealed class TermsForm
             Title = terms.Title.Length > 0 ? terms.Title : defaults.Title,
             Minutes = string.IsNullOrEmpty(Minutes) ? defaults.Minutes : terms.Minutes,
             KeepUntil = LocalTimeInput.Parse(Keep) ?? terms.ClosesAt.AddDays(DefaultRetentionDays),
-
-            // An earlier release's short form had neither Minutes nor Reminds, and always sent reminders.
-            Reminds = terms.Reminds || Minutes is null,
         };
     }
 
@@ -122,8 +117,8 @@ public sealed class TermsForm
         Welcome = FormText.NormalizeLines(Welcome ?? before.Welcome),
         ExtraPercentMost = FormText.ParseInt(ExtraMost) ?? before.ExtraPercentMost,
         Reminds = Reminds == "on",
-        DaysToStart = IsFromEarlierRelease ? before.DaysToStart : FormText.ParseInt(Days),
-        SkipsDemographicSurvey = IsFromEarlierRelease ? before.SkipsDemographicSurvey : Survey != "on",
+        DaysToStart = FormText.ParseInt(Days),
+        SkipsDemographicSurvey = Survey != "on",
         TimeZone = ChooseTimeZone(before),
         EmailText = Edits == "on" ? FormText.NormalizeLines(Letter) : "",
     };

@@ -25,9 +25,6 @@ public sealed partial class MembersPage
     private string? _emailedAddress;
     private string? _inviteProblem;
 
-    [SupplyParameterFromForm(Name = "_handler")]
-    private string? PostedFormName { get; set; }
-
     [SupplyParameterFromForm(Name = "role")]
     private string? InvitedRole { get; set; }
 

@@ -88,11 +88,6 @@ public sealed partial class CandidatePage
 
     private bool OwesScorecard => _liveInterviews.Any(interview => interview.IsOwed);
 
-    /// <summary>The interview for which the record was created, if it has no test.</summary>
-    private Guid? MainInterviewId => _record!.TestTitle is null
-        ? _liveInterviews.LastOrDefault(interview => interview.Candidate.Id == CandidateId)?.Id
-        : null;
-
     private ImmutableArray<Evidence> ClockChanges =>
         _report!.Evidence.RemoveAll(evidence => !Evidence.ClockChanges.Contains(evidence.Kind));
 

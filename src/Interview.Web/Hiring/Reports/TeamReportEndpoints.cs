@@ -13,7 +13,6 @@ internal static class TeamReportEndpoints
         assessment.MapAssessmentReports();
         assessment.MapGrading();
         assessment.MapEstimates();
-        assessment.MapLegacyReports();
         assessment.MapExports();
     }
 }

@@ -154,7 +154,7 @@ public abstract class AttemptClockTests(Database database) : IAsyncLifetime
     {
         await Type("By votes.");
         await StayUp(minutes: 60);
-        await database.Reviews.Submit(_team.Reviewer, _team.Id, _link.Candidate, [new(1, [0, 1])], "", Cancel);
+        await _team.Grades(_team.Reviewer, _link.Candidate, new(1, [0, 1]));
         Assert.Equal(0.5, (await Report()).Candidate.Points);
 
         await database.Candidates.Reopen(_team.Curator, _team.Id, _link.Candidate, 10, Cancel);

@@ -41,7 +41,8 @@ public abstract class LiveInterviewTests(Database database)
         await Start();
         var candidate = _interview.Candidate.Id;
         await Submit(_team.Owner, Half);
-        await Get<CandidateDecisions>().Decide(_team.Owner, _team.Id, candidate, Decision.Decline, "Weak", Cancel);
+        await Get<InterviewDecisions>()
+            .Decide(_team.Owner, _team.Id, [_interview.Id], Decision.Decline, "Weak", Cancel);
 
         var hidden = await Read(_team.Curator);
         Assert.Equal((1, null, null), (hidden.Submitted, hidden.Share, hidden.Decision));
@@ -97,7 +98,8 @@ public abstract class LiveInterviewTests(Database database)
         var (assessment, candidate) = await TakeTest();
         var interviewed = _interview.Candidate.Id;
         await Submit(_team.Owner, Half);
-        await Get<CandidateDecisions>().Decide(_team.Owner, _team.Id, interviewed, Decision.Decline, "Weak", Cancel);
+        await Get<InterviewDecisions>()
+            .Decide(_team.Owner, _team.Id, [_interview.Id], Decision.Decline, "Weak", Cancel);
 
         await Get<CandidateProfiles>().Merge(_team.Owner, _team.Id, interviewed, candidate, Cancel);
         var table = await Get<AssessmentReports>().GetOverview(_team.Owner, _team.Id, assessment, Cancel);

@@ -1,3 +1,4 @@
+using Interview.Data.Model;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Messages;
@@ -122,11 +123,18 @@ public abstract class MarkingTests(Database database)
         var (round, team) = await Open();
         var attempt = await round.AddAttempt([Answer]);
 
-        foreach (var (member, found) in new[] { (team.Owner, 3), (team.Curator, 3), (team.Reviewer, 0) })
+        await team.Grades(team.Owner, attempt.Candidate, new(0, [0, 1, 2]));
+        await team.Grades(team.Curator, attempt.Candidate, new(0, [0, 1, 2]));
+        await using var db = database.Context();
+        db.Reviews.Add(new ReviewRow
         {
-            RubricGrade[] marks = [new(0, [.. Enumerable.Range(0, found)])];
-            await database.Reviews.Submit(member, team.Id, attempt.Candidate, marks, "", Learner.Cancel);
-        }
+            CandidateId = attempt.Candidate,
+            ReviewerId = team.Reviewer,
+            Marks = RubricGrade.Serialize([new(0, [])]),
+            Comment = "",
+            At = database.Clock.Now,
+        });
+        await db.SaveChangesAsync(Learner.Cancel);
 
         Assert.True(await Seen(round, TeamRole.Viewer) is { Points: .5, IsFinal: true });
     }

@@ -43,7 +43,7 @@ public abstract partial class CandidateMessageTests(Database database)
     public async Task A_first_invitation_that_is_refused_leaves_nothing(string reason, TeamOutcome expected)
     {
         var team = await TestTeam.Create(database);
-        await database.TeamStore.RequireSetApproval(
+        await database.TeamStore.RequireApproval(
             team.Owner, team.Id, reason == "a team that approves its sets", Cancel);
         var good = First(team);
         var first = reason switch

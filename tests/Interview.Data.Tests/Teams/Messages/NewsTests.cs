@@ -107,7 +107,7 @@ public abstract class NewsTests(Database database)
     {
         var team = await TestTeam.Create(database);
         var set = await team.Publishes(new FixedPart(database.Bank.Put(SelfGraded.Ask("news/a")).Id));
-        await database.TeamStore.RequireSetApproval(team.Owner, team.Id, isWanted: true, Cancel);
+        await database.TeamStore.RequireApproval(team.Owner, team.Id, isWanted: true, Cancel);
 
         await database.Sets.Publish(team.Curator, team.Id, set, Cancel);
         var asked = await Waiting(team);

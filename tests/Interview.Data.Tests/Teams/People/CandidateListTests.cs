@@ -76,9 +76,7 @@ public abstract class CandidateListTests(Database database) : IAsyncLifetime
         await Submit(_team.Owner, await StartInterview("Cy", _team.Owner), Recommendation.Yes);
         var before = await DescribeEveryView(_team.Reviewer);
 
-        Assert.Equal(
-            TeamOutcome.Succeeded,
-            await database.Reviews.Submit(_team.Owner, _team.Id, bo, [new(0, [0, 1])], "", Cancel));
+        Assert.Equal(TeamOutcome.Succeeded, await _team.Grades(_team.Owner, bo, new(0, [0, 1])));
         await Decide(ana, Decision.Advance);
         await Submit(_team.Owner, await StartInterview("Ana", _team.Owner), Recommendation.StrongYes);
 

@@ -55,7 +55,6 @@ public abstract class ReportTests
         var shared = (await links.Open(link, team.Reviewer, Learner.Cancel))!.Ranking.Single();
         var outside = (await links.Open(link, reader: null, Learner.Cancel))!.Ranking.Single();
         Assert.Equal(TeamOutcome.Succeeded, await Mark(team, team.Reviewer, attempt, 1));
-        Assert.Equal(TeamOutcome.AlreadySubmitted, await Mark(team, team.Reviewer, attempt, 1, 2));
         var after = await Report(team, team.Reviewer, attempt);
 
         Assert.Null(before.Candidate.Name);
@@ -154,8 +153,7 @@ public abstract class ReportTests
         (await team.Writes($"kind: {kind}", body)).Id;
 
     private static Task<TeamOutcome> Mark(TestTeam team, Guid member, Attempt attempt, params int[] found) =>
-        team.Database.Reviews.Submit(
-            member, team.Id, attempt.Candidate, [new RubricGrade(1, [.. found])], "", Learner.Cancel);
+        team.Grades(member, attempt.Candidate, new RubricGrade(1, [.. found]));
 
     private static async Task<CandidateReport> Report(TestTeam team, Guid member, Attempt attempt) =>
         (await team.Database.TeamReports.GetReport(member, team.Id, attempt.Candidate, Learner.Cancel))!;

@@ -86,7 +86,7 @@ public abstract class SetReviewTests(Database database)
         var team = await TestTeam.Create(database);
         Assert.Equal(
             TeamOutcome.Succeeded,
-            await database.TeamStore.RequireSetApproval(team.Owner, team.Id, isWanted: true, Learner.Cancel));
+            await database.TeamStore.RequireApproval(team.Owner, team.Id, isWanted: true, Learner.Cancel));
         var question = database.Bank.Put(SelfGraded.Ask($"{team.Id:n}/a")).Id;
         var set = await team.Publishes(new FixedPart(question));
         Assert.Equal(0, await Versions(team, set));

@@ -9,6 +9,7 @@ using Interview.Data.Teams.Interviews;
 using Interview.Data.Teams.Marking;
 using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Webhooks;
+using Interview.Data.Tests.Shortcuts;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Hiring.Api.Trackers;
 using Interview.Web.Hiring.Webhooks;
@@ -71,10 +72,10 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         var status = $"test_status?partner_interview_id={id}";
 
         await Finish(team, "0", OpenQuestion.Submission("", "My own words"));
-        await Marks(team, id);
+        await Marks(team, assessment);
         Assert.Single(await DeliverPending());
         var early = await greenhouse.Calls(status);
-        await Marks(team, id);
+        await Marks(team, assessment);
         var call = Assert.Single(await DeliverPending());
         var final = await greenhouse.Calls(status);
 
@@ -382,9 +383,9 @@ public sealed partial class TrackerTests(TrackerApp app) : IClassFixture<Tracker
         return app.Systems.Calls();
     }
 
-    private async Task Marks(HiringTeam team, string candidate) =>
-        Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<CandidateReviews>().Submit(
-        (await team.Joins(TeamRole.Reviewer)).User, team.Id, Guid.Parse(candidate), [new(1, [])], "", Cancel));
+    private async Task Marks(HiringTeam team, string assessment) =>
+        Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<BlindGrading>().GradeNext(
+            (await team.Joins(TeamRole.Reviewer)).User, team.Id, Guid.Parse(Last(assessment)), new(1, []), Cancel));
 
     private async Task Decides(HiringTeam team, string candidate) =>
         Assert.Equal(TeamOutcome.Succeeded, await app.Services.GetRequiredService<CandidateDecisions>().Decide(

@@ -40,6 +40,10 @@ internal sealed class HiringTeam
     /// <summary>The id of the question set.</summary>
     public Guid Set { get; }
 
+    public Guid Id => _id;
+
+    public Guid Owner => _owner;
+
     /// <summary>The id of the assessment.</summary>
     public Guid Assessment { get; }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Assessing;
+using Interview.Data.Teams.Reports;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
 
@@ -139,32 +140,29 @@ public sealed class InvitationPageTests(SmallApp app)
         Assert.Equal(2, ranking.AsSpan().Count("Another candidate has this address"));
     }
 
-    [Theory, InlineData(true), InlineData(false)]
-    public async Task A_decision_is_refused_if_the_page_showed_an_outdated_score_or_decision(bool isOnReport)
+    [Fact]
+    public async Task A_decision_is_refused_if_the_page_showed_an_outdated_score_or_decision()
     {
         var team = await CreateTeam();
         var invited = await team.Invite();
         var owner = await SignIn(team);
         var report = $"{GetListUrl(team)}/candidates/{invited.Candidate}/report";
-        var url = isOnReport ? report : GetListUrl(team);
         using var started = await _browser.Submit($"/assess/{invited.Key}", Form);
         await Finish(team);
-        (string, string)[] fields = [("selected", $"{invited.Candidate}"), ("decision", "Decline"), ("reason", "Low")];
 
         // The page showed the candidate with 1 point, but they now have none.
-        var id = $"{invited.Candidate:n}";
-        using var refused = await owner.SubmitEarlierForm(url, "decide", [.. fields, ("shown", $"{id}:1 {id}:Open")]);
-
-        Assert.Contains("score has changed", (await refused.Page()).Body!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("score has changed", await Decide(Decision.Decline, points: 1), StringComparison.Ordinal);
         Assert.Empty((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
-        using var accepted = await owner.SubmitEarlierForm(url, "decide", fields);
-        Assert.Equal("Low", (await owner.Page(report)).QuerySelector("blockquote.typed")?.TextContent);
+        Assert.Null(await Decide(Decision.Decline, points: 0));
 
-        fields[1] = ("decision", "Advance");
-        using var late = await owner.SubmitEarlierForm(url, "decide", [.. fields, ("shown", $"{id}:0 {id}:Open")]);
-        var alert = (await late.Page()).QuerySelector("[role=alert][autofocus]");
-        Assert.Contains("has a newer decision", alert?.TextContent, StringComparison.Ordinal);
-        Assert.Single((await owner.Page(report)).QuerySelectorAll("blockquote.typed"));
+        Assert.Contains("has a newer decision", await Decide(Decision.Advance, points: 0), StringComparison.Ordinal);
+        Assert.Equal("Low", Assert.Single((await owner.Page(report)).QuerySelectorAll("blockquote.typed")).TextContent);
+
+        Task<string?> Decide(Decision decision, int points)
+        {
+            var id = invited.Candidate;
+            return app.Decide(team.Owner, team.Id, id, decision, "Low", shown: $"{id:n}:{points} {id:n}:Open");
+        }
     }
 
     private Task<object?> Finish(HiringTeam team) => app.Query(

@@ -145,39 +145,6 @@ public sealed class DecidingPageTests(TeamApp app)
     }
 
     [Fact]
-    public async Task Links_and_forms_of_earlier_releases_still_work()
-    {
-        var team = await HiringTeam.Create(app);
-        var assessment = await team.Assesses(Choice, Claim);
-        var report = await team.AddAttempt(assessment, "Some Name", "0");
-        var id = report.Split('/')[^2];
-        using var decided = await team.Browser.SubmitEarlierForm(
-            assessment, "decide", ("selected", id), ("decision", "Advance"), ("reason", "Good"));
-        var field = (await team.Browser.Page(assessment)).QuerySelector("[name=__RequestVerificationToken]")!;
-        var token = (field.GetAttribute("name")!, field.GetAttribute("value")!);
-
-        using var shared = await team.Browser.Post($"{assessment}/share", token, ("_handler", "share"), ("days", "7"));
-        using var told = await team.Browser.Post(
-            $"{assessment}/decisions", token, ("_handler", "Advance"), ("candidate", id), ("message", "Welcome"));
-
-        Assert.Equal(HttpStatusCode.TemporaryRedirect, shared.StatusCode);
-        Assert.Equal($"{assessment}?show=untold", told.Target());
-        Assert.Contains("Welcome", Texts(await team.Browser.Page(report), "blockquote"));
-        Assert.Equal(["Not emailed"], Texts(await Follow("decisions"), ".round-status .concern"));
-        Assert.NotNull((await Follow("share")).QuerySelector("#share"));
-        Assert.NotNull((await Follow("records")).QuerySelector("#records"));
-        Assert.Equal(["Question 1 of 2"], Texts(await Follow("line"), "#estimate > .aside"));
-        Assert.Equal(["Question 2 of 2"], Texts(await Follow("estimate?question=2"), "#estimate > .aside"));
-
-        async Task<IHtmlDocument> Follow(string path)
-        {
-            using var moved = await team.Browser.GetAsync(
-                new Uri($"{assessment}/{path}", UriKind.Relative), TestContext.Current.CancellationToken);
-            return await team.Browser.Page(moved.Target()!);
-        }
-    }
-
-    [Fact]
     public async Task A_comment_that_is_too_long_is_refused_and_given_back()
     {
         var team = await HiringTeam.Create(app);
@@ -194,29 +161,16 @@ public sealed class DecidingPageTests(TeamApp app)
     }
 
     [Fact]
-    public async Task A_worn_question_gets_a_successor_of_its_topic_in_the_next_version()
+    public void A_worn_question_gets_a_successor_of_its_topic()
     {
-        var team = await HiringTeam.Create(app);
-        var assessment = await team.Assesses(Choice);
         var bank = app.Services.GetRequiredService<QuestionBank>();
         var seen = new Dictionary<string, Exposure>(StringComparer.Ordinal);
 
         var successor = ReplacementQuestions.Find(bank.Find(Choice)!, bank.Questions, seen)!;
         seen[successor.Id] = new Exposure(100, [], null);
-        var token =
-            (await team.Browser.Page(assessment)).QuerySelector("[name=__RequestVerificationToken]")!;
-        using var replaced = await team.Browser.Post(
-            $"{assessment}/questions/replace",
-            (token.GetAttribute("name")!, token.GetAttribute("value")!),
-            ("question", Choice),
-            ("successor", successor.Id));
 
         Assert.Equal(TeamApp.Varied, successor.Id);
         Assert.NotEqual(successor.Id, ReplacementQuestions.Find(bank.Find(Choice)!, bank.Questions, seen)?.Id);
-        Assert.Contains(
-            successor.Title,
-            Texts(await team.Browser.Page(replaced.Target()!), ".two-panes")[0],
-            StringComparison.Ordinal);
     }
 
     private static async Task<IHtmlDocument> Mark(HttpClient browser, string assessment, params string[] found)

@@ -2,6 +2,7 @@ using System.Net;
 using AngleSharp.Html.Dom;
 using CsvHelper;
 using Interview.Data.Teams;
+using Interview.Data.Teams.Reports;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Tests.Accounts;
 using Interview.Web.Tests.Hosting;
@@ -54,57 +55,20 @@ public sealed class ReportPageTests(TeamApp app) : IClassFixture<TeamApp>
     }
 
     [Fact]
-    public async Task The_address_that_earlier_releases_sent_marks_to_still_takes_them()
-    {
-        var team = await HiringTeam.Create(app);
-        var report = await team.AddAttempt(await team.Assesses(TeamApp.Written), "Some Name", Answer);
-        var token = (await team.Browser.Page(report)).QuerySelector("[name=__RequestVerificationToken]")!;
-
-        using var marked = await team.Browser.Post(
-            $"{report}/marks",
-            (token.GetAttribute("name")!, token.GetAttribute("value")!),
-            ("place", "0"),
-            ("found-0", "1"));
-
-        Assert.Equal(
-            ["Something in parts: 0.33 of 1"],
-            Texts(await team.Browser.Page(marked.Target()!), "section[aria-labelledby=reviews] li"));
-    }
-
-    [Fact]
     public async Task A_decision_has_a_reason_and_the_reports_show_both()
     {
         var team = await HiringTeam.Create(app);
         var assessment = await team.Assesses(Choice);
         var report = await team.AddAttempt(assessment, "Some Name", "0");
 
-        using var without = await Decide(" ");
-        using var with = await Decide("Knows <quorums>.");
+        Assert.StartsWith("Enter a reason", await Decide(" "), StringComparison.Ordinal);
+        Assert.Null(await Decide("Knows <quorums>."));
 
-        var refused = await without.Page();
-        Assert.StartsWith("Enter a reason", Assert.Single(Texts(refused, "main [role=alert] p")), StringComparison.Ordinal);
-        Assert.Equal(report, with.Target());
         Assert.Contains("Knows <quorums>.", Texts(await team.Browser.Page(report), "blockquote"));
         Assert.Equal(["Advanced"], Texts(await team.Browser.Page(assessment), "[data-decision]"));
 
-        Task<HttpResponseMessage> Decide(string reason) => team.Browser.SubmitEarlierForm(
-            report, "decide", ("decision", "Advance"), ("reason", reason));
-    }
-
-    [Fact]
-    public async Task The_address_that_earlier_releases_sent_a_decision_to_still_takes_it()
-    {
-        var team = await HiringTeam.Create(app);
-        var report = await team.AddAttempt(await team.Assesses(Choice), "Some Name", "0");
-        var token = (await team.Browser.Page(report)).QuerySelector("[name=__RequestVerificationToken]")!;
-
-        using var decided = await team.Browser.Post(
-            $"{report}/decision",
-            (token.GetAttribute("name")!, token.GetAttribute("value")!),
-            ("decision", "Advance"),
-            ("reason", "Knows quorums."));
-
-        Assert.Contains("Knows quorums.", Texts(await team.Browser.Page(decided.Target()!), "blockquote"));
+        Task<string?> Decide(string reason) =>
+            app.Decide(team.Owner, team.Id, Guid.Parse(report.Split('/')[^2]), Decision.Advance, reason);
     }
 
     [Fact]

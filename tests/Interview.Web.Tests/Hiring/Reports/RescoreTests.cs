@@ -78,22 +78,6 @@ public sealed class RescoreTests(TeamApp app)
         await page.AssertTexts(".question-results .aside", "Excluded: <b>Unclear");
     }
 
-    [Fact]
-    public async Task The_old_URL_of_a_preview_opens_it_on_the_sets_page()
-    {
-        var team = await HiringTeam.Create(app);
-        var assessment = await team.Assesses("replication/overlap");
-        await team.AddAttempt(assessment, "Some Name", "1");
-        var hash = (await team.Browser.Page($"{assessment}/marking?view=questions")).QuerySelector(".item")!.Id;
-
-        using var moved = await team.Browser.GetAsync(
-            new Uri($"{assessment}/questions/rescore?text={hash}&key=0&key=1", UriKind.Relative),
-            TestContext.Current.CancellationToken);
-
-        await using var page = await SetPageContext.Open(app, team.Owner, moved.Target()!);
-        await page.AssertTexts("#summary", "1 score rises by 1 point.");
-    }
-
     private static string[] Texts(IHtmlDocument page, string selector) =>
         [.. page.QuerySelectorAll(selector).Select(element => element.TextContent.Trim())];
 }

@@ -3,6 +3,7 @@ using Bunit;
 using Bunit.Rendering;
 using Interview.Data.Teams;
 using Interview.Data.Teams.Interviews;
+using Interview.Data.Teams.Reports;
 using Interview.Data.Teams.Rounds;
 using Interview.Questions.Kinds.Open;
 using Interview.Web.Hiring.People.Table;
@@ -27,6 +28,8 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
     private string _page = "";
     private string _key = "";
     private BunitJSModuleInterop? _script;
+
+    private Guid MainTest => Guid.Parse(_page.Split('/')[^2]);
 
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
@@ -53,11 +56,11 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
     [Fact]
     public async Task Each_round_has_its_own_decision()
     {
-        await Decide("decide", "Advance");
+        await Decide(MainTest, Decision.Advance);
         Assert.Equal(["To decide", "Advance", "To decide"], Texts(await _team.Browser.Page(_page), Labels));
 
-        await Decide($"decide-{_interview}", "Decline");
-        await Decide($"decide-{_otherTest}", "Decline");
+        await Decide(_interview, Decision.Decline);
+        await Decide(_otherTest, Decision.Decline);
 
         var asViewer = await (await _team.Gets(TeamRole.Viewer)).Page(_page);
         Assert.Equal(["Decline", "Advance", "Decline"], Texts(asViewer, Labels));
@@ -85,13 +88,13 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
     [Fact]
     public async Task A_copied_message_reads_posted_on_their_page_until_the_decision_changes()
     {
-        await Decide($"decide-{_interview}", "Decline");
+        await Decide(_interview, Decision.Decline);
         await using var table = OpenTable();
         await table.OpenDialog("Tell Ines");
         await table.CloseDialog("Copy message");
         var posted = await app.CreateClient().Page($"/assess/{_key}");
 
-        await Decide($"decide-{_interview}", "Advance");
+        await Decide(_interview, Decision.Advance);
 
         Assert.Empty(Texts(await app.CreateClient().Page($"/assess/{_key}"), ".typed"));
         Assert.StartsWith("Posted on", posted.Read(".typed + .aside"), StringComparison.Ordinal);
@@ -120,7 +123,7 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
     [Fact]
     public async Task A_message_that_the_browser_did_not_copy_is_still_to_be_told_until_it_is_dismissed()
     {
-        await Decide($"decide-{_interview}", "Decline");
+        await Decide(_interview, Decision.Decline);
         await using var table = OpenTable(canCopy: false);
         await table.OpenDialog("Tell Ines");
 
@@ -138,7 +141,7 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
         await using var table = OpenTable();
         await table.OpenDialog("Advance Ines: Senior");
         await table.Change("[name=reason]", "Curious");
-        await Decide($"decide-{_interview}", "Decline");
+        await Decide(_interview, Decision.Decline);
 
         await table.Press("Advance only");
 
@@ -162,8 +165,8 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
         var interviews = $"{Home}/sets/{_set}/interviews";
         Assert.Equal(["Decide on 1 interview"], Texts(await _team.Browser.Page(Home), $"a[href^='{interviews}?']"));
 
-        await Decide("decide", "Advance");
-        await Decide($"decide-{_interview}", "Decline");
+        await Decide(MainTest, Decision.Advance);
+        await Decide(_interview, Decision.Decline);
 
         var link = Assert.Single((await _team.Browser.Page(Home)).QuerySelectorAll("a[href$='show=untold']"));
         Assert.Equal("Tell 1 interviewee", link.TextContent.Trim());
@@ -194,10 +197,6 @@ public sealed class RoundDecisionPageTests(TeamApp app) : IAsyncLifetime
         TeamOutcome.Succeeded,
         await app.Services.GetRequiredService<Scorecards>().Submit(member, _team.Id, _interview, card, Cancel));
 
-    private async Task Decide(string form, string decision)
-    {
-        using var decided = await _team.Browser.SubmitEarlierForm(
-            _page, form, ("decision", decision), ("reason", "See the second answer."));
-        Assert.Equal(_page, decided.Target());
-    }
+    private async Task Decide(Guid round, Decision decision) =>
+        Assert.Null(await app.Decide(_team.Owner, _team.Id, round, decision, "See the second answer."));
 }

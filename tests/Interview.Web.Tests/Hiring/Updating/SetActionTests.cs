@@ -82,16 +82,6 @@ public sealed class SetActionTests(TeamApp app)
     }
 
     [Fact]
-    public async Task The_old_URL_of_a_sets_changes_opens_them()
-    {
-        var (team, _, url) = await Edit("Which one elects?");
-
-        await using var page = await SetPageContext.Open(app, team.Owner, $"{url}&from=1");
-
-        await page.AssertTexts("#changes li", "Leaders: has new text.");
-    }
-
-    [Fact]
     public async Task Inviting_to_a_set_leads_to_its_open_test()
     {
         var (team, assessment, url) = await Edit("Which one elects?");

@@ -25,9 +25,6 @@ public sealed partial class QuestionDetailsDialog
     [Parameter, EditorRequired] public required SetResults Results { get; set; }
     [Parameter, EditorRequired] public required ItemReport Report { get; set; }
 
-    /// <summary>A correction to preview right away, if any.</summary>
-    [Parameter] public CorrectionRequest? Linked { get; set; }
-
     [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
 
     [Inject] private Corrections Corrections { get; set; } = null!;
@@ -53,26 +50,17 @@ public sealed partial class QuestionDetailsDialog
         _ => $"{ActionLabel} “{Report.Question.Title}”?",
     };
 
-    internal static Task Show(
-        IDialogService dialogs,
-        SetContext context,
-        SetResults results,
-        ItemReport report,
-        CorrectionRequest? linked = null)
+    internal static Task Show(IDialogService dialogs, SetContext context, SetResults results, ItemReport report)
     {
         var parameters = new DialogParameters
         {
             [nameof(Context)] = context,
             [nameof(Results)] = results,
             [nameof(Report)] = report,
-            [nameof(Linked)] = linked,
         };
         var options = new DialogOptions { MaxWidth = MaxWidth.Medium, FullWidth = true };
         return dialogs.ShowAsync<QuestionDetailsDialog>(report.Question.Title, parameters, options);
     }
-
-    /// <inheritdoc/>
-    protected override Task OnInitializedAsync() => Linked is null ? Task.CompletedTask : Preview(Linked);
 
     private static string DescribeRefusal(CorrectionRequest request) => request switch
     {

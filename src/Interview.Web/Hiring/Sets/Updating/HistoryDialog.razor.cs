@@ -16,21 +16,15 @@ public sealed partial class HistoryDialog
 
     [Parameter, EditorRequired] public required SetContext Context { get; set; }
 
-    /// <summary>The version whose later changes are shown first, if any.</summary>
-    [Parameter] public int? From { get; set; }
-
-    /// <summary>The version to compare it with, or null for the draft.</summary>
-    [Parameter] public int? To { get; set; }
-
     [CascadingParameter] private IMudDialogInstance Dialog { get; set; } = null!;
 
     [Inject] private SetReviews Reviews { get; set; } = null!;
 
     private bool CanComment => _review is not null && Context.Team.Role.Allows(TeamRight.Review);
 
-    internal static Task Show(IDialogService dialogs, SetContext context, int? from = null, int? to = null)
+    internal static Task Show(IDialogService dialogs, SetContext context)
     {
-        var parameters = new DialogParameters { [nameof(Context)] = context, [nameof(From)] = from, [nameof(To)] = to };
+        var parameters = new DialogParameters { [nameof(Context)] = context };
         var options = new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true };
         return dialogs.ShowAsync<HistoryDialog>("History and comments", parameters, options);
     }
