@@ -12,7 +12,7 @@ public class DependencyTests
     [InlineData("Questions", "Simulation Judge")]
     [InlineData("Playback", "Simulation Questions")]
     [InlineData("Mocks", "Simulation Questions Playback Practice")]
-    [InlineData("Data", "Simulation Judge Questions Practice Mocks")]
+    [InlineData("Data", "Simulation Judge Questions Playback Practice Mocks")]
     [InlineData("Exchange", "Simulation Questions")]
     [InlineData("Cli", "Simulation Judge Questions Playback Mocks Exchange Data")]
     [InlineData("Web", "Simulation Judge Questions Playback Practice Mocks Data Exchange")]
