@@ -16,8 +16,6 @@ internal sealed class ChatError(int? status, string body)
     private const string UnknownModel = "It doesn't have this model. Check Interviewer:Model, or pull the model.";
     private const string Unknown = "The app doesn't recognize the cause. Check the server's log or status page.";
 
-    public bool IsRateLimited => Advice == RateLimited;
-
     public bool IsContextExceeded => Advice == ContextExceeded;
 
     /// <summary>Whether the same prompt might succeed with other options.</summary>
@@ -70,14 +68,7 @@ internal sealed class ChatError(int? status, string body)
 
 /// <summary>A response without a usable reply.</summary>
 /// <param name="error">The server's own error, if it reported one.</param>
-internal sealed class ChatException(string message, ChatError? error = null, TimeSpan? retryAfter = null)
-    : Exception(message)
+internal sealed class ChatException(string message, ChatError? error = null) : Exception(message)
 {
-    private static readonly TimeSpan DefaultRetryDelay = TimeSpan.FromSeconds(20);
-
     public ChatError? Error => error;
-
-    public ChatResult ToResult() => error is { IsRateLimited: true }
-        ? new ChatResult { Error = Message, RetryAfter = retryAfter ?? DefaultRetryDelay }
-        : ChatResult.Failure(Message);
 }

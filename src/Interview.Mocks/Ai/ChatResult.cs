@@ -12,9 +12,6 @@ internal sealed record ChatResult
     /// </summary>
     public string? Error { get; init; }
 
-    /// <summary>How long to wait before retrying a rate-limited request.</summary>
-    public TimeSpan? RetryAfter { get; init; }
-
     public static ChatResult Failure(string error) => new() { Error = error };
 
     public static ChatResult TimedOut(TimeSpan timeout) =>

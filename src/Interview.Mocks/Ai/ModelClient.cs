@@ -54,7 +54,7 @@ internal sealed class ModelClient : IDisposable
         }
         catch (ChatException exception)
         {
-            return exception.ToResult();
+            return ChatResult.Failure(exception.Message);
         }
         catch (ClientResultException exception) when (exception.InnerException is HttpRequestException cause)
         {

@@ -13,7 +13,7 @@ internal sealed class ProviderResponseHandler(int maxBytes) : DelegatingHandler(
 
     /// <summary>Returns a completion with only the reply's text and the prompt's token count.</summary>
     /// <exception cref="ChatException">The response has no usable reply.</exception>
-    public static string Normalize(int status, string body, TimeSpan? retryAfter)
+    public static string Normalize(int status, string body)
     {
         if (status is < 200 or >= 300)
         {
@@ -47,7 +47,7 @@ internal sealed class ProviderResponseHandler(int maxBytes) : DelegatingHandler(
         ChatException Fail(int? code)
         {
             var failure = new ChatError(code, body);
-            return new ChatException(failure.Message, failure, retryAfter);
+            return new ChatException(failure.Message, failure);
         }
     }
 
@@ -57,7 +57,7 @@ internal sealed class ProviderResponseHandler(int maxBytes) : DelegatingHandler(
         using var response = await base.SendAsync(request, cancellationToken);
         await response.Content.LoadIntoBufferAsync(maxBytes, cancellationToken);
         var body = Encoding.UTF8.GetString(await response.Content.ReadAsByteArrayAsync(cancellationToken));
-        var completion = Normalize((int)response.StatusCode, body, response.Headers.RetryAfter?.Delta);
+        var completion = Normalize((int)response.StatusCode, body);
         return new HttpResponseMessage { Content = new StringContent(completion) };
     }
 

@@ -14,7 +14,6 @@ internal static class ProviderRules
             Error(400, "Unsupported value: 'reasoning_effort' does not support 'none' with this model."),
         "OpenAI, never reasoning" when Has(request, "reasoning_effort") =>
             Error(400, "Unrecognized request argument supplied: reasoning_effort"),
-        "no schemas" when Has(request, "response_format", "json_schema") => Error(400, "json_schema is unavailable"),
         "no formats" when Has(request, "response_format") => Error(400, "response_format.type: invalid input"),
         "vague errors" when Has(request, "reasoning_effort") => Error(422, "Invalid request"),
         "Gemini" when Has(request, "reasoning_effort", "none") => Error(400, "Request contains an invalid argument."),

@@ -12,13 +12,8 @@ public sealed class ChatResponseTests
     [InlineData("""{"error": {"code": "rate_limit_exceeded"}}""")]
     [InlineData("""{"error": {"code": 429}, "choices": [{"message": {"content": null}}]}""")]
     [InlineData("""{"choices": [{"finish_reason": "error", "error": {"code": 429}, "message": {"content": "I"}}]}""")]
-    public void A_rate_limit_in_a_successful_response_can_be_retried(string body)
-    {
-        var result = Read(200, body);
-
-        Assert.Contains("rate limit", result.Error, StringComparison.Ordinal);
-        Assert.NotNull(result.RetryAfter);
-    }
+    public void A_rate_limit_in_a_successful_response_is_named(string body) =>
+        Assert.Contains("rate limit", Read(200, body).Error, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("null")]
@@ -44,19 +39,11 @@ public sealed class ChatResponseTests
     [InlineData(403, "unsupported_country_region_territory", "in this region")]
     [InlineData(413, TooLarge, "plan's token limit is too small")]
     [InlineData(429, TooLarge, "plan's token limit is too small")]
+    [InlineData(429, "Rate limit reached on tokens per minute (TPM): Limit 8000, Used 7000", "provider's rate limit")]
     [InlineData(413, "<h1>413 Request Entity Too Large</h1>", "size limit")]
     [InlineData(500, "Context size has been exceeded.", "Raise the model's context length")]
-    public void The_advice_follows_the_body_and_offers_no_useless_retry(int status, string body, string advice)
-    {
-        var result = Read(status, body);
-
-        Assert.Contains(advice, result.Error, StringComparison.Ordinal);
-        Assert.Null(result.RetryAfter);
-    }
-
-    [Fact]
-    public void A_used_up_minute_of_tokens_can_be_retried() =>
-        Assert.NotNull(Read(429, "Rate limit reached on tokens per minute (TPM): Limit 8000, Used 7000").RetryAfter);
+    public void The_advice_follows_the_body(int status, string body, string advice) =>
+        Assert.Contains(advice, Read(status, body).Error, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(200, """{"error": {"code": 1234}}""")]
@@ -76,11 +63,11 @@ public sealed class ChatResponseTests
     {
         try
         {
-            return new ChatResult { Text = ProviderResponseHandler.Normalize(status, body, retryAfter: null) };
+            return new ChatResult { Text = ProviderResponseHandler.Normalize(status, body) };
         }
         catch (ChatException exception)
         {
-            return exception.ToResult();
+            return ChatResult.Failure(exception.Message);
         }
     }
 }
