@@ -21,7 +21,11 @@ public sealed class ScriptTests : IDisposable
           - { dive: "Why not wait for all three?", ask: Why not all of them? }
         curveballs:
           - curveball: One replica confirms, and one answers.
-            fixes: [{ heard: [majority], settings: w=2&r=2 }]
+            fixes:
+              - { heard: [majority] }
+              - { fix: Use majorities, outcome: holds, settings: w=2&r=2, why: They overlap. }
+              - { fix: Add replicas, outcome: fails, why: They needn't overlap. }
+              - { fix: Retry, outcome: fails, why: It can miss again. }
         """;
 
     private readonly ContentFolder _folder = new ContentFolder().Write("mocks/lost-read.md", Samples.Mock);
@@ -39,7 +43,7 @@ public sealed class ScriptTests : IDisposable
         Assert.Equal(["replicas"], script.Points[0].Intents);
         Assert.Equal((2, 0), (script.Points[2].Stage, script.Points[2].Dive));
         Assert.Equal("Why not all of them?", script.Dives[0].Ask);
-        Assert.Empty(script.Drills[0].Options);
+        Assert.Equal(["quorum?w=2&r=2", null, null], script.Drills[0].Options.Select(option => option.Run));
     }
 
     [Fact]
@@ -61,7 +65,7 @@ public sealed class ScriptTests : IDisposable
     [InlineData("read: replication/quorum", "read: cooking", "8: The topic \"cooking\" is unknown.")]
     [InlineData("for all three?", "for two?", "10: The mock has no heading under \"Follow-ups\"")]
     [InlineData("    fixes:", "    point: 9\n    fixes:", "13: The value of point is \"9\".")]
-    [InlineData("w=2&r=2", "w=many", "13: ")]
+    [InlineData("w=2&r=2", "w=many", "15: ")]
     [InlineData("points:", "points: [", "This cannot be read as YAML")]
     public void Lint_names_what_does_not_agree_with_the_mock(string right, string wrong, string fault)
     {

@@ -1,7 +1,9 @@
 using Interview.Playback.Narrators;
+using Interview.Playback.Stage;
 using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
+using Interview.Simulation.Scenarios;
 
 namespace Interview.Mocks.Runs;
 
@@ -15,6 +17,14 @@ internal static class DrillChecks
         from problem in CheckFacts(claim).Append(CheckOutcome(bank, drill, claim))
         where problem is not null
         select new Fault(MockSource.ScriptPath(mock.Slug), claim.Line, problem, "Correct the script or its settings.");
+
+    /// <summary>Whether the stage shows a run with these settings as keeping its promise.</summary>
+    public static bool Holds(QuestionBank bank, IScenario scenario, Settings settings)
+    {
+        var story = bank.Stories.FirstOrDefault(story => story.Slug == scenario.Id);
+        var run = scenario.Run(settings, SituationRunCache.Seed);
+        return StagedRun.Build(scenario, story, settings, run).Situation.IsKept == true;
+    }
 
     private static IEnumerable<string> CheckFacts(RunClaim claim) =>
         string.IsNullOrEmpty(claim.Facts) ? [] : MockChecks.CheckFacts(claim.Run, claim.Facts);

@@ -1,5 +1,5 @@
 using Interview.Mocks.Rounds;
-using Interview.Playback.Stage;
+using Interview.Mocks.Runs;
 
 namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
 
@@ -32,10 +32,6 @@ internal static class LegacyFixRuns
             line.Cue!.Number == place.Number && fixes.ElementAtOrDefault(line.Cue.Option) is { HasRun: true });
     }
 
-    private static bool SatisfiesInvariant(OldRound round, DrillFixAttempt attempt)
-    {
-        var story = round.Current.Bank.Stories.FirstOrDefault(story => story.Slug == attempt.Scenario.Id);
-        var run = attempt.Scenario.Run(attempt.Settings, SituationRunCache.Seed);
-        return StagedRun.Build(attempt.Scenario, story, attempt.Settings, run).Situation.IsKept == true;
-    }
+    private static bool SatisfiesInvariant(OldRound round, DrillFixAttempt attempt) =>
+        DrillChecks.Holds(round.Current.Bank, attempt.Scenario, attempt.Settings);
 }
