@@ -7,14 +7,6 @@ namespace Interview.Exchange;
 /// <summary>Writes questions of the bank in the format of another program.</summary>
 public static class Exporting
 {
-    /// <summary>Writes questions.</summary>
-    /// <param name="format">One of <see cref="ExchangeFormats.Names"/>.</param>
-    /// <param name="questions">The questions. For a family, pass its representative variant.</param>
-    /// <param name="output">The destination stream, which is left open.</param>
-    /// <returns>The number of questions written, and the content that the format doesn't support.</returns>
-    public static Export Write(string format, IEnumerable<Question> questions, Stream output) =>
-        Write(format, questions, output, _ => null);
-
     /// <summary>Writes questions with their images.</summary>
     /// <param name="format">One of <see cref="ExchangeFormats.Names"/>.</param>
     /// <param name="questions">The questions. For a family, pass its representative variant.</param>
@@ -22,7 +14,7 @@ public static class Exporting
     /// <param name="picture">Gives the file of a picture by its address, or null if there is none.</param>
     /// <returns>The number of questions written, and the content that the format doesn't support.</returns>
     public static Export Write(
-        string format, IEnumerable<Question> questions, Stream output, Func<string, byte[]?> picture)
+        string format, IEnumerable<Question> questions, Stream output, Func<string, byte[]?>? picture = null)
     {
         var target = ExchangeFormats.Find(format);
         var fitter = new FormatFitter(target.Capabilities);
@@ -36,11 +28,11 @@ public static class Exporting
         return new Export(target.Title, items.Count, [.. fitter.Losses]);
     }
 
-    private static ImmutableDictionary<string, byte[]> LoadPictures(Item item, Func<string, byte[]?> picture)
+    private static ImmutableDictionary<string, byte[]> LoadPictures(Item item, Func<string, byte[]?>? picture)
     {
         var found =
             from address in PictureLinks.FindAll(item.File ?? "").Distinct(StringComparer.Ordinal)
-            let bytes = picture(address)
+            let bytes = picture?.Invoke(address)
             where bytes is not null
             select KeyValuePair.Create(address, bytes!);
         return found.ToImmutableDictionary(StringComparer.Ordinal);

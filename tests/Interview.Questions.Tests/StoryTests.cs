@@ -163,8 +163,7 @@ public sealed class StoryTests : IDisposable
         Assert.Equal(2, Assert.IsType<NetworkSplits>(last.Actions[1]).Groups.Length);
         Assert.Equal(new NodeShows("Reader", "sees old", IsWrong: true), last.Actions[2]);
         Assert.False(situation.IsKept);
-        Assert.Equal("Replicas that confirm", story.NameOf("w", "W"));
-        Assert.Equal("N", story.NameOf("n", "N"));
+        Assert.Equal("Replicas that confirm", story.Words["w"]);
     }
 
     [Fact]

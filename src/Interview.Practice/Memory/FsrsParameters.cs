@@ -6,9 +6,6 @@ namespace Interview.Practice.Memory;
 /// <summary>The 21 numbers that fit FSRS-6 to a learner, called w0 to w20 in its description.</summary>
 public sealed class FsrsParameters
 {
-    /// <summary>The algorithm's name, to store beside a state: other versions have other parameters.</summary>
-    public const string Algorithm = "fsrs-6";
-
     /// <summary>How many parameters FSRS-5 had. It lacked w19, and w20 was always 0.5.</summary>
     private const int Fsrs5Count = 19;
 

@@ -64,17 +64,6 @@ public sealed record ScenarioStory(
 
     /// <summary>The ID of the sandbox's system that this scenario is about, or null.</summary>
     internal string? Sandbox { get; init; }
-
-    /// <summary>Returns a setting's display name, or a fallback if the story has none.</summary>
-    /// <param name="parameter">The setting's name in URLs.</param>
-    /// <param name="otherwise">The fallback name.</param>
-    public string NameOf(string parameter, string otherwise) => Words.GetValueOrDefault(parameter, otherwise);
-
-    /// <summary>Returns the display name of a setting's value, or the value itself if it has none.</summary>
-    /// <param name="parameter">The setting's name in URLs.</param>
-    /// <param name="value">The value as it appears in URLs.</param>
-    public string NameOfValue(string parameter, string value) =>
-        Words.GetValueOrDefault($"{parameter}={value}", value);
 }
 
 /// <summary>A prediction question that's asked before a run.</summary>

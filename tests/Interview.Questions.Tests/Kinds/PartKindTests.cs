@@ -146,12 +146,5 @@ public sealed class PartKindTests
     public void Points_without_a_text_are_no_answer(string submitted) =>
         Assert.Equal("Write your answer, with at most 10,000 characters.", _open.Read(submitted).Problem);
 
-    [Theory]
-    [InlineData("Two sets OVERLAP in one server.", new[] { true, false, false })]
-    [InlineData("They share\na replica: more than-half.", new[] { true, true, false })]
-    [InlineData("An unoverlapped answer.", new[] { false, false, false })]
-    public void Terms_hint_at_a_point_where_a_word_begins_with_them(string text, bool[] hints) =>
-        Assert.Equal(hints, _open.Rubric.Select(point => point.MayBeIn(text)));
-
     private static Question Read(string keys, string body) => Samples.Read(PartSamples.File(keys, body));
 }

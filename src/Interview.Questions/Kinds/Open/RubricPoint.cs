@@ -7,13 +7,6 @@ namespace Interview.Questions.Kinds.Open;
 /// <param name="Terms">Words by which it can be recognized; there may be none.</param>
 public sealed record RubricPoint(RichText Text, ImmutableArray<string> Terms)
 {
-    /// <summary>Determines whether an answer contains a term, which only hints that it makes the point.</summary>
-    public bool MayBeIn(string answer)
-    {
-        var words = $" {Bare(answer)}";
-        return Terms.Any(term => words.Contains($" {Bare(term)}", StringComparison.OrdinalIgnoreCase));
-    }
-
     /// <summary>Collapses each run of non-alphanumeric characters to one space.</summary>
     internal static string Bare(string text)
     {

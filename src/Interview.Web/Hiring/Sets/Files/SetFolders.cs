@@ -24,9 +24,6 @@ internal sealed class SetFolders(
     ComputationScheduler scheduler,
     TimeProvider time)
 {
-    /// <summary>The maximum size of a zip file.</summary>
-    public const int MaxMegabytes = 10;
-
     /// <summary>The maximum number of questions in a folder.</summary>
     public const int MaxQuestions = 500;
 
