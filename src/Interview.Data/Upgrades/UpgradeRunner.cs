@@ -1,7 +1,6 @@
 using Interview.Data.Model;
 using Interview.Data.Startup;
-using Interview.Data.Upgrades.Step10MockSnapshots;
-using Interview.Data.Upgrades.Step11FrozenReports;
+using Interview.Data.Upgrades.FrozenReports;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -23,8 +22,8 @@ internal sealed partial class UpgradeRunner(IServiceProvider services, ILogger<U
         (7, typeof(Step07TrackerGroups)),
         (8, typeof(Step08PlanEntries)),
         (9, typeof(Step09Corrections)),
-        (10, typeof(MockSnapshotsStep)),
-        (11, typeof(FrozenReportsStep)),
+        (10, typeof(Step10MockSnapshots)),
+        (11, typeof(Step11FrozenReports)),
         (12, typeof(Step12CandidateRooms)),
     ];
 

@@ -5,8 +5,8 @@ using Interview.Data.Accounts;
 using Interview.Data.Mocks;
 using Interview.Data.Sessions;
 using Interview.Data.Tests.Databases;
-using Interview.Data.Upgrades.Step10MockSnapshots;
-using Interview.Data.Upgrades.Step11FrozenReports;
+using Interview.Data.Upgrades;
+using Interview.Data.Upgrades.FrozenReports;
 using Interview.Practice;
 using Interview.Questions;
 using Interview.Questions.Kinds;
@@ -168,8 +168,8 @@ public abstract class DataFormatTests
         var bank = (QuestionBank)database.Questions;
         await using var db = database.Context();
 
-        await new MockSnapshotsStep(bank).Run(db, Cancel);
-        await new FrozenReportsStep(NullLogger<FrozenReportsStep>.Instance, bank).Run(db, Cancel);
+        await new Step10MockSnapshots(bank).Run(db, Cancel);
+        await new Step11FrozenReports(NullLogger<Step11FrozenReports>.Instance, bank).Run(db, Cancel);
 
         var started = await db.MockSessions.Where(row => row.ContentHash != null).ToListAsync(Cancel);
         var frozen = Assert.Single(started, row => row.FrozenReport is not null);

@@ -7,7 +7,7 @@ using Interview.Questions;
 using Interview.Questions.Mocks;
 using Interview.Questions.Reading;
 
-namespace Interview.Data.Upgrades.Step10MockSnapshots;
+namespace Interview.Data.Upgrades;
 
 /// <summary>Reconstructs the content of rounds from data formats 2 and 3, which stored no snapshots.</summary>
 /// <remarks>

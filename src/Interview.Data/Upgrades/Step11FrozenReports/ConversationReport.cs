@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using Interview.Data.Upgrades.Step11FrozenReports.Grading;
+using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports;
+namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>Writes the report of a conversation, which either the rules or its participants graded.</summary>
 internal sealed class ConversationReport(OldRound round)

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using Interview.Data.Upgrades.Step11FrozenReports.Grading;
+using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports;
+namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>Turns a model's review, which was stored in parts, into one text in Markdown.</summary>
 internal static partial class CritiqueText

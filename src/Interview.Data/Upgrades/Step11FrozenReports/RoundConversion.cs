@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
-using Interview.Data.Upgrades.Step11FrozenReports.Grading;
+using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports;
+namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>What the upgrade adds to one round.</summary>
 internal sealed class RoundConversion

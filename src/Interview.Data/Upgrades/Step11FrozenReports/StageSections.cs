@@ -1,10 +1,10 @@
-using Interview.Data.Upgrades.Step11FrozenReports.Grading;
+using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Mocks;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports;
+namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>Writes each stage's time, points, and drills.</summary>
 /// <param name="review">The rules' grades, or null if the participants graded the round.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
-using Interview.Data.Upgrades.Step11FrozenReports.Grading;
+using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Designs;
 using Interview.Mocks.Reports;
@@ -8,7 +8,7 @@ using Interview.Mocks.Rounds;
 using Interview.Mocks.Solo;
 using Interview.Mocks.Verdicts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports;
+namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>
 /// Writes the report of a round in steps from data format 7. It gave a point for the load run, asked a follow-up before

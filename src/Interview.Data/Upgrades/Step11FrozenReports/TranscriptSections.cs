@@ -1,11 +1,11 @@
-using Interview.Data.Upgrades.Step11FrozenReports.Grading;
+using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Mocks.Conversation;
 using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
 using Interview.Simulation.Scenarios;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports;
+namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>Writes a round's conversation as its room showed it, with the fixes and claims that were chosen.</summary>
 internal sealed class TranscriptSections(OldRound round)

@@ -1,4 +1,4 @@
-using Interview.Data.Upgrades.Step10MockSnapshots;
+using Interview.Data.Upgrades;
 using Interview.Questions.Mocks;
 using Interview.Questions.Tests;
 

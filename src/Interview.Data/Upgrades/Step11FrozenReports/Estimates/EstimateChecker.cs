@@ -1,7 +1,7 @@
-using Interview.Data.Upgrades.Step11FrozenReports.Grading;
+using Interview.Data.Upgrades.FrozenReports.Grading;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Estimates;
+namespace Interview.Data.Upgrades.FrozenReports.Estimates;
 
 /// <summary>Decides whether the candidate got an estimate right.</summary>
 internal static class EstimateChecker

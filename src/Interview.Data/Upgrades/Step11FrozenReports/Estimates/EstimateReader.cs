@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Estimates;
+namespace Interview.Data.Upgrades.FrozenReports.Estimates;
 
 /// <summary>Finds the estimates in a sentence, or in a line of the sizing sheet.</summary>
 internal static partial class EstimateReader

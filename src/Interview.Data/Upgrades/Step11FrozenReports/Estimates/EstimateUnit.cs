@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Estimates;
+namespace Interview.Data.Upgrades.FrozenReports.Estimates;
 
 /// <summary>The unit of an estimate, such as "TB a day" or "writes/s".</summary>
 /// <param name="Dimension">What it measures.</param>

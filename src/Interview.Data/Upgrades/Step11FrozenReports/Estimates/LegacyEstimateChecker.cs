@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Estimates;
+namespace Interview.Data.Upgrades.FrozenReports.Estimates;
 
 /// <summary>How data format 3 graded estimates. It never changes, so that those rounds keep their marks.</summary>
 internal static partial class LegacyEstimateChecker

@@ -1,6 +1,6 @@
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Estimates;
+namespace Interview.Data.Upgrades.FrozenReports.Estimates;
 
 /// <summary>A number that the candidate gave, with the words that say what it means.</summary>
 /// <param name="Unit">Its unit, whether that came before or after it.</param>

@@ -2,7 +2,7 @@ using Interview.Mocks.Conversation;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>Reviews a round that the candidate's own assistant conducted: the app's tests, and its marks.</summary>
 internal static class AssistantMarks

@@ -4,7 +4,7 @@ using Interview.Mocks.Runs;
 using Interview.Questions.Mocks;
 using Interview.Simulation.Scenarios;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>A fix made by editing the settings of a drill, as rounds up to data format 3 store it.</summary>
 /// <param name="Place">The drill.</param>

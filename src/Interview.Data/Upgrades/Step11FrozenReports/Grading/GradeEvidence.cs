@@ -1,4 +1,4 @@
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>The candidate's quote that supports a grade.</summary>
 /// <param name="Line">The transcript line number, or null if the quote was written or drawn.</param>

@@ -1,7 +1,7 @@
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Runs;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>Judges the fixes in rounds up to data format 3, which had no fix options.</summary>
 internal static class LegacyFixRuns

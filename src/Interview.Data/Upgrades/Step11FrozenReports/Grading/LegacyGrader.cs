@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>Keeps the results of rounds from data format 3, where whatever was heard counted.</summary>
 internal static class LegacyGrader

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Interview.Mocks.Rounds;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>Why the interviewer said something. It's stored with the words.</summary>
 /// <param name="Move">The kind of line.</param>

@@ -1,4 +1,4 @@
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>The purposes of an interviewer's line, by their stored names. Their order defines three groups.</summary>
 internal enum OldCueKind

@@ -1,7 +1,7 @@
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>One line of a round's conversation.</summary>
 /// <param name="Event">The underlying event.</param>

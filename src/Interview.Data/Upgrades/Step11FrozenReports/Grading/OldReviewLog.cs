@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>The review events of a solo round: deep dive picks, corrections, a model's review, and results.</summary>
 /// <remarks>

@@ -6,7 +6,7 @@ using Interview.Mocks.Rounds;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>A round with every cue and script key that the releases up to data format 8 knew.</summary>
 /// <param name="current">The same round, as the rest of the app reads it.</param>

@@ -3,7 +3,7 @@ using Interview.Questions.Mocks;
 using Interview.Questions.Reading;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>The keys of a stored script that <see cref="ScriptReader"/> accepts, but ignores.</summary>
 internal sealed class OldScriptKeys

@@ -5,7 +5,7 @@ using Interview.Mocks.Rounds;
 using Interview.Questions.Mocks;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>Reads the events of a round as a conversation, up to where its steps begin.</summary>
 internal sealed class OldTranscript

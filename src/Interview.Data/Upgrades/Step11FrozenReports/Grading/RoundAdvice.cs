@@ -2,7 +2,7 @@ using Interview.Mocks.Reports;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>Chooses what to work on after a solo round.</summary>
 internal sealed class RoundAdvice(OldRound round, RoundReview review)

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Interview.Data.Upgrades.Step11FrozenReports.Estimates;
+using Interview.Data.Upgrades.FrozenReports.Estimates;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>Grades a solo conversation from data format 6 or earlier, by its tests and its stored review.</summary>
 internal sealed class RoundGrader

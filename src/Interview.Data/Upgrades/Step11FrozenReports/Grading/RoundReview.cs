@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Mocks.Rounds;
 using Interview.Practice;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>A solo round's graded rubric points, red flags, deep dives, and tests.</summary>
 /// <param name="Points">The points of the rubric that the round could show, in order.</param>

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Interview.Mocks.Rounds;
 using Interview.Mocks.Verdicts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>The outcome of a solo round: its review, and what to work on.</summary>
 /// <remarks>

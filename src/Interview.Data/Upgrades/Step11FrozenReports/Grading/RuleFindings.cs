@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using Interview.Data.Upgrades.Step11FrozenReports.Estimates;
+using Interview.Data.Upgrades.FrozenReports.Estimates;
 using Interview.Mocks.Rounds;
 using Interview.Questions.Scripts;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>What the rules detected in a round.</summary>
 /// <param name="Points">The points of the rubric that were met.</param>

@@ -1,6 +1,6 @@
 using Interview.Mocks.Conversation;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports.Grading;
+namespace Interview.Data.Upgrades.FrozenReports.Grading;
 
 /// <summary>Something that the app checked, as opposed to what the candidate assessed.</summary>
 /// <param name="Kind">What was tested.</param>

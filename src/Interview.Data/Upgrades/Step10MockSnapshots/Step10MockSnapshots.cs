@@ -4,11 +4,11 @@ using Interview.Mocks.Rounds;
 using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 
-namespace Interview.Data.Upgrades.Step10MockSnapshots;
+namespace Interview.Data.Upgrades;
 
 /// <summary>Gives each started round of data formats 2 and 3 the snapshot that later rounds store themselves.</summary>
 /// <param name="bank">The content, which only a host without pages lacks.</param>
-internal sealed class MockSnapshotsStep(QuestionBank? bank = null) : IUpgradeStep
+internal sealed class Step10MockSnapshots(QuestionBank? bank = null) : IUpgradeStep
 {
     public async Task Run(InterviewDb db, CancellationToken cancel)
     {

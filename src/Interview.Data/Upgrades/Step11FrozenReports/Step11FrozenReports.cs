@@ -6,7 +6,7 @@ using Interview.Questions;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 
-namespace Interview.Data.Upgrades.Step11FrozenReports;
+namespace Interview.Data.Upgrades.FrozenReports;
 
 /// <summary>
 /// Stores the report of each mock that only earlier rules can grade, and ends the mock if it's in progress. Those are
@@ -14,7 +14,7 @@ namespace Interview.Data.Upgrades.Step11FrozenReports;
 /// </summary>
 /// <remarks>It only adds events, and leaves the notes and drawings in their own rows.</remarks>
 /// <param name="bank">The content, which only a host without pages lacks.</param>
-internal sealed class FrozenReportsStep(ILogger<FrozenReportsStep> log, QuestionBank? bank = null) : IUpgradeStep
+internal sealed class Step11FrozenReports(ILogger<Step11FrozenReports> log, QuestionBank? bank = null) : IUpgradeStep
 {
     /// <summary>What data formats 2 to 8 stored with the start of a round.</summary>
     private static readonly List<string> GradingVersions = ["", "2", "3"];
