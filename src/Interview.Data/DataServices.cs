@@ -1,4 +1,3 @@
-using System.Reflection;
 using Interview.Data.Accounts;
 using Interview.Data.Backups;
 using Interview.Data.Bookmarks;
@@ -89,161 +88,161 @@ public static class DataServices
         services.GetRequiredService<DatabaseInitializer>().Run(cancel);
 
     private static void AddSessions(IServiceCollection services) => services
-        .AddService<QuestionSnapshots>()
-        .AddService<RunningClocks>()
-        .AddService<SiteHeartbeat>()
+        .AddSingleton<QuestionSnapshots>()
+        .AddSingleton<RunningClocks>()
+        .AddSingleton<SiteHeartbeat>()
         .AddHostedService<SiteHeartbeatService>()
-        .AddService<SaveMonitor>()
-        .AddService<SaveDelayLog>()
-        .AddService<SaveDelayCompensator>()
+        .AddSingleton<SaveMonitor>()
+        .AddSingleton<SaveDelayLog>()
+        .AddSingleton<SaveDelayCompensator>()
         .AddHostedService<SaveDelayService>()
-        .AddService<QuizSessions>()
-        .AddService<PracticeSessions>()
-        .AddService<PracticeCards>()
-        .AddService<OfflineSnapshots>()
-        .AddService<TypedAnswers>()
-        .AddService<SeenQuestions>()
-        .AddService<MockSessions>()
-        .AddService<MockInvitations>()
-        .AddService<MockDocuments>()
-        .AddService<MockShareLinks>()
-        .AddService<MockSummaries>()
-        .AddService<ShortInterviews>()
-        .AddService<OperatingData>()
-        .AddService<SiteStates>()
-        .AddService<Announcements>();
+        .AddSingleton<QuizSessions>()
+        .AddSingleton<PracticeSessions>()
+        .AddSingleton<PracticeCards>()
+        .AddSingleton<OfflineSnapshots>()
+        .AddSingleton<TypedAnswers>()
+        .AddSingleton<SeenQuestions>()
+        .AddSingleton<MockSessions>()
+        .AddSingleton<MockInvitations>()
+        .AddSingleton<MockDocuments>()
+        .AddSingleton<MockShareLinks>()
+        .AddSingleton<MockSummaries>()
+        .AddSingleton<ShortInterviews>()
+        .AddSingleton<OperatingData>()
+        .AddSingleton<SiteStates>()
+        .AddSingleton<Announcements>();
 
     private static void AddCode(IServiceCollection services) => services
-        .AddService<CodeAttempts>()
-        .AddService<SessionCode>()
-        .AddService<ExerciseProofs>()
-        .AddService<CodingRounds>();
+        .AddSingleton<CodeAttempts>()
+        .AddSingleton<SessionCode>()
+        .AddSingleton<ExerciseProofs>()
+        .AddSingleton<CodingRounds>();
 
     private static void AddLearners(IServiceCollection services) => services
-        .AddService<VisitorAccounts>()
-        .AddService<IdleVisitors>()
-        .AddService<VisitorHistories>()
-        .AddService<DeletedSubjects>()
-        .AddService<Learners>()
-        .AddService<LearnerStates>()
-        .AddService<AnswerLog>()
-        .AddService<FirstRuns>()
-        .AddService<KnownSkills>()
-        .AddService<SavedSettings>()
-        .AddService<FormDrafts>()
-        .AddService<SavedItemStore>()
-        .AddService<OwnQuestions>()
-        .AddService<OwnPictures>()
-        .AddService<ProblemReports>()
-        .AddService<FollowedPlans>()
-        .AddService<PlanCalendars>()
-        .AddService<ReviewReminders>();
+        .AddSingleton<VisitorAccounts>()
+        .AddSingleton<IdleVisitors>()
+        .AddSingleton<VisitorHistories>()
+        .AddSingleton<DeletedSubjects>()
+        .AddSingleton<Learners>()
+        .AddSingleton<LearnerStates>()
+        .AddSingleton<AnswerLog>()
+        .AddSingleton<FirstRuns>()
+        .AddSingleton<KnownSkills>()
+        .AddSingleton<SavedSettings>()
+        .AddSingleton<FormDrafts>()
+        .AddSingleton<SavedItemStore>()
+        .AddSingleton<OwnQuestions>()
+        .AddSingleton<OwnPictures>()
+        .AddSingleton<ProblemReports>()
+        .AddSingleton<FollowedPlans>()
+        .AddSingleton<PlanCalendars>()
+        .AddSingleton<ReviewReminders>();
 
     private static void AddPartners(IServiceCollection services) => services
-        .AddService<MatchStore>()
-        .AddService<PartnerProfiles>()
-        .AddService<Matchmaker>()
-        .AddService<PartnerQueue>()
-        .AddService<Matches>()
-        .AddService<MatchRooms>()
-        .AddService<MatchFeedback>()
-        .AddService<PartnerReports>()
-        .AddService<MatchUpkeep>();
+        .AddSingleton<MatchStore>()
+        .AddSingleton<PartnerProfiles>()
+        .AddSingleton<Matchmaker>()
+        .AddSingleton<PartnerQueue>()
+        .AddSingleton<Matches>()
+        .AddSingleton<MatchRooms>()
+        .AddSingleton<MatchFeedback>()
+        .AddSingleton<PartnerReports>()
+        .AddSingleton<MatchUpkeep>();
 
     private static void AddTeams(IServiceCollection services) => services
-        .AddService<TeamAuthorizer>()
-        .AddService<TeamStore>()
-        .AddService<JoinRules>()
-        .AddService<OrphanedGrants>()
-        .AddService<AuditLog>()
-        .AddService<ViewerAccess>()
-        .AddService<OutdatedKeys>()
-        .AddService<TeamItems>()
-        .AddService<QuestionSets>()
-        .AddService<SetImports>()
-        .AddService<SetLifecycle>()
-        .AddService<SetOverviews>()
-        .AddService<PendingEditLoader>()
-        .AddService<SetUpdatePlanner>()
-        .AddService<SetUpdates>()
-        .AddService<SetDiscards>()
-        .AddService<ItemAutosave>()
-        .AddService<ItemHistories>()
-        .AddService<QuestionRevisions>()
-        .AddService<ItemBatches>()
-        .AddService<ItemImports>()
-        .AddService<SetReviews>();
+        .AddSingleton<TeamAuthorizer>()
+        .AddSingleton<TeamStore>()
+        .AddSingleton<JoinRules>()
+        .AddSingleton<OrphanedGrants>()
+        .AddSingleton<AuditLog>()
+        .AddSingleton<ViewerAccess>()
+        .AddSingleton<OutdatedKeys>()
+        .AddSingleton<TeamItems>()
+        .AddSingleton<QuestionSets>()
+        .AddSingleton<SetImports>()
+        .AddSingleton<SetLifecycle>()
+        .AddSingleton<SetOverviews>()
+        .AddSingleton<PendingEditLoader>()
+        .AddSingleton<SetUpdatePlanner>()
+        .AddSingleton<SetUpdates>()
+        .AddSingleton<SetDiscards>()
+        .AddSingleton<ItemAutosave>()
+        .AddSingleton<ItemHistories>()
+        .AddSingleton<QuestionRevisions>()
+        .AddSingleton<ItemBatches>()
+        .AddSingleton<ItemImports>()
+        .AddSingleton<SetReviews>();
 
     private static void AddAssessments(IServiceCollection services) => services
-        .AddService<Assessments>()
-        .AddService<Candidates>()
-        .AddService<AssessmentLinks>()
-        .AddService<AssessmentSeats>()
-        .AddService<CandidateQuestionSelector>()
-        .AddService<GradedAttempts>()
-        .AddService<CohortCache>()
-        .AddService<ExposureCounts>()
-        .AddService<WrittenAnswers>()
-        .AddService<BlindGrading>()
-        .AddService<GradingTeams>()
-        .AddService<Estimates>()
-        .AddService<TypedPassingScores>()
-        .AddService<Exposures>()
-        .AddService<ModelAnswerMatches>()
-        .AddService<AssessmentResults>()
-        .AddService<AssessmentReports>()
-        .AddService<AttemptTimes>()
-        .AddService<CandidateResults>()
-        .AddService<CandidateDecisions>()
-        .AddService<InterviewDecisions>()
-        .AddService<FrozenInterviews>()
-        .AddService<LiveInterviewKits>()
-        .AddService<LiveInterviews>()
-        .AddService<LiveInterviewControls>()
-        .AddService<CandidateScreens>()
-        .AddService<CandidateProfiles>()
-        .AddService<CandidateLists>()
-        .AddService<Scorecards>()
-        .AddService<Corrections>()
-        .AddService<ReportLinks>()
-        .AddService<CandidateData>()
-        .AddService<DeletionRequests>()
+        .AddSingleton<Assessments>()
+        .AddSingleton<Candidates>()
+        .AddSingleton<AssessmentLinks>()
+        .AddSingleton<AssessmentSeats>()
+        .AddSingleton<CandidateQuestionSelector>()
+        .AddSingleton<GradedAttempts>()
+        .AddSingleton<CohortCache>()
+        .AddSingleton<ExposureCounts>()
+        .AddSingleton<WrittenAnswers>()
+        .AddSingleton<BlindGrading>()
+        .AddSingleton<GradingTeams>()
+        .AddSingleton<Estimates>()
+        .AddSingleton<TypedPassingScores>()
+        .AddSingleton<Exposures>()
+        .AddSingleton<ModelAnswerMatches>()
+        .AddSingleton<AssessmentResults>()
+        .AddSingleton<AssessmentReports>()
+        .AddSingleton<AttemptTimes>()
+        .AddSingleton<CandidateResults>()
+        .AddSingleton<CandidateDecisions>()
+        .AddSingleton<InterviewDecisions>()
+        .AddSingleton<FrozenInterviews>()
+        .AddSingleton<LiveInterviewKits>()
+        .AddSingleton<LiveInterviews>()
+        .AddSingleton<LiveInterviewControls>()
+        .AddSingleton<CandidateScreens>()
+        .AddSingleton<CandidateProfiles>()
+        .AddSingleton<CandidateLists>()
+        .AddSingleton<Scorecards>()
+        .AddSingleton<Corrections>()
+        .AddSingleton<ReportLinks>()
+        .AddSingleton<CandidateData>()
+        .AddSingleton<DeletionRequests>()
         .AddHostedService<CandidateRetentionService>();
 
     private static void AddIntegrations(IServiceCollection services) => services
-        .AddService<ApiKeys>()
-        .AddService<EmailQueue>()
-        .AddService<IdempotentInvitations>()
-        .AddService<InvitationCopies>()
-        .AddService<CandidateReminders>()
-        .AddService<EarlierDeadlines>()
-        .AddService<DecisionMessages>()
-        .AddService<NotificationPreferences>()
-        .AddService<NotificationDigests>()
-        .AddService<OpenReviews>()
-        .AddService<WebhookEndpoints>()
-        .AddService<DeliveryQueue>()
-        .AddService<FinalResultPublisher>()
-        .AddService<TrackedGroups>()
-        .AddService<InvitationStatusPublisher>()
-        .AddService<CandidateApplications>()
-        .AddService<TrackerConnections>()
-        .AddService<TrackedCandidates>()
-        .AddService<TimedEvents>()
+        .AddSingleton<ApiKeys>()
+        .AddSingleton<EmailQueue>()
+        .AddSingleton<IdempotentInvitations>()
+        .AddSingleton<InvitationCopies>()
+        .AddSingleton<CandidateReminders>()
+        .AddSingleton<EarlierDeadlines>()
+        .AddSingleton<DecisionMessages>()
+        .AddSingleton<NotificationPreferences>()
+        .AddSingleton<NotificationDigests>()
+        .AddSingleton<OpenReviews>()
+        .AddSingleton<WebhookEndpoints>()
+        .AddSingleton<DeliveryQueue>()
+        .AddSingleton<FinalResultPublisher>()
+        .AddSingleton<TrackedGroups>()
+        .AddSingleton<InvitationStatusPublisher>()
+        .AddSingleton<CandidateApplications>()
+        .AddSingleton<TrackerConnections>()
+        .AddSingleton<TrackedCandidates>()
+        .AddSingleton<TimedEvents>()
         .AddHostedService<TimedEventService>();
 
     private static void AddRecords(IServiceCollection services) => services
-        .AddService<CandidateFiles>()
-        .AddService<PointTables>()
-        .AddService<DemographicSurveys>()
-        .AddService<DeletionWarnings>();
+        .AddSingleton<CandidateFiles>()
+        .AddSingleton<PointTables>()
+        .AddSingleton<DemographicSurveys>()
+        .AddSingleton<DeletionWarnings>();
 
     private static void AddAccounts(IServiceCollection services)
     {
-        services.AddService<SignIns>();
-        services.AddService<UsedCodes>();
-        services.AddService<LearnerData>();
-        services.AddService<UserDirectory>().AddService<UserActs>().AddService<AccountMerges>();
+        services.AddSingleton<SignIns>();
+        services.AddSingleton<UsedCodes>();
+        services.AddSingleton<LearnerData>();
+        services.AddSingleton<UserDirectory>().AddSingleton<UserActs>().AddSingleton<AccountMerges>();
 
         // Identity loads, modifies, and saves entities within a request, so its context needs change tracking.
         services.AddScoped(provider =>
@@ -255,19 +254,6 @@ public static class DataServices
         services.AddIdentityCore<Account>().AddUserStore<AccountStore>();
     }
 
-    /// <summary>Adds a singleton that's made by its only constructor.</summary>
-    /// <remarks>The container calls only public constructors, and these services have internal ones.</remarks>
-    private static IServiceCollection AddService<T>(this IServiceCollection services)
-        where T : class => services.AddSingleton(provider =>
-        {
-            var constructor = typeof(T)
-                .GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
-                .Single();
-            var arguments = constructor.GetParameters()
-                .Select(parameter => provider.GetRequiredService(parameter.ParameterType));
-            return (T)constructor.Invoke(BindingFlags.DoNotWrapExceptions, binder: null, [.. arguments], culture: null);
-        });
-
     private static NotifyingTransactionRunner DecorateTransactions(
         ITransactionRunner transactions, IServiceProvider provider) => new(
         new CountingTransactionRunner(
@@ -276,8 +262,9 @@ public static class DataServices
 
     private static void AddDatabase(IServiceCollection services, DatabaseOptions options)
     {
-        services.AddService<PendingWrites>().AddService<ChangeNotifier>().AddService<DatabaseStatus>().AddLogging();
-        services.AddService<DatabaseIdentity>().AddService<WriteCheck>().AddService<UpgradeRunner>();
+        services.AddSingleton<PendingWrites>().AddSingleton<ChangeNotifier>().AddSingleton<DatabaseStatus>();
+        services.AddLogging();
+        services.AddSingleton<DatabaseIdentity>().AddSingleton<WriteCheck>().AddSingleton<UpgradeRunner>();
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<AutomaticCopyFinder>(provider, options));
         services.AddHostedService<CopyRetentionService>();
         services.AddSingleton(provider => ActivatorUtilities.CreateInstance<DatabaseUpgrade>(provider, options));

@@ -7,19 +7,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Accounts;
 
 /// <summary>Merges two accounts that belong to the same person.</summary>
-public sealed class AccountMerges
+public sealed class AccountMerges(ITransactionRunner transactions, SignIns signIns, TimeProvider time)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly SignIns _signIns;
-    private readonly TimeProvider _time;
-
-    internal AccountMerges(ITransactionRunner transactions, SignIns signIns, TimeProvider time)
-    {
-        _transactions = transactions;
-        _signIns = signIns;
-        _time = time;
-    }
-
     /// <summary>
     /// Moves all data from one account into another, and signs both out everywhere. For single values, such as the
     /// email address, password, or settings, the kept account's value wins if it has one.
@@ -29,7 +18,7 @@ public sealed class AccountMerges
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<AccountOutcome> Merge(
         (Guid Account, Guid SignIn) kept, (Guid Account, Guid SignIn) other, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             var to = kept.Account;
             var from = other.Account;
@@ -43,8 +32,8 @@ public sealed class AccountMerges
                 return AccountOutcome.SameAccount;
             }
 
-            if (!await _signIns.QueryActive(db, to).AnyAsync(row => row.Id == kept.SignIn)
-                || !await _signIns.QueryActive(db, from).AnyAsync(row => row.Id == other.SignIn))
+            if (!await signIns.QueryActive(db, to).AnyAsync(row => row.Id == kept.SignIn)
+                || !await signIns.QueryActive(db, from).AnyAsync(row => row.Id == other.SignIn))
             {
                 return AccountOutcome.NotSignedIn;
             }
@@ -53,7 +42,7 @@ public sealed class AccountMerges
             await MoveRowsAndDelete(db, both[from], both[to]);
             await CopyMissingData(db, both[from], both[to]);
             await UserActs.SignOut(db, to);
-            var now = _time.GetNow();
+            var now = time.GetNow();
             await UserActs.WriteAuditEntry(db, UserAct.Merge, account: to, by: to, now);
             await MergeLog.AddFormerId(db, to, from, now);
             return AccountOutcome.Succeeded;

@@ -9,19 +9,9 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Accounts;
 
 /// <summary>Exports and deletes all data stored about a learner.</summary>
-public sealed class LearnerData
+public sealed class LearnerData(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal LearnerData(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
-
     /// <summary>Returns a learner's rows from every table, keyed by title. The rows are read lazily.</summary>
     public IReadOnlyDictionary<string, IAsyncEnumerable<object>> Export(Guid learner)
     {
@@ -40,16 +30,16 @@ public sealed class LearnerData
 
     /// <summary>Deletes a learner, with or without an account, and all of their data.</summary>
     /// <remarks>The log keeps the ID, so that restoring a backup can repeat the deletion.</remarks>
-    public Task Delete(Guid learner, CancellationToken cancel = default) => _transactions.Run(async db =>
+    public Task Delete(Guid learner, CancellationToken cancel = default) => transactions.Run(async db =>
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         await UserActs.Apply(db, UserAct.Delete, learner, now);
         await UserActs.WriteAuditEntry(db, UserAct.Delete, account: learner, by: learner, now);
         return true;
     }, cancel);
 
     private Task<List<Guid?>> ListRunningExams(InterviewDb db, Guid learner, CancellationToken cancel) =>
-        db.Sessions.WhereRunning(learner, _time.GetNow())
+        db.Sessions.WhereRunning(learner, time.GetNow())
             .Where(session => session.Mode == QuizMode.Exam)
             .Select(session => (Guid?)session.Id)
             .ToListAsync(cancel);
@@ -57,7 +47,7 @@ public sealed class LearnerData
     private async IAsyncEnumerable<object> Read(
         Func<InterviewDb, IQueryable<object>> query, [EnumeratorCancellation] CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         await foreach (var row in query(db).AsAsyncEnumerable().WithCancellation(cancel))
         {
             yield return row;
@@ -67,7 +57,7 @@ public sealed class LearnerData
     private async IAsyncEnumerable<object> ReadRows(
         LearnerTable table, Guid learner, [EnumeratorCancellation] CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         List<Guid?> runningExams = [];
         if (table.Row == typeof(AttemptRow))
         {

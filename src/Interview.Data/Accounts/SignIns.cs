@@ -5,24 +5,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Accounts;
 
 /// <summary>Tracks each account's signed-in browser sessions.</summary>
-public sealed class SignIns
+public sealed class SignIns(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>How often a browser's last-seen time is updated. Each update costs a write.</summary>
     private static readonly TimeSpan LastSeenInterval = TimeSpan.FromHours(1);
 
     /// <summary>The absolute lifetime of a sign-in, so that a stolen cookie eventually expires.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromDays(90);
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal SignIns(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
 
     /// <summary>Records a sign-in, and merges the browser's visitor data into the account.</summary>
     /// <param name="visitor">The browser's previous user, if any.</param>
@@ -31,9 +20,9 @@ public sealed class SignIns
     /// <returns>The id of the sign-in, for the cookie.</returns>
     public Task<Guid> Begin(
         Guid account, Guid? visitor, Guid? replaced, string browser, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
-            var now = _time.GetNow();
+            var now = time.GetNow();
             if (visitor is { } visitorId && visitorId != account)
             {
                 await LearnerMerge.MergeVisitor(db, visitorId, account, now);
@@ -66,7 +55,7 @@ public sealed class SignIns
     /// </summary>
     public async Task<bool> IsValid(Guid user, Guid? signIn, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         if (signIn is null)
         {
             return await db.Users.AnyAsync(
@@ -82,7 +71,7 @@ public sealed class SignIns
             return false;
         }
 
-        if (seen.Value + LastSeenInterval <= _time.GetNow())
+        if (seen.Value + LastSeenInterval <= time.GetNow())
         {
             await UpdateLastSeen(user, signIn.Value, cancel);
         }
@@ -93,7 +82,7 @@ public sealed class SignIns
     /// <summary>Lists an account's active sign-ins, most recently used first.</summary>
     public async Task<IReadOnlyList<SignIn>> ListForAccount(Guid account, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryActive(db, account)
             .OrderByDescending(row => row.SeenAt).ThenByDescending(row => row.Id)
             .Select(row => new SignIn(row.Id, row.Browser, row.At, row.SeenAt))
@@ -101,21 +90,21 @@ public sealed class SignIns
     }
 
     /// <summary>Ends one sign-in of an account.</summary>
-    public Task End(Guid account, Guid signIn, CancellationToken cancel = default) => _transactions.Run(
+    public Task End(Guid account, Guid signIn, CancellationToken cancel = default) => transactions.Run(
         db => db.SignIns.Where(row => row.AccountId == account && row.Id == signIn).ExecuteDeleteAsync(), cancel);
 
     /// <summary>Deletes expired sign-ins.</summary>
     /// <returns>The number of sign-ins deleted.</returns>
     public Task<int> DeleteExpired(CancellationToken cancel = default)
     {
-        var cutoff = _time.GetNow() - Lifetime;
-        return _transactions.Run(db => db.SignIns.Where(row => row.At <= cutoff).ExecuteDeleteAsync(), cancel);
+        var cutoff = time.GetNow() - Lifetime;
+        return transactions.Run(db => db.SignIns.Where(row => row.At <= cutoff).ExecuteDeleteAsync(), cancel);
     }
 
     /// <summary>Queries an account's valid sign-ins. A blocked account has none.</summary>
     internal IQueryable<SignInRow> QueryActive(InterviewDb db, Guid account)
     {
-        var cutoff = _time.GetNow() - Lifetime;
+        var cutoff = time.GetNow() - Lifetime;
         return db.SignIns
             .Where(row => row.AccountId == account && row.At > cutoff)
             .Where(row => db.Accounts.Any(
@@ -126,10 +115,10 @@ public sealed class SignIns
         db.Accounts.Where(row => row.Id == account)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.SeenAt, now));
 
-    private Task<int> UpdateLastSeen(Guid account, Guid signIn, CancellationToken cancel) => _transactions.Run(
+    private Task<int> UpdateLastSeen(Guid account, Guid signIn, CancellationToken cancel) => transactions.Run(
         async db =>
         {
-            var now = _time.GetNow();
+            var now = time.GetNow();
             await db.SignIns.Where(row => row.Id == signIn)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.SeenAt, now));
             return await UpdateAccountLastSeen(db, account, now);

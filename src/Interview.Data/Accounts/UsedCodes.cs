@@ -6,22 +6,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Accounts;
 
 /// <summary>Prevents replay of authenticator codes: each code works once across all servers.</summary>
-public sealed class UsedCodes
+public sealed class UsedCodes(ITransactionRunner transactions, TimeProvider time)
 {
     /// <summary>The token name, which appears in data exports. The code is stored in the provider column.</summary>
     private const string Name = "UsedCode";
 
     /// <summary>Longer than any code is valid, which is a minute at most.</summary>
     private static readonly TimeSpan Retention = TimeSpan.FromMinutes(5);
-
-    private readonly ITransactionRunner _transactions;
-    private readonly TimeProvider _time;
-
-    internal UsedCodes(ITransactionRunner transactions, TimeProvider time)
-    {
-        _transactions = transactions;
-        _time = time;
-    }
 
     /// <summary>Marks a valid code as used. Only one of several concurrent calls succeeds.</summary>
     /// <param name="code">The code as it was typed.</param>
@@ -32,14 +23,14 @@ public sealed class UsedCodes
             return AccountOutcome.InvalidCode;
         }
 
-        return await _transactions.Run(db => MarkUsed(db, account, number), cancel);
+        return await transactions.Run(db => MarkUsed(db, account, number), cancel);
     }
 
     private async Task<AccountOutcome> MarkUsed(InterviewDb db, Guid account, int number)
     {
         // Stored as a number, so 012345 and 12345 are the same code.
         var code = number.ToString(CultureInfo.InvariantCulture);
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var at = FormatUnixSeconds(now);
         var oldest = FormatUnixSeconds(now - Retention);
         await db.Database.ExecuteSqlAsync(

@@ -10,25 +10,16 @@ using Microsoft.EntityFrameworkCore.Query;
 namespace Interview.Data.Accounts;
 
 /// <summary>Performs operator actions on accounts, and logs each action in the same transaction.</summary>
-public sealed class UserActs
+public sealed class UserActs(ITransactionRunner transactions, TimeProvider time)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly TimeProvider _time;
-
-    internal UserActs(ITransactionRunner transactions, TimeProvider time)
-    {
-        _transactions = transactions;
-        _time = time;
-    }
-
     /// <summary>Creates an account with a confirmed address, and with no way to sign in yet.</summary>
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The account's ID, or null if the email address is already registered.</returns>
-    public Task<Guid?> Add(string email, Guid? by, CancellationToken cancel = default) => _transactions.Run(
+    public Task<Guid?> Add(string email, Guid? by, CancellationToken cancel = default) => transactions.Run(
         async db =>
         {
-            var now = _time.GetNow();
+            var now = time.GetNow();
             var normalized = UserDirectory.NormalizeEmail(email);
             if (await db.Accounts.AnyAsync(account => account.NormalizedEmail == normalized))
             {
@@ -57,7 +48,7 @@ public sealed class UserActs
     /// <param name="by">The operator; null for a command on the server.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<AccountOutcome> Perform(UserAct act, Guid account, Guid? by, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             await db.LockUser(account);
             var removesAccess = act is UserAct.Block or UserAct.Delete or UserAct.RemoveOperator;
@@ -77,7 +68,7 @@ public sealed class UserActs
                 await Update(db, account, row => row.SetProperty(user => user.EmailConfirmed, true));
             }
 
-            var now = _time.GetNow();
+            var now = time.GetNow();
             await Apply(db, act, account, now);
             await WriteAuditEntry(db, act, account, by, now);
             return AccountOutcome.Succeeded;

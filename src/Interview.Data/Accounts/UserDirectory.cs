@@ -6,19 +6,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Accounts;
 
 /// <summary>Finds accounts and candidates for operators.</summary>
-public sealed class UserDirectory
+public sealed class UserDirectory(IDbContextFactory<InterviewDb> contexts)
 {
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal UserDirectory(IDbContextFactory<InterviewDb> contexts)
-    {
-        _contexts = contexts;
-    }
-
     /// <summary>Counts the accounts that match a search.</summary>
     public async Task<int> Count(UserSearch search, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryMatching(db, search).CountAsync(cancel);
     }
 
@@ -26,7 +19,7 @@ public sealed class UserDirectory
     public async Task<IReadOnlyList<UserSummary>> Search(
         UserSearch search, int skip, int take, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
 
         // Accounts unused since the upgrade have no last-seen time, so fall back to their sign-ins.
         var seen = QueryMatching(db, search).Select(account => new
@@ -61,7 +54,7 @@ public sealed class UserDirectory
     /// <summary>Lists an account's audit entries, newest first. They outlive the account.</summary>
     public async Task<IReadOnlyList<UserActEntry>> ListAuditEntries(Guid account, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.UserActs.WithoutFormerIds()
             .Where(row => row.Subject == account)
             .OrderByDescending(row => row.Id)
@@ -77,7 +70,7 @@ public sealed class UserDirectory
     public async Task<IReadOnlyList<CandidateDataHolder>> ListCandidates(
         string email, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
 
         // Compared here, because SQLite ignores case only for ASCII letters.
         var ids = await db.Candidates.Select(row => new { row.Id, row.Email }).AsAsyncEnumerable()

@@ -12,7 +12,11 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Data.Bookmarks;
 
 /// <summary>Stores bookmarks, private notes, and read marks for learners, with or without an account.</summary>
-public sealed class SavedItemStore : IDisposable
+public sealed class SavedItemStore(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    IQueryRunner queries,
+    TimeProvider time) : IDisposable
 {
     /// <summary>The maximum length of a note, in characters.</summary>
     public const int MaxNoteLength = 4000;
@@ -22,10 +26,6 @@ public sealed class SavedItemStore : IDisposable
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(1);
 
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedItems });
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly IQueryRunner _queries;
-    private readonly TimeProvider _time;
 
     private readonly Func<InterviewDb, Guid, string, Task<SavedItem?>> _findQuery = EF.CompileAsyncQuery(
         (InterviewDb db, Guid user, string item) => db.KeptItems
@@ -38,18 +38,6 @@ public sealed class SavedItemStore : IDisposable
             .Where(row => row.UserId == user)
             .OrderByDescending(row => row.ChangedAt)
             .Select(row => new SavedItem(row.Item, row.IsBookmarked, row.IsRead, row.Note != null)));
-
-    internal SavedItemStore(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        IQueryRunner queries,
-        TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _queries = queries;
-        _time = time;
-    }
 
     /// <summary>Lists a learner's bookmarked, read, or annotated items, most recently changed first.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
@@ -88,7 +76,7 @@ public sealed class SavedItemStore : IDisposable
     public async Task<IReadOnlyDictionary<string, DateTimeOffset>> GetReadTimes(
         Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.KeptItems.Where(row => row.UserId == user && row.IsRead)
             .Select(row => new { row.Item, row.ChangedAt })
             .ToDictionaryAsync(row => row.Item, row => row.ChangedAt, StringComparer.Ordinal, cancel);
@@ -97,13 +85,13 @@ public sealed class SavedItemStore : IDisposable
     /// <summary>
     /// Returns a learner's bookmark, read mark, and note status for an item, or null if there's none.
     /// </summary>
-    public Task<SavedItem?> Find(Guid user, string item) => _queries.Run(db => _findQuery(db, user, item));
+    public Task<SavedItem?> Find(Guid user, string item) => queries.Run(db => _findQuery(db, user, item));
 
     /// <summary>Returns a learner's notes on the given items, keyed by item.</summary>
     public async Task<IReadOnlyDictionary<string, string>> GetNotes(
         Guid user, IReadOnlyCollection<string> items, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.KeptItems
             .Where(row => row.UserId == user && items.Contains(row.Item) && row.Note != null)
             .ToDictionaryAsync(row => row.Item, row => row.Note!, StringComparer.Ordinal, cancel);
@@ -111,14 +99,14 @@ public sealed class SavedItemStore : IDisposable
 
     /// <summary>Adds or removes a bookmark.</summary>
     public Task Bookmark(Guid user, string item, bool isBookmarked, CancellationToken cancel = default) =>
-        _transactions.Run(
+        transactions.Run(
             async db =>
             {
                 await Change(db, user, [item], rows => rows.SetProperty(row => row.IsBookmarked, isBookmarked));
                 await DeletionLog.Remove(db, DeletionKind.Bookmark, user, item);
                 if (!isBookmarked)
                 {
-                    await DeletionLog.Add(db, DeletionKind.Bookmark, user, _time.GetNow(), item);
+                    await DeletionLog.Add(db, DeletionKind.Bookmark, user, time.GetNow(), item);
                 }
             },
             cancel);
@@ -126,7 +114,7 @@ public sealed class SavedItemStore : IDisposable
     /// <summary>Marks items as read, or as not read.</summary>
     public Task MarkRead(
         Guid user, IReadOnlyCollection<string> items, bool isRead, CancellationToken cancel = default) =>
-        _transactions.Run(
+        transactions.Run(
             async db =>
             {
                 var deleted = await Change(db, user, items, rows => rows.SetProperty(row => row.IsRead, isRead));
@@ -145,7 +133,7 @@ public sealed class SavedItemStore : IDisposable
 
     /// <summary>Saves a note, replacing any previous one. Blank text deletes the note.</summary>
     public Task<NoteOutcome> SaveNote(Guid user, string item, string note, CancellationToken cancel = default) =>
-        _transactions.Run(
+        transactions.Run(
             async db =>
             {
                 var saved = await db.KeptItems.Where(row => row.UserId == user && row.Item == item)
@@ -160,7 +148,7 @@ public sealed class SavedItemStore : IDisposable
                 await Change(db, user, [item], rows => rows.SetProperty(row => row.Note, text));
                 if (text is null)
                 {
-                    await DeletionLog.Add(db, DeletionKind.Note, user, _time.GetNow(), item);
+                    await DeletionLog.Add(db, DeletionKind.Note, user, time.GetNow(), item);
                 }
 
                 return NoteOutcome.Succeeded;
@@ -213,14 +201,14 @@ public sealed class SavedItemStore : IDisposable
     }
 
     private async Task<ImmutableArray<SavedItem>> ListStored(Guid user, CancellationToken cancel) =>
-        [.. await _queries.Run(async db => await _listQuery(db, user).ToListAsync(cancel))];
+        [.. await queries.Run(async db => await _listQuery(db, user).ToListAsync(cancel))];
 
     private async Task<int> Change(
         InterviewDb db, Guid user, IReadOnlyCollection<string> items, Action<UpdateSettersBuilder<KeptItemRow>> change)
     {
         // Another device may update the same item concurrently.
         await db.LockUser(user);
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var rows = db.KeptItems.Where(row => row.UserId == user && items.Contains(row.Item));
         var known = await rows.Select(row => row.Item).ToListAsync();
         db.KeptItems.AddRange(items.Except(known, StringComparer.Ordinal)

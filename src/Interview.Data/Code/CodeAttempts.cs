@@ -8,24 +8,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Code;
 
 /// <summary>Stores learners' attempts at coding exercises, as ordinary answers with a verdict.</summary>
-public sealed class CodeAttempts
+public sealed class CodeAttempts(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The maximum number of attempts listed per exercise.</summary>
     public const int MaxListed = 50;
 
     /// <summary>Attempts closer together than this count as tries of one answer.</summary>
     private static readonly TimeSpan MaxGapBetweenTries = TimeSpan.FromHours(1);
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal CodeAttempts(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
 
     /// <summary>Saves judged code as an answer.</summary>
     /// <param name="code">The code, as it was typed.</param>
@@ -43,7 +33,7 @@ public sealed class CodeAttempts
             return CodeAttemptOutcome.InvalidCode;
         }
 
-        return await _transactions.Run(db => Add(db, user, exercise, response, verdict), cancel);
+        return await transactions.Run(db => Add(db, user, exercise, response, verdict), cancel);
     }
 
     /// <summary>Lists a learner's latest attempts at an exercise, newest first.</summary>
@@ -51,7 +41,7 @@ public sealed class CodeAttempts
     public async Task<IReadOnlyList<CodeAttempt>> ListRecent(
         Guid user, string exercise, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var rows = await QueryNewestFirst(db, user, exercise).Take(MaxListed).ToListAsync(cancel);
         return rows.ConvertAll(row => new CodeAttempt(row.At, row.Response, StoredVerdicts.Find(row)!.Value));
     }
@@ -60,7 +50,7 @@ public sealed class CodeAttempts
     public async Task<IReadOnlyDictionary<string, ExerciseStatus>> GetStatuses(
         Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryJudged(db, user)
             .GroupBy(row => row.QuestionId)
             .Select(rows => new
@@ -111,7 +101,7 @@ public sealed class CodeAttempts
             return CodeAttemptOutcome.NotFound;
         }
 
-        var now = _time.GetNow();
+        var now = time.GetNow();
         await QuestionSnapshots.Save(db, exercise);
         await AttemptLog.Add(db, new AttemptRow
         {

@@ -6,17 +6,11 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Data.Code;
 
 /// <summary>Validates teams' coding exercises with the judge, as <c>lint</c> does for the question bank.</summary>
-public sealed class ExerciseProofs : IDisposable
+public sealed class ExerciseProofs(IJudgeQueue queue) : IDisposable
 {
     private const int MaxCacheSize = 1000;
 
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCacheSize });
-    private readonly IJudgeQueue _queue;
-
-    internal ExerciseProofs(IJudgeQueue queue)
-    {
-        _queue = queue;
-    }
 
     /// <summary>Returns the errors that the judge finds in a coding exercise; empty for other question types.</summary>
     /// <param name="author">The user who's waiting for the result.</param>
@@ -29,7 +23,7 @@ public sealed class ExerciseProofs : IDisposable
         }
 
         var faults = _cache.Get<Fault[]>(exercise.ContentHash)
-            ?? await _queue.Run(author, stop => exercise.Prove(stop).ToArray(), cancel);
+            ?? await queue.Run(author, stop => exercise.Prove(stop).ToArray(), cancel);
         if (faults is null)
         {
             return [new Fault($"questions/{exercise.Id}.md", 1, "The judge is busy.", "Try again in a moment.")];

@@ -12,39 +12,22 @@ namespace Interview.Data.Code;
 /// Judges code answers in an assessment. Code is autosaved, and the final version is judged at the end, whether or not
 /// the candidate tested it. If it fails, the last version that passed a test counts.
 /// </summary>
-public sealed partial class SessionCode
+public sealed partial class SessionCode(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    QuestionSnapshots questions,
+    IJudgeQueue queue,
+    TimeProvider time,
+    ILogger<SessionCode> log)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly QuestionSnapshots _questions;
-    private readonly IJudgeQueue _queue;
-    private readonly TimeProvider _time;
-    private readonly ILogger _log;
-
-    internal SessionCode(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        QuestionSnapshots questions,
-        IJudgeQueue queue,
-        TimeProvider time,
-        ILogger<SessionCode> log)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _questions = questions;
-        _queue = queue;
-        _time = time;
-        _log = log;
-    }
-
     /// <summary>Tests code during a session, and saves it if it passes. Returns null if the judge is busy.</summary>
     public async Task<Judgment?> Test(
         Guid session, CodeQuestion exercise, string code, CancellationToken cancel = default)
     {
-        var judgment = await _queue.RunForCandidate(session, stop => exercise.Judge(code, stop), cancel);
+        var judgment = await queue.RunForCandidate(session, stop => exercise.Judge(code, stop), cancel);
         if (judgment is { Verdict: Verdict.Holds } && exercise.Read(code).Response is { } response)
         {
-            await _transactions.Run(db => SavePassingCode(db, session, exercise, response), CancellationToken.None);
+            await transactions.Run(db => SavePassingCode(db, session, exercise, response), CancellationToken.None);
         }
 
         return judgment;
@@ -63,12 +46,12 @@ public sealed partial class SessionCode
 
             if (judgment.Fault is { } fault)
             {
-                LogFault(_log, fault, row.QuestionId);
+                LogFault(log, fault, row.QuestionId);
             }
 
             // A gap in the judge isn't the candidate's mistake, so a reviewer decides.
             var verdict = judgment.IsUnsupported ? Verdict.Unknown : judgment.Verdict;
-            await _transactions.Run(db => SaveVerdict(db, row, verdict), cancel);
+            await transactions.Run(db => SaveVerdict(db, row, verdict), cancel);
         }
 
         return true;
@@ -118,14 +101,14 @@ public sealed partial class SessionCode
             return new Judgment(Verdict.Unknown, "");
         }
 
-        return await _queue.Run(asker: null, stop => exercise.Judge(code, stop), cancel);
+        return await queue.Run(asker: null, stop => exercise.Judge(code, stop), cancel);
     }
 
     private async Task SavePassingCode(InterviewDb db, Guid session, CodeQuestion exercise, string code)
     {
         await db.LockSession(session);
         var row = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == session);
-        if (row is null || !row.AcceptsText(_time.GetNow()))
+        if (row is null || !row.AcceptsText(time.GetNow()))
         {
             return;
         }
@@ -138,11 +121,11 @@ public sealed partial class SessionCode
     private async Task<List<(AttemptRow Row, CodeQuestion? Exercise)>> LoadPending(
         Guid session, CancellationToken cancel)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var waiting = new List<(AttemptRow, CodeQuestion?)>();
         foreach (var row in await QueryPending(db, session).ToListAsync(cancel))
         {
-            var question = await _questions.Load(db, row.QuestionId, row.ContentHash, cancel);
+            var question = await questions.Load(db, row.QuestionId, row.ContentHash, cancel);
             waiting.Add((row, question as CodeQuestion));
         }
 

@@ -6,7 +6,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Drafts;
 
 /// <summary>Stores autosaved form input until it's submitted. A draft is visible only to its author.</summary>
-public sealed class FormDrafts
+public sealed class FormDrafts(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The maximum length of a draft's name, in characters.</summary>
     public const int MaxNameLength = 300;
@@ -20,21 +21,10 @@ public sealed class FormDrafts
 
     private static readonly TimeSpan RetentionPeriod = TimeSpan.FromDays(30);
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal FormDrafts(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
-
     /// <summary>Returns a user's draft of a form, or an empty draft if there's none.</summary>
     public async Task<Draft> Find(Guid user, string name, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryByName(db, user, name)
             .Select(row => new Draft(row.Text, row.Number))
             .SingleOrDefaultAsync(cancel)
@@ -47,7 +37,7 @@ public sealed class FormDrafts
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The current draft, or null if its subject is gone or the write would exceed a storage limit.</returns>
     public Task<Draft?> Write(Guid user, string name, Draft draft, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             await db.LockUser(user);
             if (name.Length > MaxNameLength || !await DraftSubjects.TryLock(db, user, name))
@@ -75,7 +65,7 @@ public sealed class FormDrafts
                 Name = name,
                 Text = after.Text,
                 Number = after.Number,
-                ChangedAt = _time.GetNow(),
+                ChangedAt = time.GetNow(),
             });
             await db.SaveChangesAsync();
             await UpdateDeletionLog(db, user, name, before, after);
@@ -83,7 +73,7 @@ public sealed class FormDrafts
         }, cancel);
 
     /// <summary>Empties the draft of a form that was sent, unless more was typed since.</summary>
-    public Task Clear(Guid user, string name, int number, CancellationToken cancel = default) => _transactions.Run(
+    public Task Clear(Guid user, string name, int number, CancellationToken cancel = default) => transactions.Run(
         db => QueryByName(db, user, name).Where(row => row.Number == number)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.Text, "")),
         cancel);
@@ -91,8 +81,8 @@ public sealed class FormDrafts
     /// <summary>Deletes drafts unchanged for 30 days, and returns the number deleted.</summary>
     public Task<int> DeleteExpired(CancellationToken cancel = default)
     {
-        var oldest = _time.GetNow() - RetentionPeriod;
-        return _transactions.Run(db => db.Drafts.Where(row => row.ChangedAt < oldest).ExecuteDeleteAsync(), cancel);
+        var oldest = time.GetNow() - RetentionPeriod;
+        return transactions.Run(db => db.Drafts.Where(row => row.ChangedAt < oldest).ExecuteDeleteAsync(), cancel);
     }
 
     /// <summary>Deletes the users' drafts of forms whose names contain the ID.</summary>
@@ -156,7 +146,7 @@ public sealed class FormDrafts
 
         if (after.Text.Length == 0)
         {
-            await DeletionLog.Add(db, DeletionKind.Draft, user, _time.GetNow(), name);
+            await DeletionLog.Add(db, DeletionKind.Draft, user, time.GetNow(), name);
         }
         else if (before.Text.Length == 0)
         {

@@ -10,7 +10,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Emails;
 
 /// <summary>The email outbox. Each email reaches the mail server at least once, is rejected, or expires.</summary>
-public sealed class EmailQueue
+public sealed class EmailQueue(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    IDataProtectionProvider protection)
 {
     /// <summary>The maximum time for which delivery is retried (RFC 5321, 4.5.4.1).</summary>
     public static readonly TimeSpan MaxLifetime = TimeSpan.FromDays(4);
@@ -21,22 +25,7 @@ public sealed class EmailQueue
     /// <summary>The delay in minutes after each failed attempt. The last one repeats.</summary>
     private static readonly ImmutableArray<int> RetryDelaysMinutes = [1, 5, 15, 30];
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly IDataProtector _protector;
-
-    internal EmailQueue(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        IDataProtectionProvider protection)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _protector = protection.CreateProtector("emails");
-    }
+    private readonly IDataProtector _protector = protection.CreateProtector("emails");
 
     /// <summary>Queues an email for sending.</summary>
     /// <param name="account">The account whose deletion also deletes the email, or null if there's none yet.</param>
@@ -45,18 +34,18 @@ public sealed class EmailQueue
     public Task Add(Email email, Guid? account, TimeSpan lifetime, CancellationToken cancel = default)
     {
         var encrypted = Protect(email);
-        return _transactions.Run(db =>
+        return transactions.Run(db =>
         {
-            db.Emails.Add(CreateRow(encrypted, _time.GetNow(), lifetime, account));
+            db.Emails.Add(CreateRow(encrypted, time.GetNow(), lifetime, account));
             return db.SaveChangesAsync();
         }, cancel);
     }
 
     /// <summary>Performs a disk write like <see cref="Add"/>, without queuing an email.</summary>
     /// <remarks>It takes as long as a real write, so that response times don't reveal who has an account.</remarks>
-    public Task SimulateAdd(CancellationToken cancel = default) => _transactions.Run(async db =>
+    public Task SimulateAdd(CancellationToken cancel = default) => transactions.Run(async db =>
     {
-        var row = CreateRow([], _time.GetNow(), TimeSpan.Zero);
+        var row = CreateRow([], time.GetNow(), TimeSpan.Zero);
         db.Emails.Add(row);
         await db.SaveChangesAsync();
         return await db.Emails.Where(emailRow => emailRow.Id == row.Id).ExecuteDeleteAsync();
@@ -66,14 +55,14 @@ public sealed class EmailQueue
     /// <remarks>Invitations come last, because they're sent in bulk and no user is actively waiting for one.</remarks>
     public async Task<DueEmail?> Take(CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var due = db.Emails.Where(row => row.DueAt <= now).OrderBy(row => row.CandidateId != null)
             .ThenBy(row => row.DueAt);
         while (await due.FirstOrDefaultAsync(cancel) is { } next)
         {
             // If two senders race, only one updates the row.
-            var taken = await _transactions.Run(
+            var taken = await transactions.Run(
                 work => work.Emails.Where(row => row.Id == next.Id && row.Tries == next.Tries)
                     .ExecuteUpdateAsync(rows => rows
                         .SetProperty(row => row.DueAt, now + Lease)
@@ -91,11 +80,11 @@ public sealed class EmailQueue
 
     /// <summary>Records a send attempt's outcome. A delayed email is rescheduled; any other is deleted.</summary>
     public Task RecordOutcome(
-        Guid email, EmailState state, CancellationToken cancel = default) => _transactions.Run(async db =>
+        Guid email, EmailState state, CancellationToken cancel = default) => transactions.Run(async db =>
     {
         var emailQuery = db.Emails.Where(row => row.Id == email);
         var invited = QueryRecipient(db, emailQuery.Where(row => row.Later == null));
-        await InvitationStore.Apply(db, invited, _time.GetNow(), invitation => invitation.RecordEmail(state));
+        await InvitationStore.Apply(db, invited, time.GetNow(), invitation => invitation.RecordEmail(state));
         var aboutTest = emailQuery.Where(row => row.Later == FollowUpEmailKind.Decision && row.InterviewId == null);
         await InvitationStore.SetDecisionEmailState(QueryRecipient(db, aboutTest), state);
         await db.LiveInterviews.Where(interview => emailQuery.Select(row => row.InterviewId).Contains(interview.Id))
@@ -107,7 +96,7 @@ public sealed class EmailQueue
 
         var tries = await emailQuery.Select(row => row.Tries).SingleOrDefaultAsync();
         var delayIndex = Math.Clamp(tries, 1, RetryDelaysMinutes.Length) - 1;
-        var dueAt = _time.GetNow().AddMinutes(RetryDelaysMinutes[delayIndex]);
+        var dueAt = time.GetNow().AddMinutes(RetryDelaysMinutes[delayIndex]);
         return await emailQuery.ExecuteUpdateAsync(rows => rows.SetProperty(row => row.DueAt, dueAt));
     }, cancel);
 

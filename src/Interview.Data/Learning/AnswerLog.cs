@@ -14,23 +14,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Learning;
 
 /// <summary>Reads a learner's answer history, from which all progress data is derived.</summary>
-public sealed class AnswerLog
+public sealed class AnswerLog(
+    IDbContextFactory<InterviewDb> contexts, LearnerStates states, IQuestionSource bank, TimeProvider time)
 {
     private static readonly DateTimeOffset EndOfTime = new(9999, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly LearnerStates _states;
-    private readonly QuestionSnapshots _questions;
-    private readonly TimeProvider _time;
-
-    internal AnswerLog(
-        IDbContextFactory<InterviewDb> contexts, LearnerStates states, IQuestionSource bank, TimeProvider time)
-    {
-        _contexts = contexts;
-        _states = states;
-        _questions = new QuestionSnapshots(bank);
-        _time = time;
-    }
+    private readonly QuestionSnapshots _questions = new(bank);
 
     /// <summary>Lists a learner's answers, oldest first.</summary>
     /// <remarks>
@@ -42,13 +31,13 @@ public sealed class AnswerLog
         (await ReadFrom(user, DateTimeOffset.UnixEpoch, cancel)).Answers;
 
     /// <summary>Gets the state of a learner's old answers, or null if they've answered nothing.</summary>
-    internal async Task<AnswerRevision?> GetRevision(Guid user) => (await _states.Get(user)).AnswerRevision;
+    internal async Task<AnswerRevision?> GetRevision(Guid user) => (await states.Get(user)).AnswerRevision;
 
     /// <summary>Returns the seed of the question variant for each of a learner's answers to a question.</summary>
     /// <param name="question">The question's id.</param>
     public async Task<IReadOnlyList<ulong>> ListSeeds(Guid user, string question, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var seeds = await db.Attempts
             .Where(attempt => attempt.UserId == user && attempt.QuestionId == question)
             .Select(attempt => attempt.Seed)
@@ -62,7 +51,7 @@ public sealed class AnswerLog
     public async Task<(Question Question, string Response)?> FindResponse(
         Guid user, string question, DateTimeOffset at, bool isInExam, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var attempts = await db.Attempts
             .Where(row => row.UserId == user && row.QuestionId == question && row.At >= at)
             .OrderBy(row => row.At)
@@ -92,8 +81,8 @@ public sealed class AnswerLog
 
     private async Task<AnswerRange> Read(Guid user, DateTimeOffset start, DateTimeOffset end, CancellationToken cancel)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var now = _time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
 
         // The attempts are read first, so that none of them can belong to a session that started in between.
         var attempts = await LoadAttempts(db, user, start, end, cancel);

@@ -5,25 +5,16 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Learning;
 
 /// <summary>Reads anonymous scores from users' first runs of a quiz. Later runs are biased by practice.</summary>
-public sealed class FirstRuns
+public sealed class FirstRuns(IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal FirstRuns(IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _contexts = contexts;
-        _time = time;
-    }
-
     /// <summary>Returns each user's per-question scores from their first run of the quiz's current version.</summary>
     /// <param name="quiz">The quiz's slug.</param>
     /// <param name="questions">The ids of its questions, in order.</param>
     public async Task<IReadOnlyList<IReadOnlyList<double>>> ListScores(
         string quiz, IReadOnlyList<string> questions, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var fullRuns = db.Sessions.Where(session => session.Quiz == quiz
             && db.SessionItems.Count(item => item.SessionId == session.Id) == questions.Count);
         var firstRuns = fullRuns.Where(session => (session.FinishedAt != null || session.Deadline <= now)

@@ -5,19 +5,13 @@ using Microsoft.Extensions.Caching.Memory;
 namespace Interview.Data.Learning;
 
 /// <summary>Caches learners' per-question skill records for display, until their revision changes.</summary>
-public sealed class KnownSkills : IDisposable
+public sealed class KnownSkills(Learners learners) : IDisposable
 {
     private const int MaxCachedSkills = 500_000;
 
     private static readonly TimeSpan CacheDuration = TimeSpan.FromMinutes(1);
 
-    private readonly Learners _learners;
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = MaxCachedSkills });
-
-    internal KnownSkills(Learners learners)
-    {
-        _learners = learners;
-    }
 
     /// <summary>Returns a learner's skill record for each answered question, keyed by question ID.</summary>
     /// <param name="state">The learner's state, or null if no learner exists yet.</param>
@@ -31,7 +25,7 @@ public sealed class KnownSkills : IDisposable
 
         if (!_cache.TryGetValue(state.Revision, out IReadOnlyDictionary<string, SkillRecord>? skills))
         {
-            var learner = await _learners.Read(state.User, cancel);
+            var learner = await learners.Read(state.User, cancel);
             skills = learner.Answers.Skills;
             _cache.Set(state.Revision, skills, new MemoryCacheEntryOptions
             {

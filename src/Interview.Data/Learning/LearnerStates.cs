@@ -8,11 +8,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Learning;
 
 /// <summary>Reads a <see cref="LearnerState"/> in one query, which sees every node's writes.</summary>
-public sealed class LearnerStates
+public sealed class LearnerStates(IQueryRunner queries, TimeProvider time)
 {
-    private readonly IQueryRunner _queries;
-    private readonly TimeProvider _time;
-
     // Max uses the index of attempts, whereas PostgreSQL may scan them for Any.
     private readonly Func<InterviewDb, Guid, DateTimeOffset, Task<StateRow?>> _find =
         EF.CompileAsyncQuery((InterviewDb db, Guid user, DateTimeOffset now) => (
@@ -38,17 +35,11 @@ public sealed class LearnerStates
                 IsTeamMember = db.Members.Any(member => member.UserId == user),
             }).FirstOrDefault());
 
-    internal LearnerStates(IQueryRunner queries, TimeProvider time)
-    {
-        _queries = queries;
-        _time = time;
-    }
-
     /// <summary>Reads a learner's state. An unknown learner has the defaults.</summary>
     public async Task<LearnerState> Get(Guid user)
     {
-        var now = _time.GetNow();
-        var row = await _queries.Run(db => _find(db, user, now));
+        var now = time.GetNow();
+        var row = await queries.Run(db => _find(db, user, now));
         var revision = new LearnerRevision(user, row?.Revision, row?.NextDeadline);
         if (row is null)
         {

@@ -3,16 +3,10 @@ using Interview.Data.Preferences;
 namespace Interview.Data.Learning;
 
 /// <summary>Loads learners' progress from a projection of their answers.</summary>
-public sealed class Learners : IDisposable
+public sealed class Learners(AnswerLog log, SavedSettings settings, TimeProvider time) : IDisposable
 {
-    private readonly AnswerProjection<AnswerSummary> _projection;
-    private readonly SavedSettings _settings;
-
-    internal Learners(AnswerLog log, SavedSettings settings, TimeProvider time)
-    {
-        _projection = new(log, time, summary => summary.Size);
-        _settings = settings;
-    }
+    private readonly AnswerProjection<AnswerSummary> _projection = new(log, time, summary => summary.Size);
+    private readonly SavedSettings _settings = settings;
 
     /// <summary>Loads a learner's current settings and the summary of their answers.</summary>
     public async Task<Learner> Read(Guid user, CancellationToken cancel = default)

@@ -11,30 +11,15 @@ namespace Interview.Data.Mocks;
 /// Runs coding rounds: mock interviews based on an exercise. The first stage is writing the code, and the second is a
 /// follow-up question.
 /// </summary>
-public sealed class CodingRounds
+public sealed class CodingRounds(
+    MockSessions sessions,
+    CodeAttempts attempts,
+    IJudgeQueue queue,
+    IQuestionSource bank,
+    IDbContextFactory<InterviewDb> contexts)
 {
     /// <summary>The maximum number of attempts per round.</summary>
     public const int MaxAttempts = 100;
-
-    private readonly MockSessions _sessions;
-    private readonly CodeAttempts _attempts;
-    private readonly IJudgeQueue _queue;
-    private readonly IQuestionSource _bank;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal CodingRounds(
-        MockSessions sessions,
-        CodeAttempts attempts,
-        IJudgeQueue queue,
-        IQuestionSource bank,
-        IDbContextFactory<InterviewDb> contexts)
-    {
-        _sessions = sessions;
-        _attempts = attempts;
-        _queue = queue;
-        _bank = bank;
-        _contexts = contexts;
-    }
 
     /// <summary>
     /// Judges the candidate's code, and records the attempt in the round and in their answer history.
@@ -46,13 +31,13 @@ public sealed class CodingRounds
     public async Task<string?> Submit(Guid user, Guid id, string typed, CancellationToken cancel = default)
     {
         const string Closed = "This timed exercise doesn't accept any more attempts.";
-        var session = await _sessions.Find(user, id, cancel);
+        var session = await sessions.Find(user, id, cancel);
         if (session is null)
         {
             return Closed;
         }
 
-        var exercise = _bank.FindExercise(session);
+        var exercise = bank.FindExercise(session);
         if (exercise is null || !AcceptsAttempts(session))
         {
             return Closed;
@@ -69,15 +54,15 @@ public sealed class CodingRounds
             return "That's the code of your last attempt. Change it first.";
         }
 
-        var attempt = await _queue.Run(user, stop => Judge(exercise, code, stop), cancel);
+        var attempt = await queue.Run(user, stop => Judge(exercise, code, stop), cancel);
         if (attempt is null)
         {
             return "The judge is busy. Try again in a moment.";
         }
 
         var judged = new NewMockEvent(MockRole.Candidate, MockEventKind.Judged, attempt.ToJson());
-        await _attempts.Record(user, exercise, code, attempt.Verdict, cancel);
-        var outcome = await _sessions.Add(
+        await attempts.Record(user, exercise, code, attempt.Verdict, cancel);
+        var outcome = await sessions.Add(
             user, id, current => IsSameAsLastAttempt(current, code) ? [] : [judged], cancel);
         return outcome == MockOutcome.Succeeded ? null : Closed;
     }
@@ -86,7 +71,7 @@ public sealed class CodingRounds
     /// <param name="user">The candidate or the interviewer.</param>
     public async Task<IReadOnlySet<Guid>> ListSolvedIds(Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await MockSeats.QueryForUser(db, user)
             .Where(row => db.MockEvents.Any(eventRow => eventRow.SessionId == row.Id
                 && eventRow.Kind == MockEventKind.Judged

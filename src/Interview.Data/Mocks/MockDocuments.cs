@@ -7,21 +7,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>Reads and edits a mock interview's notes, estimates, whiteboard, and code.</summary>
-public sealed class MockDocuments
+public sealed class MockDocuments(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The maximum length of a document, in characters (about 30,000 words).</summary>
     public const int MaxLength = MockRules.MaxDocumentLength;
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal MockDocuments(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
 
     /// <summary>Saves a document. After the interview ends, only <see cref="DocumentText.LateText"/> changes.</summary>
     /// <param name="id">The interview.</param>
@@ -40,8 +30,8 @@ public sealed class MockDocuments
         }
 
         // Read the time before the transaction, so that waiting for the database doesn't make a save late.
-        var now = _time.GetNow();
-        return await _transactions.Run<MockCommandResult<DocumentText>>(async db =>
+        var now = time.GetNow();
+        return await transactions.Run<MockCommandResult<DocumentText>>(async db =>
         {
             var access = await LockForWriting(db, user, id, paper);
             if (access != MockOutcome.Succeeded)
@@ -76,7 +66,7 @@ public sealed class MockDocuments
             return [];
         }
 
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var versions = await DocumentVersions.Query(db, session.Id, paper)
             .Select(row => new DocumentVersion(row.Number, row.Text, row.Until))
             .ToListAsync(cancel);
@@ -87,7 +77,7 @@ public sealed class MockDocuments
     /// <returns>The restored text.</returns>
     public Task<MockCommandResult<DocumentText>> Restore(
         Guid user, Guid id, MockDocument paper, int version, CancellationToken cancel = default) =>
-        _transactions.Run<MockCommandResult<DocumentText>>(async db =>
+        transactions.Run<MockCommandResult<DocumentText>>(async db =>
         {
             var access = await LockForWriting(db, user, id, paper);
             if (access != MockOutcome.Succeeded)
@@ -102,14 +92,14 @@ public sealed class MockDocuments
                 return new(MockOutcome.NotFound);
             }
 
-            var before = await MockDocumentStore.FindLatest(db, id, paper, _time.GetNow());
+            var before = await MockDocumentStore.FindLatest(db, id, paper, time.GetNow());
             if (before is null)
             {
                 return new(MockOutcome.NotFound);
             }
 
             await DocumentVersions.Save(db, before);
-            return await SaveDocument(db, id, paper, text, _time.GetNow());
+            return await SaveDocument(db, id, paper, text, time.GetNow());
         }, cancel);
 
     /// <summary>Returns the documents that the viewer can read, omitting any that were never saved.</summary>
@@ -118,7 +108,7 @@ public sealed class MockDocuments
     public async Task<IReadOnlyDictionary<MockDocument, DocumentText>> Load(
         MockSession session, int after = 0, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var rows = await db.MockPapers
             .Where(row => row.SessionId == session.Id && row.Number > after)
             .ToListAsync(cancel);

@@ -6,21 +6,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>Looks up invitation links to mock interviews, and seats the users who accept them.</summary>
-public sealed class MockInvitations
+public sealed class MockInvitations(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal MockInvitations(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-    }
-
     /// <summary>Joins an interview in its open seat. A user who already has a seat keeps it.</summary>
     /// <returns>The interview's ID, or null if the link offers the user no seat.</returns>
     public Task<Guid?> Join(Guid user, string inviteKey, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             // An update locks the row until the transaction ends, so only one user gets the seat.
             var open = MockSeats.QueryJoinable(db, inviteKey);
@@ -40,7 +31,7 @@ public sealed class MockInvitations
     /// <summary>Determines whether a person has a seat in an interview, or can take one.</summary>
     public async Task<bool> CanJoin(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         if (await MockSeats.QueryJoinable(db, inviteKey).AnyAsync(cancel))
         {
             return true;
@@ -53,7 +44,7 @@ public sealed class MockInvitations
     /// <summary>Returns an invitation link's details, with the user's seat or the open one; null if unknown.</summary>
     public async Task<MockInvitation?> FindInvitation(Guid? user, string inviteKey, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var session = await db.MockSessions.SingleOrDefaultAsync(row => row.InviteKey == inviteKey, cancel);
         if (session is null)
         {
@@ -66,7 +57,7 @@ public sealed class MockInvitations
     /// <summary>Returns the schedule of an invitation link's interview, or null if it isn't scheduled.</summary>
     public async Task<MockAppointment?> FindAppointment(string inviteKey, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.MockSessions
             .Where(row => row.InviteKey == inviteKey && row.ScheduledFor != null)
             .Select(row => new MockAppointment(row.Id, row.Mock, row.ScheduledFor!.Value, row.Minutes))

@@ -16,30 +16,15 @@ namespace Interview.Data.Mocks;
 /// Runs solo and partner mock interviews. Each change gets a per-interview sequence number, so a client can resume
 /// from its last number on any server.
 /// </summary>
-public sealed class MockSessions
+public sealed class MockSessions(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    ChangeNotifier changes,
+    TimeProvider time,
+    IQuestionSource bank)
 {
     /// <summary>The maximum length of a message, in characters.</summary>
     public const int MaxMessageLength = MockRules.MaxMessageLength;
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly ChangeNotifier _changes;
-    private readonly TimeProvider _time;
-    private readonly IQuestionSource _bank;
-
-    internal MockSessions(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        ChangeNotifier changes,
-        TimeProvider time,
-        IQuestionSource bank)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _changes = changes;
-        _time = time;
-        _bank = bank;
-    }
 
     /// <summary>Creates a mock interview. The clock doesn't run until the interview is started.</summary>
     /// <param name="mock">The slug of the mock interview in the bank.</param>
@@ -53,7 +38,7 @@ public sealed class MockSessions
     public Task<Guid> Create(
         Guid user, string mock, InterviewLevel level, int minutes, Partner? partner, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var role = partner?.OwnRole ?? MockRole.Candidate;
         var row = new MockSessionRow
         {
@@ -67,7 +52,7 @@ public sealed class MockSessions
             ScheduledFor = partner?.ScheduledFor,
             CreatedAt = now,
         };
-        return _transactions.Run(async db =>
+        return transactions.Run(async db =>
         {
             db.MarkLearnerChanged(user);
             db.MockSessions.Add(row);
@@ -84,7 +69,7 @@ public sealed class MockSessions
             return null;
         }
 
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var session = await MockSessionStore.Load(db, person, id, cancel);
         if (session is not { IsAlone: true, IsEnded: false })
         {
@@ -133,7 +118,7 @@ public sealed class MockSessions
         Guid user, Guid id, [EnumeratorCancellation] CancellationToken cancel)
     {
         // Subscribe before reading, so that no change is missed in between.
-        using var subscription = _changes.Subscribe(id);
+        using var subscription = changes.Subscribe(id);
         int? lastReported = null;
         while (await FindLastChange(user, id, cancel) is { } changeNumber)
         {
@@ -152,8 +137,8 @@ public sealed class MockSessions
     public async Task<MockCommandResult<Guid?>> Swap(
         Guid user, Guid id, string mock, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        return await _transactions.Run<MockCommandResult<Guid?>>(async db =>
+        var now = time.GetNow();
+        return await transactions.Run<MockCommandResult<Guid?>>(async db =>
         {
             var session = await MockSessionStore.LockAndLoad(db, user, id);
             if (session is null)
@@ -187,7 +172,7 @@ public sealed class MockSessions
     /// </summary>
     /// <returns><see cref="MockOutcome.NotFound"/> unless it's an interview that the user can delete.</returns>
     public Task<MockOutcome> Delete(Guid user, Guid id, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             var sessionQuery = MockSeats.QueryForUser(db, user).Where(row => row.Id == id);
             var unmatchedOrEnded = sessionQuery.Where(row => row.MatchId == null
@@ -200,7 +185,7 @@ public sealed class MockSessions
                 return MockOutcome.NotFound;
             }
 
-            await DeletionLog.Add(db, DeletionKind.MockInterview, id, _time.GetNow());
+            await DeletionLog.Add(db, DeletionKind.MockInterview, id, time.GetNow());
             await db.PublishChange(id);
             return MockOutcome.Succeeded;
         }, cancel);
@@ -221,11 +206,11 @@ public sealed class MockSessions
     private Task<MockOutcome?> AddIfUnchanged(
         Guid user, MockSession expected, ImmutableArray<NewMockEvent> events, CancellationToken cancel)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var id = expected.Id;
         var startsRound = events.Any(next => next.Kind == MockEventKind.Started);
-        var snapshot = startsRound ? _bank.CreateSnapshot(expected.Mock) : null;
-        return _transactions.Run<MockOutcome?>(async db =>
+        var snapshot = startsRound ? bank.CreateSnapshot(expected.Mock) : null;
+        return transactions.Run<MockOutcome?>(async db =>
         {
             var session = await MockSessionStore.LockAndLoad(db, user, id);
             if (session is null)
@@ -251,7 +236,7 @@ public sealed class MockSessions
     /// <summary>Returns the number of the latest change, or null if the user has no seat.</summary>
     private async Task<int?> FindLastChange(Guid user, Guid id, CancellationToken cancel)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await MockSeats.QueryForUser(db, user).Where(row => row.Id == id).Select(row => (int?)row.LastChange)
             .SingleOrDefaultAsync(cancel);
     }

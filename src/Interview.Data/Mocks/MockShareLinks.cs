@@ -6,24 +6,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>Manages the links through which candidates share a mock interview's report.</summary>
-public sealed class MockShareLinks
+public sealed class MockShareLinks(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal MockShareLinks(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-    }
-
     /// <summary>Shares an interview's report, or revokes its link. Sharing it again keeps the link.</summary>
     /// <returns>The link's key, or null if the link was revoked.</returns>
     public Task<MockCommandResult<string>> Share(
         Guid candidate, Guid id, bool isShared, CancellationToken cancel = default)
     {
         var newKey = MockSessions.CreateKey();
-        return _transactions.Run<MockCommandResult<string>>(async db =>
+        return transactions.Run<MockCommandResult<string>>(async db =>
         {
             db.MarkLearnerChanged(candidate);
             var own = db.MockSessions.Where(row => row.Id == id && row.CandidateId == candidate);
@@ -43,7 +34,7 @@ public sealed class MockShareLinks
     /// </summary>
     public async Task<MockSession?> FindShared(string shareKey, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var row = await db.MockSessions.SingleOrDefaultAsync(row => row.ShareKey == shareKey, cancel);
         if (row?.CandidateId is null)
         {

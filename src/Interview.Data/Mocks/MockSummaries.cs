@@ -6,17 +6,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>Lists a user's mock interviews and their grades.</summary>
-public sealed class MockSummaries
+public sealed class MockSummaries(IDbContextFactory<InterviewDb> contexts)
 {
     /// <summary>Starts the text of a review event that holds a round's result.</summary>
     private const string ResultTag = "result ";
-
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal MockSummaries(IDbContextFactory<InterviewDb> contexts)
-    {
-        _contexts = contexts;
-    }
 
     /// <summary>Lists summaries of a user's interviews, newest first.</summary>
     public async Task<ImmutableArray<MockSummary>> ListForUser(Guid? user, CancellationToken cancel = default)
@@ -26,7 +19,7 @@ public sealed class MockSummaries
             return [];
         }
 
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var rows = await MockSeats.QueryForUser(db, person)
             .OrderByDescending(row => row.Id)
             .Select(row => new
@@ -62,7 +55,7 @@ public sealed class MockSummaries
     /// </summary>
     public async Task<ILookup<Guid, MockEvent>> ListGrades(Guid person, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var finishedRounds = MockSeats.QueryForUser(db, person)
             .Where(
                 row => db.MockEvents.Any(

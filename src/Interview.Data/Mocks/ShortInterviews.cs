@@ -11,57 +11,44 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Mocks;
 
 /// <summary>Stores ten-minute interviews. They're kept until their learner is deleted.</summary>
-public sealed class ShortInterviews
+public sealed class ShortInterviews(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    QuestionSnapshots snapshots,
+    TimeProvider time)
 {
     internal static readonly JsonSerializerOptions JsonOptions =
         new() { Converters = { new JsonStringEnumConverter() } };
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly QuestionSnapshots _snapshots;
-    private readonly TimeProvider _time;
-
-    internal ShortInterviews(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        QuestionSnapshots snapshots,
-        TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _snapshots = snapshots;
-        _time = time;
-    }
-
     /// <summary>Lists a learner's interviews, by topic and then oldest first.</summary>
     public async Task<ImmutableArray<ShortInterview>> ListForUser(Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await Load(db, user, cancel);
     }
 
     /// <summary>Finds a short question as it was when it was answered, or returns null.</summary>
     public async Task<Question?> FindAskedQuestion(string hash, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var stored = await db.Contents.SingleOrDefaultAsync(row => row.Hash == hash, cancel);
-        var question = stored is null ? null : _snapshots.Restore(stored);
+        var question = stored is null ? null : snapshots.Restore(stored);
         return question is UnreadableQuestion ? null : question;
     }
 
     /// <summary>Lists what a learner has seen in full rounds of a mock.</summary>
     public async Task<ImmutableArray<OtherRound>> ListRounds(Guid user, string mock, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await MockSessionStore.ListOtherRounds(db, user, mock, exceptId: Guid.Empty, cancel);
     }
 
     /// <summary>Saves an interview. Returns false, and changes nothing, if another tab got there first.</summary>
-    public Task<bool> TrySave(Guid user, ShortInterview interview) => _transactions.Run(
+    public Task<bool> TrySave(Guid user, ShortInterview interview) => transactions.Run(
         async db =>
         {
             await db.LockUser(user);
-            var row = CreateRow(user, interview, _time.GetNow());
+            var row = CreateRow(user, interview, time.GetNow());
             if (interview.Id is null)
             {
                 return await TryInsert(db, row);

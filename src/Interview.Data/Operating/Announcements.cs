@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Operating;
 
 /// <summary>Stores the site's single announcement. Nodes read it through <see cref="SiteStates"/>.</summary>
-public sealed class Announcements
+public sealed class Announcements(ITransactionRunner transactions, TimeProvider time)
 {
     /// <summary>The maximum length of an announcement, in characters.</summary>
     public const int MaxTextLength = 300;
@@ -14,20 +14,11 @@ public sealed class Announcements
     /// <summary>The maximum number of days until an announcement ends.</summary>
     public const int MaxDays = 90;
 
-    private readonly ITransactionRunner _transactions;
-    private readonly TimeProvider _time;
-
-    internal Announcements(ITransactionRunner transactions, TimeProvider time)
-    {
-        _transactions = transactions;
-        _time = time;
-    }
-
     /// <summary>Replaces the announcement.</summary>
     /// <returns>A validation error, or null if the announcement was saved.</returns>
     public async Task<string?> Set(Announcement announcement, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var text = string.Concat(announcement.Text.Select(letter => char.IsControl(letter) ? ' ' : letter)).Trim();
         if (text.Length is 0 or > MaxTextLength)
         {
@@ -39,7 +30,7 @@ public sealed class Announcements
             return $"Choose an end time within the next {MaxDays} days.";
         }
 
-        await _transactions.Run(async db =>
+        await transactions.Run(async db =>
         {
             await DeleteAll(db, now);
             db.Announcements.Add(new AnnouncementRow
@@ -55,7 +46,7 @@ public sealed class Announcements
 
     /// <summary>Removes the current announcement.</summary>
     public Task Remove(CancellationToken cancel = default) =>
-        _transactions.Run(db => DeleteAll(db, _time.GetNow()), cancel);
+        transactions.Run(db => DeleteAll(db, time.GetNow()), cancel);
 
     private static async Task DeleteAll(InterviewDb db, DateTimeOffset now)
     {

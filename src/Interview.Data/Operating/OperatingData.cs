@@ -4,24 +4,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Operating;
 
 /// <summary>Computes database statistics for operators. The queries are too expensive for automated polling.</summary>
-public sealed class OperatingData
+public sealed class OperatingData(IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal OperatingData(IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _contexts = contexts;
-        _time = time;
-    }
-
     /// <summary>Computes the current database statistics.</summary>
     public async Task<DatabaseStatistics> Read(CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var hourAgo = now.AddHours(-1);
         var dayAgo = now.AddDays(-1);
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var migrations = (await db.Database.GetAppliedMigrationsAsync(cancel)).ToList();
         var accounts = await db.Accounts.CountAsync(cancel);
         return new DatabaseStatistics

@@ -9,7 +9,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Operating;
 
 /// <summary>Shares node and site status through the database. The queries are cheap enough to poll.</summary>
-public sealed class SiteStates
+public sealed class SiteStates(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, SignIns signIns, TimeProvider time)
 {
     /// <summary>How often a node reports, unless it's the only one.</summary>
     public static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(10);
@@ -19,30 +20,15 @@ public sealed class SiteStates
 
     private static readonly TimeSpan WebhookIsLateAfter = TimeSpan.FromMinutes(5);
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly SignIns _signIns;
-    private readonly TimeProvider _time;
-
-    internal SiteStates(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        SignIns signIns,
-        TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _signIns = signIns;
-        _time = time;
-    }
+    private readonly SignIns _signIns = signIns;
 
     /// <summary>Reads the current site state.</summary>
     public async Task<SiteState> Read(CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
-        var before = _time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
+        var before = time.GetNow();
         var now = await db.GetServerTime(cancel) ?? before;
-        var after = _time.GetUtcNow();
+        var after = time.GetUtcNow();
         var oldest = now - NodeRetention;
         var lateCutoff = after - WebhookIsLateAfter;
         var nodes = await db.Nodes.Where(row => row.SeenAt > oldest).OrderBy(row => row.Name).ToListAsync(cancel);
@@ -67,7 +53,7 @@ public sealed class SiteStates
     public async Task<ImmutableHashSet<Guid>> ListOperatorSignIns(
         IReadOnlyList<string> emails, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var unblocked = db.Accounts.Where(account => account.BlockedAt == null);
         var flaggedOperators = unblocked.Where(account => account.IsOperator).Select(account => account.Id);
         var configuredOperators = unblocked
@@ -87,15 +73,15 @@ public sealed class SiteStates
     /// <summary>Determines whether a node is listed and no other is, so that no one reads its reports.</summary>
     public async Task<bool> IsOnlyNode(Guid node, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.Nodes.Select(row => row.Id).ToListAsync(cancel) is [var only] && only == node;
     }
 
     /// <summary>Saves a node's status report, and removes any stale process with the same name.</summary>
     public Task Report(Guid node, string name, string figures, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
-            var now = await db.GetServerTime(CancellationToken.None) ?? _time.GetNow();
+            var now = await db.GetServerTime(CancellationToken.None) ?? time.GetNow();
             var oldest = now - NodeRetention;
             var staleCutoff = now - (2 * ReportInterval);
             await db.Nodes
@@ -107,7 +93,7 @@ public sealed class SiteStates
 
     /// <summary>Removes a node from the list on graceful shutdown.</summary>
     public Task Leave(Guid node, CancellationToken cancel = default) =>
-        _transactions.Run(db => db.Nodes.Where(row => row.Id == node).ExecuteDeleteAsync(), cancel);
+        transactions.Run(db => db.Nodes.Where(row => row.Id == node).ExecuteDeleteAsync(), cancel);
 
     /// <summary>
     /// Returns the smallest offset that fits the readings: the database read its clock at some point between this

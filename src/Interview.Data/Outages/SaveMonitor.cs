@@ -5,22 +5,12 @@ namespace Interview.Data.Outages;
 /// The heartbeat can get through while answers don't: the disk is full, a table is locked, or only this node is
 /// overloaded or cut off. Only the node's own tries count, so going offline or sending bad input gains nothing.
 /// </remarks>
-public sealed class SaveMonitor
+public sealed class SaveMonitor(SaveDelayLog delays, SaveDelayCompensator compensator, DatabaseStatus database)
 {
     private readonly SessionWriteQueue _queue = new();
-    private readonly SaveDelayLog _delays;
-    private readonly SaveDelayCompensator _compensator;
-    private readonly DatabaseStatus _database;
-
-    internal SaveMonitor(SaveDelayLog delays, SaveDelayCompensator compensator, DatabaseStatus database)
-    {
-        _delays = delays;
-        _compensator = compensator;
-        _database = database;
-    }
 
     /// <summary>Why this node hasn't been able to save for ten seconds, or null if no save is that late.</summary>
-    public SaveFailure? Failure => _delays.FindFailure();
+    public SaveFailure? Failure => delays.FindFailure();
 
     /// <summary>Makes one try at a save. In an outage, the caller should retry every few seconds.</summary>
     /// <param name="session">The session that's written to.</param>
@@ -31,7 +21,7 @@ public sealed class SaveMonitor
         var result = await Measure(session, kind, save);
         try
         {
-            await _compensator.CompensateEnded(session, CancellationToken.None);
+            await compensator.CompensateEnded(session, CancellationToken.None);
         }
         catch (Exception error) when (DatabaseUnavailableException.IsOutage(error))
         {
@@ -43,21 +33,21 @@ public sealed class SaveMonitor
 
     private async Task<T> Measure<T>(Guid session, SaveKind kind, Func<Task<T>> save)
     {
-        _delays.BeginTry(session);
+        delays.BeginTry(session);
         try
         {
             var result = await save();
-            _delays.RecordSuccess(session, kind);
+            delays.RecordSuccess(session, kind);
             return result;
         }
         catch (Exception error) when (DatabaseUnavailableException.IsOutage(error))
         {
-            _delays.RecordFailure(session, kind, SaveFailure.Of(error, _database));
+            delays.RecordFailure(session, kind, SaveFailure.Of(error, database));
             throw;
         }
         finally
         {
-            _delays.EndTry(session);
+            delays.EndTry(session);
         }
     }
 }

@@ -5,19 +5,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>Exchanges feedback between partners. It's revealed once both have sent it, or after a day.</summary>
-public sealed class MatchFeedback
+public sealed class MatchFeedback(MatchStore store)
 {
-    private readonly MatchStore _store;
-
-    internal MatchFeedback(MatchStore store)
-    {
-        _store = store;
-    }
-
     /// <summary>Submits a user's feedback on the round they conducted. It can be sent only once.</summary>
     public Task<MatchOutcome> Send(
         Guid user, Guid match, PartnerFeedback feedback, CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             var view = await MatchViewBuilder.Build(work, seat);
             if (view.RoundToRate is null)
@@ -52,7 +45,7 @@ public sealed class MatchFeedback
     public async Task<IReadOnlyList<(DateTimeOffset At, PartnerFeedback Feedback)>> ListReceived(
         Guid user, CancellationToken cancel = default)
     {
-        var seats = await _store.Read(
+        var seats = await store.Read(
             work => work.Db.MatchSeats
                 .Where(seat => seat.UserId == user && seat.FeedbackShownAt != null)
                 .OrderBy(seat => seat.FeedbackShownAt)

@@ -4,19 +4,12 @@ using Interview.Practice.Partners;
 namespace Interview.Data.Partners;
 
 /// <summary>Handles entering and leaving a match's room, and tracks presence.</summary>
-public sealed class MatchRooms
+public sealed class MatchRooms(MatchStore store)
 {
-    private readonly MatchStore _store;
-
-    internal MatchRooms(MatchStore store)
-    {
-        _store = store;
-    }
-
     /// <summary>Admits a user to a match's room, which opens ten minutes before the start.</summary>
     /// <returns>The current round's ID, or null if the room isn't open.</returns>
     public Task<Guid?> Enter(Guid user, Guid match, CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             if (seat.Match.State != MatchState.Agreed || work.Now < seat.Match.StartsAt - Deadlines.ToPrepare)
             {
@@ -43,7 +36,7 @@ public sealed class MatchRooms
     /// the clock pauses, and after three minutes the candidate can continue alone.
     /// </summary>
     public Task RecordHeartbeat(Guid user, Guid match, CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             if (seat is { ArrivedAt: not null, Match.State: MatchState.Agreed })
             {
@@ -57,7 +50,7 @@ public sealed class MatchRooms
 
     /// <summary>Declines a proposal, cancels a match, stops waiting for a partner, or leaves the room.</summary>
     public Task Leave(Guid user, Guid match, CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             await Leave(work, seat, canMiss: true);
             return MatchOutcome.Succeeded;
@@ -65,7 +58,7 @@ public sealed class MatchRooms
 
     /// <summary>Cancels a match whose partner is overdue to confirm, and resumes the user's search.</summary>
     public Task CancelUnconfirmed(Guid user, Guid match, CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             if (IsConfirmationOverdue(seat.Other, work.Now))
             {

@@ -7,29 +7,18 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Partners;
 
 /// <summary>Performs background maintenance of matches.</summary>
-public sealed class MatchUpkeep
+public sealed class MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<MatchUpkeep> log)
 {
-    private readonly MatchStore _store;
-    private readonly EmailQueue _emails;
-    private readonly ILogger<MatchUpkeep> _log;
-
-    internal MatchUpkeep(MatchStore store, EmailQueue emails, ILogger<MatchUpkeep> log)
-    {
-        _store = store;
-        _emails = emails;
-        _log = log;
-    }
-
     /// <summary>
     /// Ends overdue and disallowed matches, requests confirmations, reveals feedback that has waited a day, and deletes
     /// old declined or withdrawn proposals.
     /// </summary>
     public async Task Advance(CancellationToken cancel = default)
     {
-        var (due, barred, hasCleanup) = await _store.Read(LoadDueWork, cancel);
+        var (due, barred, hasCleanup) = await store.Read(LoadDueWork, cancel);
         foreach (var match in due)
         {
-            await WorkItem.Run(_log, match, () => AdvanceMatch(match, barred, cancel), cancel);
+            await WorkItem.Run(log, match, () => AdvanceMatch(match, barred, cancel), cancel);
         }
 
         if (!hasCleanup)
@@ -37,7 +26,7 @@ public sealed class MatchUpkeep
             return;
         }
 
-        await _store.Update(async work =>
+        await store.Update(async work =>
         {
             foreach (var seat in await QueryDueFeedback(work).AsTracking().ToListAsync())
             {
@@ -53,16 +42,16 @@ public sealed class MatchUpkeep
     /// <param name="cancel">Cancels the remaining notifications, which stay pending.</param>
     public async Task SendNotifications(Func<MatchNotification, Email?> write, CancellationToken cancel = default)
     {
-        var pending = await _store.Read(
+        var pending = await store.Read(
             work => work.Db.MatchSeats.Where(seat => seat.News != null).ToListAsync(cancel), cancel);
         foreach (var seat in pending)
         {
-            await WorkItem.Run(_log, seat.MatchId, () => Notify(seat.UserId, seat.MatchId, write, cancel), cancel);
+            await WorkItem.Run(log, seat.MatchId, () => Notify(seat.UserId, seat.MatchId, write, cancel), cancel);
         }
     }
 
     private Task AdvanceMatch(Guid id, HashSet<Guid> barred, CancellationToken cancel) =>
-        _store.Update(async work =>
+        store.Update(async work =>
         {
             var match = await work.Matches.SingleOrDefaultAsync(row => row.Id == id);
             if (match is null)
@@ -82,10 +71,10 @@ public sealed class MatchUpkeep
     private async Task Notify(Guid user, Guid match, Func<MatchNotification, Email?> write, CancellationToken cancel)
     {
         var emailData =
-            await _store.Read(async work => await LoadEmailData(work, await work.FindSeat(user, match)), cancel);
+            await store.Read(async work => await LoadEmailData(work, await work.FindSeat(user, match)), cancel);
         var email = emailData is null ? null : write(emailData);
-        var encrypted = email is null ? null : _emails.Protect(email);
-        await _store.Update(async work =>
+        var encrypted = email is null ? null : emails.Protect(email);
+        await store.Update(async work =>
         {
             // Another node may have sent it, or the match may have changed since the email was written.
             var seat = await work.FindSeat(user, match);

@@ -4,20 +4,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>Reads a user's matches, and handles their actions before and after the rounds.</summary>
-public sealed class Matches
+public sealed class Matches(MatchStore store)
 {
     /// <summary>The maximum length of a meeting link.</summary>
     public const int MaxLinkLength = 500;
 
-    private readonly MatchStore _store;
-
-    internal Matches(MatchStore store)
-    {
-        _store = store;
-    }
-
     /// <summary>Returns a user's view of a match, or null if they aren't a participant.</summary>
-    public Task<MatchView?> Find(Guid user, Guid match, CancellationToken cancel = default) => _store.Read(
+    public Task<MatchView?> Find(Guid user, Guid match, CancellationToken cancel = default) => store.Read(
         async work =>
         {
             var seat = await work.FindSeat(user, match);
@@ -29,7 +22,7 @@ public sealed class Matches
     /// Returns the match to show on every page: one that needs a response, was just canceled, or is next. Returns null
     /// if there's none.
     /// </summary>
-    public Task<MatchSummary?> FindNext(Guid user, CancellationToken cancel = default) => _store.Read(async work =>
+    public Task<MatchSummary?> FindNext(Guid user, CancellationToken cancel = default) => store.Read(async work =>
     {
         var now = work.Now;
         var matches = await work.QueryMatches(user)
@@ -54,7 +47,7 @@ public sealed class Matches
         IReadOnlyList<string> designs,
         bool isShort = false,
         CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             if (seat.Match.State == MatchState.Proposed)
             {
@@ -77,7 +70,7 @@ public sealed class Matches
     /// <summary>Proposes another time at which both are available. The partner must accept again.</summary>
     public Task<MatchOutcome> Reschedule(
         Guid user, Guid match, DateTimeOffset start, CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             var both = await work.FindPair(seat);
             var times = MatchViewBuilder.ListAlternativeTimes(seat, both, work.Now);
@@ -95,7 +88,7 @@ public sealed class Matches
 
     /// <summary>Sends the partner a predefined status message.</summary>
     public Task<MatchOutcome> SendNote(Guid user, Guid match, PartnerNote note, CancellationToken cancel = default) =>
-        _store.UpdateSeat(user, match, seat =>
+        store.UpdateSeat(user, match, seat =>
         {
             if (seat.Match.State != MatchState.Agreed)
             {
@@ -113,7 +106,7 @@ public sealed class Matches
 
     /// <summary>Sets the meeting link, or removes it if null. Allowed only when partners are colleagues.</summary>
     public Task<MatchOutcome> SetLink(Guid user, Guid match, string? link, CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             if (!work.Options.AreColleagues)
             {
@@ -144,7 +137,7 @@ public sealed class Matches
     /// <summary>Records a user's reason for a no-show. A connection failure clears the no-show.</summary>
     public Task<MatchOutcome> ExplainNoShow(
         Guid user, Guid match, NoShowReason excuse, CancellationToken cancel = default) =>
-        _store.UpdateSeat(user, match, seat =>
+        store.UpdateSeat(user, match, seat =>
         {
             if (seat is not { IsKept: false, Excuse: null })
             {
@@ -165,7 +158,7 @@ public sealed class Matches
     /// Blocks or unblocks future matches with a partner, who isn't notified. A report makes the block permanent.
     /// </summary>
     public Task<MatchOutcome> SetBlocked(Guid user, Guid match, bool isBlocked, CancellationToken cancel = default) =>
-        _store.UpdateSeat(user, match, seat =>
+        store.UpdateSeat(user, match, seat =>
         {
             if (seat.Report is not null)
             {

@@ -5,17 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Partners;
 
 /// <summary>Pairs users who are searching for a practice partner.</summary>
-public sealed class Matchmaker
+public sealed class Matchmaker(MatchStore store, ILogger<Matchmaker> log)
 {
-    private readonly MatchStore _store;
-    private readonly ILogger<Matchmaker> _log;
-
-    internal Matchmaker(MatchStore store, ILogger<Matchmaker> log)
-    {
-        _store = store;
-        _log = log;
-    }
-
     /// <summary>How long after their last search a user is still matched and invited.</summary>
     internal static TimeSpan ActiveDuration { get; } = TimeSpan.FromDays(7);
 
@@ -31,10 +22,10 @@ public sealed class Matchmaker
         Guid? partner = null;
         if (chosen is not null)
         {
-            partner = await _store.Read(work => FindPartner(work, user, chosen), cancel);
+            partner = await store.Read(work => FindPartner(work, user, chosen), cancel);
         }
 
-        return await _store.Update<Guid?>(async work =>
+        return await store.Update<Guid?>(async work =>
         {
             var people = await work.People.Read(row => row.UserId == user || row.UserId == partner);
             var own = people.Find(partnerUser => partnerUser.Id == user);
@@ -64,7 +55,7 @@ public sealed class Matchmaker
 
     /// <summary>Stops a user's search and withdraws their open proposals. Agreed matches are kept.</summary>
     public Task Stop(Guid user, CancellationToken cancel = default) =>
-        _store.Update(work => StopSearching(work, user), cancel);
+        store.Update(work => StopSearching(work, user), cancel);
 
     internal static async Task StopSearching(MatchContext work, Guid user)
     {
@@ -90,17 +81,17 @@ public sealed class Matchmaker
     /// </remarks>
     public async Task Match(CancellationToken cancel = default)
     {
-        var (pairs, invitations) = await _store.Read(Search, cancel);
+        var (pairs, invitations) = await store.Read(Search, cancel);
         foreach (var offer in pairs)
         {
             await WorkItem.Run(
-                _log, offer.Seeker.Id, () => _store.Update(work => PairIfAvailable(work, offer), cancel), cancel);
+                log, offer.Seeker.Id, () => store.Update(work => PairIfAvailable(work, offer), cancel), cancel);
         }
 
         foreach (var offers in invitations.GroupBy(offer => offer.Seeker.Id))
         {
             await WorkItem.Run(
-                _log, offers.Key, () => _store.Update(work => SendInvitations(work, offers), cancel), cancel);
+                log, offers.Key, () => store.Update(work => SendInvitations(work, offers), cancel), cancel);
         }
     }
 

@@ -7,22 +7,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>Stores users' partner practice profiles and availability.</summary>
-public sealed class PartnerProfiles
+public sealed class PartnerProfiles(MatchStore store)
 {
     private const int MaxOffers = 4;
 
     /// <summary>Users can set their availability for the next seven days, in any time zone.</summary>
     private static readonly TimeSpan AvailabilityHorizon = TimeSpan.FromDays(9);
 
-    private readonly MatchStore _store;
-
-    internal PartnerProfiles(MatchStore store)
-    {
-        _store = store;
-    }
-
     /// <summary>Loads the data for a user's partner search page.</summary>
-    public Task<PartnerHome> GetHome(Guid? user, CancellationToken cancel = default) => _store.Read(async work =>
+    public Task<PartnerHome> GetHome(Guid? user, CancellationToken cancel = default) => store.Read(async work =>
     {
         if (work.Options.Scope == PartnerScope.Off)
         {
@@ -49,7 +42,7 @@ public sealed class PartnerProfiles
     /// <summary>Validates and saves a user's partner profile.</summary>
     /// <returns>A validation error, or null if the profile was saved.</returns>
     public Task<string?> Save(Guid user, PartnerProfile profile, CancellationToken cancel = default) =>
-        _store.Update(async work =>
+        store.Update(async work =>
         {
             if (await Validate(work, user, profile) is { } fault)
             {
@@ -76,7 +69,7 @@ public sealed class PartnerProfiles
     /// <summary>Replaces a user's available hours, ignoring any that are past or too far ahead.</summary>
     public Task<MatchOutcome> SetAvailability(
         Guid user, IEnumerable<DateTime> hours, string zone, CancellationToken cancel = default) =>
-        _store.Update(async work =>
+        store.Update(async work =>
         {
             var timeZone = TimeZones.Find(zone);
             if (timeZone is null)
@@ -116,7 +109,7 @@ public sealed class PartnerProfiles
     public Task ReplaceCalendarKey(Guid user, CancellationToken cancel = default)
     {
         var key = MockSessions.CreateKey();
-        return _store.Update(
+        return store.Update(
             work => work.Db.Partners.Where(row => row.UserId == user)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.CalendarKey, key)),
             cancel);
@@ -124,7 +117,7 @@ public sealed class PartnerProfiles
 
     /// <summary>Lists the agreed and completed matches for a calendar key, or returns null if it's unknown.</summary>
     public async Task<IReadOnlyList<MatchSummary>?> FindCalendar(
-        string key, CancellationToken cancel = default) => await _store.Read(
+        string key, CancellationToken cancel = default) => await store.Read(
         async work =>
         {
             var owners = await work.People.Read(row => row.CalendarKey == key);

@@ -6,19 +6,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>The queue for instant partner matches. A user stays queued only while their page keeps polling.</summary>
-public sealed class PartnerQueue
+public sealed class PartnerQueue(MatchStore store, ITransactionRunner transactions)
 {
     /// <summary>How long a page's heartbeat is valid. The page sends one every few seconds.</summary>
     private static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromSeconds(20);
-
-    private readonly MatchStore _store;
-    private readonly ITransactionRunner _transactions;
-
-    internal PartnerQueue(MatchStore store, ITransactionRunner transactions)
-    {
-        _store = store;
-        _transactions = transactions;
-    }
 
     /// <summary>
     /// Joins the queue or renews the user's place, and proposes a match if a compatible partner is queued.
@@ -47,7 +38,7 @@ public sealed class PartnerQueue
             other => FindCurrentMatch(other, now) is null && PartnerFit.CountRounds(own.Seeker, other.Seeker) > 0);
         if (match is null && QueueMatching.Offer(ToQueuedSeeker(own), others.Select(ToQueuedSeeker), now) is { } offer)
         {
-            match = await _store.Update(work => Propose(work, user, offer.Partner.Id), cancel);
+            match = await store.Update(work => Propose(work, user, offer.Partner.Id), cancel);
         }
 
         return new PartnerQueueStatus(own.Row.Level, others.Count, match)
@@ -58,7 +49,7 @@ public sealed class PartnerQueue
     }
 
     /// <summary>Removes a user from the queue.</summary>
-    public Task Leave(Guid user, CancellationToken cancel = default) => _store.Update(
+    public Task Leave(Guid user, CancellationToken cancel = default) => store.Update(
         work => work.Db.Partners.Where(row => row.UserId == user)
             .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.InLineUntil, DateTimeOffset.UnixEpoch)),
         cancel);
@@ -96,7 +87,7 @@ public sealed class PartnerQueue
     private static Seeker ToQueuedSeeker(PartnerUser person) => person.Seeker with { Since = person.Row.InLineSince };
 
     private Task<(List<PartnerUser> Queue, DateTimeOffset Now)> LoadQueue(
-        Guid user, CancellationToken cancel) => _store.Read(
+        Guid user, CancellationToken cancel) => store.Read(
         async work => (await work.People.Read(row => row.UserId == user || row.InLineUntil > work.Now), work.Now),
         cancel);
 
@@ -107,7 +98,7 @@ public sealed class PartnerQueue
             .Select(seat => seat.MatchId),
     ];
 
-    private Task AdvanceMatches(List<Guid> ids, CancellationToken cancel) => _store.Update(async work =>
+    private Task AdvanceMatches(List<Guid> ids, CancellationToken cancel) => store.Update(async work =>
     {
         foreach (var match in await work.Matches.Where(row => ids.Contains(row.Id)).ToListAsync())
         {
@@ -133,7 +124,7 @@ public sealed class PartnerQueue
 
     /// <summary>Does nothing if the user has left the queue since their row was read.</summary>
     private Task<int> RenewQueueEntry(
-        PartnerRow loaded, DateTimeOffset until, CancellationToken cancel) => _transactions.Run(
+        PartnerRow loaded, DateTimeOffset until, CancellationToken cancel) => transactions.Run(
         db => db.Partners.Where(row => row.UserId == loaded.UserId && row.InLineUntil == loaded.InLineUntil)
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.InLineSince, loaded.InLineSince)

@@ -4,24 +4,17 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Partners;
 
 /// <summary>Stores users' reports about partners. Only operators can read them.</summary>
-public sealed class PartnerReports
+public sealed class PartnerReports(MatchStore store)
 {
     /// <summary>The maximum length of a report's text.</summary>
     public const int MaxTextLength = 300;
-
-    private readonly MatchStore _store;
-
-    internal PartnerReports(MatchStore store)
-    {
-        _store = store;
-    }
 
     /// <summary>
     /// Reports a partner, ends the match, and blocks rematches. The partner sees only that the user left.
     /// </summary>
     public Task<MatchOutcome> Send(
         Guid user, Guid match, ReportReason reason, string text, CancellationToken cancel = default) =>
-        _store.Update(user, match, async (work, seat) =>
+        store.Update(user, match, async (work, seat) =>
         {
             if (FindRefusal(seat, reason, text) is { } refusal)
             {
@@ -41,7 +34,7 @@ public sealed class PartnerReports
         }, cancel);
 
     /// <summary>Lists the reports that no operator has read, oldest first.</summary>
-    public async Task<IReadOnlyList<PartnerReport>> ListUnread(CancellationToken cancel = default) => await _store.Read(
+    public async Task<IReadOnlyList<PartnerReport>> ListUnread(CancellationToken cancel = default) => await store.Read(
         work => (
             from seat in work.Db.MatchSeats
             where seat.IsReportUnread
@@ -61,7 +54,7 @@ public sealed class PartnerReports
 
     /// <summary>Marks a report as read, which lifts any pause in matching that it caused.</summary>
     public Task MarkRead(Guid match, Guid reporter, CancellationToken cancel = default) =>
-        _store.UpdateSeat(reporter, match, seat =>
+        store.UpdateSeat(reporter, match, seat =>
         {
             seat.IsReportUnread = false;
             return MatchOutcome.Succeeded;

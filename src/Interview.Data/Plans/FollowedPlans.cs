@@ -8,30 +8,20 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Plans;
 
 /// <summary>Stores each learner's study plan and progress. A learner follows one plan at a time.</summary>
-public sealed class FollowedPlans
+public sealed class FollowedPlans(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The slug of a plan without a preset.</summary>
     public const string CoachSlug = "interview";
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
 
     // Compiled, since every page of a learner asks for it.
     private readonly Func<InterviewDb, Guid, CancellationToken, Task<StudyPlanRow?>> _findPlan = EF.CompileAsyncQuery(
         (InterviewDb db, Guid user, CancellationToken _) => db.StudyPlans.SingleOrDefault(row => row.UserId == user));
 
-    internal FollowedPlans(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
-
     /// <summary>Returns a learner's current or stopped plan, or null if they've never had one.</summary>
     public async Task<FollowedPlan?> FindLatest(Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var plan = await _findPlan(db, user, cancel);
         return plan is null ? null : ToFollowedPlan(plan);
     }
@@ -46,12 +36,12 @@ public sealed class FollowedPlans
     /// <param name="timeZone">The name of the time zone where the learner is.</param>
     public Task Follow(
         Guid user, string plan, StudyDates dates, int? minutes, string timeZone, CancellationToken cancel = default) =>
-        _transactions.Run(
+        transactions.Run(
             async db =>
             {
                 await db.LockUser(user);
                 var before = await db.StudyPlans.SingleOrDefaultAsync(row => row.UserId == user);
-                var now = _time.GetNow();
+                var now = time.GetNow();
                 var after = new StudyPlanRow
                 {
                     UserId = user,
@@ -71,7 +61,7 @@ public sealed class FollowedPlans
             cancel);
 
     /// <summary>Stops the plan. Its calendar feed stays valid, but empty, until a plan is resumed or started.</summary>
-    public Task Stop(Guid user, CancellationToken cancel = default) => _transactions.RunForLearner(
+    public Task Stop(Guid user, CancellationToken cancel = default) => transactions.RunForLearner(
         user,
         db => QueryActive(db, user).ExecuteUpdateAsync(rows => rows.SetProperty(row => row.IsStopped, true)),
         cancel);
@@ -96,7 +86,7 @@ public sealed class FollowedPlans
         IReadOnlyCollection<string> added,
         Func<string, bool> isRemoved,
         CancellationToken cancel = default) =>
-        _transactions.Run(
+        transactions.Run(
             async db =>
             {
                 // Another device may complete a different task concurrently.
@@ -109,7 +99,7 @@ public sealed class FollowedPlans
 
                 var removed = before.Keys.Where(isRemoved).Except(added, StringComparer.Ordinal);
                 var newTicks = added.Except(before.Keys, StringComparer.Ordinal)
-                    .Select(tick => KeyValuePair.Create(tick, _time.GetNow()));
+                    .Select(tick => KeyValuePair.Create(tick, time.GetNow()));
                 var ticks = before.RemoveRange(removed).AddRange(newTicks);
                 if (ticks == before)
                 {

@@ -6,21 +6,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Plans;
 
 /// <summary>Manages the secret keys that let calendar clients read a study plan without signing in.</summary>
-public sealed class PlanCalendars
+public sealed class PlanCalendars(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal PlanCalendars(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-    }
-
     /// <summary>Returns a learner's calendar key, or null if they've never started a plan.</summary>
     public async Task<string?> FindKey(Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.StudyPlans
             .Where(plan => plan.UserId == user)
             .Select(plan => plan.CalendarKey)
@@ -32,7 +23,7 @@ public sealed class PlanCalendars
     /// </summary>
     public async Task<Guid?> FindOwner(string key, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.StudyPlans
             .Where(plan => plan.CalendarKey == key)
             .Where(plan => !db.Accounts.Any(account => account.Id == plan.UserId && account.BlockedAt != null))
@@ -44,7 +35,7 @@ public sealed class PlanCalendars
     public Task Renew(Guid user, CancellationToken cancel = default)
     {
         var key = GenerateKey();
-        return _transactions.RunForLearner(
+        return transactions.RunForLearner(
             user,
             db => db.StudyPlans
                 .Where(plan => plan.UserId == user)

@@ -5,20 +5,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Preferences;
 
 /// <summary>Stores settings for learners, with or without an account.</summary>
-public sealed class SavedSettings
+public sealed class SavedSettings(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
     // Compiled, since every page of a learner asks for it.
     private readonly Func<InterviewDb, Guid, CancellationToken, Task<SettingsRow?>> _find = EF.CompileAsyncQuery(
         (InterviewDb db, Guid user, CancellationToken _) => db.Settings.SingleOrDefault(row => row.UserId == user));
-
-    internal SavedSettings(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-    }
 
     /// <summary>Returns a learner's settings, or the defaults if they haven't saved any.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
@@ -36,12 +27,12 @@ public sealed class SavedSettings
     /// <summary>Saves a learner's settings, replacing all previous values.</summary>
     /// <param name="user">The learner, who must exist.</param>
     public Task Save(Guid user, LearnerSettings settings, CancellationToken cancel = default) =>
-        _transactions.Run(db => SaveRow(db, new SettingsRow { UserId = user, Settings = settings }), cancel);
+        transactions.Run(db => SaveRow(db, new SettingsRow { UserId = user, Settings = settings }), cancel);
 
     /// <summary>Loads a learner's settings and time zone history.</summary>
     public async Task<(LearnerSettings Settings, LearnerDays Days)> Load(Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var saved = await _find(db, user, cancel);
         return (saved?.Settings ?? LearnerSettings.Default, LearnerDays.Parse(saved?.Zones));
     }
@@ -49,7 +40,7 @@ public sealed class SavedSettings
     /// <summary>Adds a learner's current time zone to their history, if it has changed.</summary>
     /// <param name="zone">The name of the time zone.</param>
     public Task RecordTimeZone(Guid user, string zone, DateTimeOffset now, CancellationToken cancel = default) =>
-        _transactions.Run(db => SaveZone(db, user, zone, now), cancel);
+        transactions.Run(db => SaveZone(db, user, zone, now), cancel);
 
     private static async Task<int> SaveZone(InterviewDb db, Guid user, string zone, DateTimeOffset now)
     {

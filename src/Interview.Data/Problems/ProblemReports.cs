@@ -5,24 +5,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Problems;
 
 /// <summary>Stores users' reports of problems in the question bank, for curators to resolve.</summary>
-public sealed class ProblemReports
+public sealed class ProblemReports(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The maximum length of a report, in characters.</summary>
     public const int MaxTextLength = 1000;
 
     /// <summary>The maximum number of open reports per item.</summary>
     public const int MaxOpenPerItem = 50;
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal ProblemReports(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
 
     /// <summary>Submits a problem report. A duplicate of an open report is stored only once.</summary>
     public async Task<ProblemOutcome> Send(
@@ -33,20 +23,20 @@ public sealed class ProblemReports
             return ProblemOutcome.BadText;
         }
 
-        return await _transactions.Run(db => Add(db, item, kind, text), cancel);
+        return await transactions.Run(db => Add(db, item, kind, text), cancel);
     }
 
     /// <summary>Counts the open reports.</summary>
     public async Task<int> Count(CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryOpen(db).CountAsync(cancel);
     }
 
     /// <summary>Returns a page of open reports, ordered by item and then oldest first.</summary>
     public async Task<IReadOnlyList<ProblemReport>> ListOpen(int page, int size, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryOpen(db)
             .OrderBy(row => row.Item).ThenBy(row => row.At).ThenBy(row => row.Id)
             .Skip((page - 1) * size).Take(size)
@@ -57,8 +47,8 @@ public sealed class ProblemReports
     /// <summary>Closes a report, or opens it again.</summary>
     public Task Close(Guid report, bool isClosed, CancellationToken cancel = default)
     {
-        DateTimeOffset? at = isClosed ? _time.GetNow() : null;
-        return _transactions.Run(
+        DateTimeOffset? at = isClosed ? time.GetNow() : null;
+        return transactions.Run(
             db => db.ProblemReports.Where(row => row.Id == report)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.ClosedAt, at)),
             cancel);
@@ -80,7 +70,7 @@ public sealed class ProblemReports
             return ProblemOutcome.TooMany;
         }
 
-        var now = _time.GetNow();
+        var now = time.GetNow();
         db.ProblemReports.Add(new ProblemReportRow
         {
             Id = Guid.CreateVersion7(now),

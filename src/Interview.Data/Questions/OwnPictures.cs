@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Questions;
 
 /// <summary>Stores the images in learners' custom questions. Only the owner can see them.</summary>
-public sealed partial class OwnPictures
+public sealed partial class OwnPictures(IDbContextFactory<InterviewDb> contexts)
 {
     /// <summary>The maximum total size of a learner's images, in megabytes.</summary>
     public const int MaxMegabytes = 20;
@@ -14,13 +14,6 @@ public sealed partial class OwnPictures
     private const int MaxBytes = MaxMegabytes * 1024 * 1024;
 
     private const string Folder = $"/pictures/{OwnQuestions.Module}/";
-
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal OwnPictures(IDbContextFactory<InterviewDb> contexts)
-    {
-        _contexts = contexts;
-    }
 
     /// <summary>Returns a learner's image by file name, or null if it doesn't exist.</summary>
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
@@ -31,7 +24,7 @@ public sealed partial class OwnPictures
             return null;
         }
 
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryByOwner(db, learner)
             .Where(row => row.Name == name)
             .Select(row => row.Bytes)
@@ -42,7 +35,7 @@ public sealed partial class OwnPictures
     /// <param name="user">The learner's ID, or null if no learner exists yet.</param>
     public async Task<IReadOnlyDictionary<string, byte[]>> ListForUser(Guid? user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var rows = await QueryByOwner(db, user ?? Guid.Empty).ToListAsync(cancel);
         return rows.DistinctBy(row => row.Name, StringComparer.Ordinal)
             .ToDictionary(row => row.Name, row => row.Bytes, StringComparer.Ordinal);

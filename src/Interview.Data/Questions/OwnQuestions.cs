@@ -8,7 +8,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Questions;
 
 /// <summary>Stores learners' custom questions. Only the owner can see them.</summary>
-public sealed class OwnQuestions : IDisposable
+public sealed class OwnQuestions(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    IQuestionSource bank,
+    TimeProvider time) : IDisposable
 {
     /// <summary>The module slug used in the IDs of custom questions.</summary>
     public const string Module = "own";
@@ -18,22 +22,7 @@ public sealed class OwnQuestions : IDisposable
 
     private const string Prefix = Module + "/";
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly OwnQuestionParser _parser;
-
-    internal OwnQuestions(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        IQuestionSource bank,
-        TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _parser = new OwnQuestionParser(bank);
-    }
+    private readonly OwnQuestionParser _parser = new(bank);
 
     /// <summary>Determines whether an ID identifies a custom question.</summary>
     public static bool IsOwn(string id) => id.StartsWith(Prefix, StringComparison.Ordinal);
@@ -46,7 +35,7 @@ public sealed class OwnQuestions : IDisposable
     /// <summary>Generates an endless sequence of new question IDs, in ascending order.</summary>
     public IEnumerable<string> NewIds()
     {
-        for (var next = _time.GetNow(); ; next = next.AddMilliseconds(1))
+        for (var next = time.GetNow(); ; next = next.AddMilliseconds(1))
         {
             yield return FormatId(Guid.CreateVersion7(next));
         }
@@ -66,7 +55,7 @@ public sealed class OwnQuestions : IDisposable
             return [];
         }
 
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var stored = await QueryByOwner(db, learner)
             .OrderBy(row => row.Id)
             .Select(row => new { row.Id, row.ContentHash })
@@ -93,7 +82,7 @@ public sealed class OwnQuestions : IDisposable
             return null;
         }
 
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var row = await QueryByOwner(db, learner).SingleOrDefaultAsync(row => row.Id == key, cancel);
         return row is null ? null : ToQuestion(row);
     }
@@ -108,7 +97,7 @@ public sealed class OwnQuestions : IDisposable
         IReadOnlyDictionary<string, ReadOnlyMemory<byte>> pictures,
         CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var rows = questions.Select(question => new OwnQuestionRow
         {
             Id = ParseKey(question.Id) ?? throw new ArgumentException(
@@ -119,7 +108,7 @@ public sealed class OwnQuestions : IDisposable
             ContentHash = question.ContentHash,
             ChangedAt = now,
         }).ToList();
-        return _transactions.Run(db => AddRows(db, user, rows, pictures, now), cancel);
+        return transactions.Run(db => AddRows(db, user, rows, pictures, now), cancel);
     }
 
     /// <summary>Saves questions that have no new images.</summary>
@@ -135,8 +124,8 @@ public sealed class OwnQuestions : IDisposable
     public async Task<OwnQuestionOutcome> Update(Guid user, Question question, CancellationToken cancel = default)
     {
         var key = ParseKey(question.Id);
-        var now = _time.GetNow();
-        var updated = await _transactions.RunForLearner(user, db => QueryByOwner(db, user)
+        var now = time.GetNow();
+        var updated = await transactions.RunForLearner(user, db => QueryByOwner(db, user)
             .Where(row => row.Id == key)
             .ExecuteUpdateAsync(rows => rows
                 .SetProperty(row => row.Source, question.Source)
@@ -150,13 +139,13 @@ public sealed class OwnQuestions : IDisposable
     public Task<int> Delete(Guid user, IEnumerable<string> ids, CancellationToken cancel = default)
     {
         var keys = ids.Select(ParseKey).OfType<Guid>().ToList();
-        return _transactions.RunForLearner(
+        return transactions.RunForLearner(
             user,
             async db =>
             {
                 var questions = QueryByOwner(db, user).Where(row => keys.Contains(row.Id));
                 var found = await questions.Select(row => row.Id).ToListAsync();
-                await DeletionLog.AddRange(db, DeletionKind.OwnQuestion, found, _time.GetNow());
+                await DeletionLog.AddRange(db, DeletionKind.OwnQuestion, found, time.GetNow());
                 return await questions.ExecuteDeleteAsync();
             },
             cancel);

@@ -7,33 +7,17 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Reminders;
 
 /// <summary>Finds learners who want review reminders, and limits the emails to one a day.</summary>
-public sealed class ReviewReminders
+public sealed class ReviewReminders(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time, EmailQueue emails)
 {
     /// <summary>The interval between emails. It's just under a day, so that the hour doesn't drift.</summary>
     private static readonly TimeSpan EmailInterval = TimeSpan.FromHours(23);
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly EmailQueue _emails;
-
-    internal ReviewReminders(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        EmailQueue emails)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _emails = emails;
-    }
-
     /// <summary>Lists the learners who want reminders, have a confirmed email, and got none in the last day.</summary>
     public async Task<IReadOnlyList<Reminder>> ListRecipients(CancellationToken cancel = default)
     {
-        var cutoff = _time.GetNow() - EmailInterval;
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var cutoff = time.GetNow() - EmailInterval;
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var reachableAccounts = db.Accounts
             .Where(account => account.EmailConfirmed && account.Email != null)
             .Where(account => account.BlockedAt == null);
@@ -53,10 +37,10 @@ public sealed class ReviewReminders
     /// </summary>
     public Task<bool> TryEnqueue(Guid user, Email email, TimeSpan lifetime, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var cutoff = now - EmailInterval;
-        var encrypted = _emails.Protect(email);
-        return _transactions.RunForLearner(user, async db =>
+        var encrypted = emails.Protect(email);
+        return transactions.RunForLearner(user, async db =>
         {
             var claimed = await db.Settings
                 .Where(row => row.UserId == user && row.Settings.EmailsReviews && row.RemindedAt <= cutoff)
@@ -73,7 +57,7 @@ public sealed class ReviewReminders
     }
 
     /// <summary>Unsubscribes a learner from review reminders.</summary>
-    public Task TurnOff(Guid user, CancellationToken cancel = default) => _transactions.RunForLearner(
+    public Task TurnOff(Guid user, CancellationToken cancel = default) => transactions.RunForLearner(
         user,
         db => db.Settings
             .Where(row => row.UserId == user)

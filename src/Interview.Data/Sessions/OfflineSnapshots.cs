@@ -7,27 +7,16 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Sessions;
 
 /// <summary>Keeps the questions that devices save, so that an answer is graded against the text it was for.</summary>
-public sealed class OfflineSnapshots
+public sealed class OfflineSnapshots(
+    IDbContextFactory<InterviewDb> contexts, ITransactionRunner transactions, QuestionSnapshots snapshots)
 {
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly ITransactionRunner _transactions;
-    private readonly QuestionSnapshots _snapshots;
-
-    internal OfflineSnapshots(
-        IDbContextFactory<InterviewDb> contexts, ITransactionRunner transactions, QuestionSnapshots snapshots)
-    {
-        _contexts = contexts;
-        _transactions = transactions;
-        _snapshots = snapshots;
-    }
-
     /// <summary>Stores the questions' texts. It writes nothing if all of them are stored already.</summary>
     public async Task Save(IReadOnlyCollection<Question> questions)
     {
-        var missing = await new SeenQuestions(_contexts).ListUnseen(questions);
+        var missing = await new SeenQuestions(contexts).ListUnseen(questions);
         if (missing.Count > 0)
         {
-            await _transactions.Run(db => QuestionSnapshots.SaveAll(db, missing), CancellationToken.None);
+            await transactions.Run(db => QuestionSnapshots.SaveAll(db, missing), CancellationToken.None);
         }
     }
 
@@ -44,7 +33,7 @@ public sealed class OfflineSnapshots
             return null;
         }
 
-        await using var db = await _contexts.CreateDbContextAsync();
+        await using var db = await contexts.CreateDbContextAsync();
         var stored = await db.Contents.SingleOrDefaultAsync(row => row.Hash == hash && row.QuestionId == current.Id);
         var source = stored?.Source ?? ArchivedQuestions.FindSource(current.Id);
         if (source is null || QuestionReader.ComputeHash(source) != hash)
@@ -52,6 +41,6 @@ public sealed class OfflineSnapshots
             return null;
         }
 
-        return _snapshots.Restore(new() { Hash = hash, QuestionId = current.Id, Source = source, ReaderVersion = 1 });
+        return snapshots.Restore(new() { Hash = hash, QuestionId = current.Id, Source = source, ReaderVersion = 1 });
     }
 }

@@ -10,18 +10,9 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Sessions;
 
 /// <summary>Records answers to standalone questions, outside any session.</summary>
-public sealed class PracticeCards
+public sealed class PracticeCards(ITransactionRunner transactions, TimeProvider time)
 {
     private static readonly TimeSpan MaxAnswerAge = TimeSpan.FromDays(30);
-
-    private readonly ITransactionRunner _transactions;
-    private readonly TimeProvider _time;
-
-    internal PracticeCards(ITransactionRunner transactions, TimeProvider time)
-    {
-        _transactions = transactions;
-        _time = time;
-    }
 
     /// <summary>Commits an answer to a question of the bank; it may be answered any number of times.</summary>
     public Task<AnswerResult> Answer(
@@ -58,7 +49,7 @@ public sealed class PracticeCards
             return new AnswerResult(AnswerOutcome.Unreadable, null, problem);
         }
 
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var ageSeconds = Math.Clamp(Math.Floor(offline?.Age.TotalSeconds ?? 0), 0, MaxAnswerAge.TotalSeconds);
         var attempt = new AttemptRow
         {
@@ -78,7 +69,7 @@ public sealed class PracticeCards
             TookMs = null,
             MovesSchedule = true,
         };
-        var result = await _transactions.Run(
+        var result = await transactions.Run(
             db => offline is null ? Save(db, question, attempt) : SaveOffline(db, question, attempt, offline.Previous),
             cancel);
         return DataMeter.RecordAnswer(result);
@@ -127,7 +118,7 @@ public sealed class PracticeCards
             return new AnswerResult(AnswerOutcome.NotFound, null);
         }
 
-        if (_time.GetNow() - attempt.At >= AnswerRevision.MinAge)
+        if (time.GetNow() - attempt.At >= AnswerRevision.MinAge)
         {
             await AnswerRevision.Update(db, attempt.UserId);
         }

@@ -10,7 +10,8 @@ namespace Interview.Data.Sessions;
 /// Runs adaptive practice sessions, which choose each question once the previous one is finished. Answering and
 /// finishing go through <see cref="QuizSessions"/>, as for any session.
 /// </summary>
-public sealed class PracticeSessions
+public sealed class PracticeSessions(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The quiz slug stored for practice sessions.</summary>
     public const string Slug = "practice";
@@ -18,18 +19,7 @@ public sealed class PracticeSessions
     /// <summary>The maximum number of hints per question.</summary>
     public const int MaxHints = 2;
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
     private readonly ItemQueries _queries = new();
-
-    internal PracticeSessions(
-        ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
 
     /// <summary>Starts a session with its first question.</summary>
     /// <param name="asksConfidence">Whether the learner rates their confidence in each answer.</param>
@@ -42,7 +32,7 @@ public sealed class PracticeSessions
         ChosenQuestion first,
         CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var session = new SessionRow
         {
             Id = Guid.CreateVersion7(now),
@@ -55,7 +45,7 @@ public sealed class PracticeSessions
             Deadline = null,
             Wishes = options.ToJson(),
         };
-        return _transactions.Run(async db =>
+        return transactions.Run(async db =>
         {
             db.MarkLearnerChanged(user);
             db.Sessions.Add(session);
@@ -69,7 +59,7 @@ public sealed class PracticeSessions
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<SessionOutcome> Ask(
         Guid user, Session session, ChosenQuestion next, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             await db.LockSession(session.Id);
             var index = session.Items.Length;
@@ -84,9 +74,9 @@ public sealed class PracticeSessions
                 return SessionOutcome.NoQuestionsLeft;
             }
 
-            if (!await db.Sessions.WhereRunning(user, _time.GetNow()).AnyAsync(row => row.Id == session.Id))
+            if (!await db.Sessions.WhereRunning(user, time.GetNow()).AnyAsync(row => row.Id == session.Id))
             {
-                return await db.ExplainRefusal(user, session.Id, _time.GetNow());
+                return await db.ExplainRefusal(user, session.Id, time.GetNow());
             }
 
             if (await db.SessionItems.AnyAsync(item => item.SessionId == session.Id && item.Place == index))
@@ -103,7 +93,7 @@ public sealed class PracticeSessions
 
     /// <summary>Records a hint.</summary>
     public Task<SessionOutcome> RecordHint(Guid user, Guid session, int index, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             var updated = await QueryOpenItem(db, user, session, index)
                 .Where(item => item.Hints < MaxHints)
@@ -119,7 +109,7 @@ public sealed class PracticeSessions
                 return SessionOutcome.NotFound;
             }
 
-            return FindHelpRefusal(row, asked, _time.GetNow()) ?? SessionOutcome.NoHintsLeft;
+            return FindHelpRefusal(row, asked, time.GetNow()) ?? SessionOutcome.NoHintsLeft;
         }, cancel);
 
     /// <summary>Reveals the answer, which ends the item's tries, and returns an updated copy of the item.</summary>
@@ -128,7 +118,7 @@ public sealed class PracticeSessions
     public async Task<SessionItem?> Reveal(
         Guid user, Guid session, SessionItem item, CancellationToken cancel = default)
     {
-        var stored = await _transactions.Run(db => SaveShown(db, user, session, item.Index), cancel);
+        var stored = await transactions.Run(db => SaveShown(db, user, session, item.Index), cancel);
         if (stored.Value is null)
         {
             return null;
@@ -145,12 +135,12 @@ public sealed class PracticeSessions
     public async Task<IReadOnlySet<string>> ListOpenElsewhere(
         Guid user, Guid session, CancellationToken cancel = default)
     {
-        var hourAgo = _time.GetNow().AddHours(-1);
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var hourAgo = time.GetNow().AddHours(-1);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var unansweredItems = db.SessionItems.Where(
             item => !db.Attempts.Any(attempt => attempt.SessionId == item.SessionId && attempt.Place == item.Place));
         return await db.Sessions
-            .WhereRunning(user, _time.GetNow())
+            .WhereRunning(user, time.GetNow())
             .Where(other => other.Id != session && other.Quiz == Slug && other.StartedAt > hourAgo)
             .Join(
                 unansweredItems,
@@ -218,7 +208,7 @@ public sealed class PracticeSessions
         InterviewDb db, Guid user, Guid session, int index)
     {
         await db.LockSession(session);
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var asked = await _queries.FindItem(db, user, session, index);
         if (asked is not var (row, item))
         {
@@ -244,7 +234,7 @@ public sealed class PracticeSessions
 
     private IQueryable<SessionItemRow> QueryOpenItem(InterviewDb db, Guid user, Guid session, int index)
     {
-        var running = db.Sessions.WhereRunning(user, _time.GetNow()).Where(row => row.Mode != QuizMode.Exam);
+        var running = db.Sessions.WhereRunning(user, time.GetNow()).Where(row => row.Mode != QuizMode.Exam);
         return db.SessionItems.Where(item => item.SessionId == session
             && item.Place == index
             && !item.IsShown

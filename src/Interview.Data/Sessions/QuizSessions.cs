@@ -12,36 +12,18 @@ namespace Interview.Data.Sessions;
 /// Starts, reads, and records answers for quiz sessions. Clients are untrusted, so every rule (ownership, duplicate
 /// answers, time limits) is checked in the transaction that writes.
 /// </summary>
-public sealed class QuizSessions
+public sealed class QuizSessions(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    QuestionSnapshots questions,
+    SessionCode code,
+    SiteHeartbeat heartbeat,
+    SaveMonitor saves,
+    TimeProvider time)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly SessionStarter _starter;
-    private readonly SessionReader _reader;
-    private readonly AnswerRecorder _recorder;
-    private readonly SessionCode _code;
-    private readonly SiteHeartbeat _heartbeat;
-    private readonly SaveMonitor _saves;
-    private readonly TimeProvider _time;
-
-    internal QuizSessions(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        IQuestionSource bank,
-        SessionCode code,
-        SiteHeartbeat heartbeat,
-        SaveMonitor saves,
-        TimeProvider time)
-    {
-        var questions = new QuestionSnapshots(bank);
-        _transactions = transactions;
-        _starter = new SessionStarter(transactions, time);
-        _reader = new SessionReader(contexts, questions, time);
-        _recorder = new AnswerRecorder(transactions, questions, heartbeat, time);
-        _code = code;
-        _heartbeat = heartbeat;
-        _saves = saves;
-        _time = time;
-    }
+    private readonly SessionStarter _starter = new(transactions, time);
+    private readonly SessionReader _reader = new(contexts, questions, time);
+    private readonly AnswerRecorder _recorder = new(transactions, questions, heartbeat, time);
 
     /// <summary>Starts a session and freezes its questions, seeds and clock.</summary>
     public Task<Guid> Start(
@@ -58,7 +40,7 @@ public sealed class QuizSessions
         }
 
         // The session ended at its deadline, which may still be extended for an outage.
-        await _heartbeat.ConfirmDeadline(session, cancel);
+        await heartbeat.ConfirmDeadline(session, cancel);
         return await _reader.Find(user, session, cancel);
     }
 
@@ -77,8 +59,8 @@ public sealed class QuizSessions
     public Task<AnswerResult> Answer(Submission submission, CancellationToken cancel = default)
     {
         // Record the arrival time before the answer waits in the session's write queue.
-        var received = submission with { ReceivedAt = submission.ReceivedAt ?? _time.GetNow() };
-        return _saves.Run(submission.Session, SaveKind.Answer, () => _recorder.Record(received, cancel));
+        var received = submission with { ReceivedAt = submission.ReceivedAt ?? time.GetNow() };
+        return saves.Run(submission.Session, SaveKind.Answer, () => _recorder.Record(received, cancel));
     }
 
     /// <summary>Saves the learner's position in a running session.</summary>
@@ -97,24 +79,24 @@ public sealed class QuizSessions
     /// <summary>Ends a session, scoring unanswered questions as 0. The call is idempotent.</summary>
     public async Task<SessionOutcome> Finish(Guid user, Guid session, CancellationToken cancel = default)
     {
-        await _heartbeat.ConfirmDeadline(session, cancel);
-        var (outcome, hasCode) = await _transactions.Run(db => Finish(db, user, session), cancel);
+        await heartbeat.ConfirmDeadline(session, cancel);
+        var (outcome, hasCode) = await transactions.Run(db => Finish(db, user, session), cancel);
         if (!hasCode)
         {
             return outcome;
         }
 
         // If the judge is busy, a background service publishes the result later.
-        if (await _code.TryJudge(session, cancel))
+        if (await code.TryJudge(session, cancel))
         {
-            await _transactions.Run(db => AttemptCompletion.TryPublish(db, session, _time.GetNow()), cancel);
+            await transactions.Run(db => AttemptCompletion.TryPublish(db, session, time.GetNow()), cancel);
         }
 
         return outcome;
     }
 
     private Task<T> SaveProgress<T>(Guid session, Func<InterviewDb, Task<T>> work, CancellationToken cancel) =>
-        _saves.Run(session, SaveKind.Progress, () => _transactions.Run(work, cancel));
+        saves.Run(session, SaveKind.Progress, () => transactions.Run(work, cancel));
 
     private async Task<SessionOutcome> MoveTo(InterviewDb db, Guid user, Guid session, int index)
     {
@@ -123,7 +105,7 @@ public sealed class QuizSessions
             $"""
             UPDATE sessions SET position = {index}
             WHERE id = {session} AND user_id = {user} AND finished_at IS NULL
-                AND (deadline IS NULL OR deadline > {db.ToColumnValue(_time.GetNow())})
+                AND (deadline IS NULL OR deadline > {db.ToColumnValue(time.GetNow())})
                 AND EXISTS (SELECT 1 FROM session_items WHERE session_id = {session} AND place = {index})
             """);
         if (updated == 1)
@@ -132,12 +114,12 @@ public sealed class QuizSessions
             return SessionOutcome.Succeeded;
         }
 
-        return await db.ExplainRefusal(user, session, _time.GetNow());
+        return await db.ExplainRefusal(user, session, time.GetNow());
     }
 
     private async Task<SessionOutcome> Flag(InterviewDb db, Guid user, Guid session, int index, bool flagged)
     {
-        var running = db.Sessions.WhereRunning(user, _time.GetNow());
+        var running = db.Sessions.WhereRunning(user, time.GetNow());
         var updated = await db.SessionItems
             .Where(item => item.SessionId == session
                 && item.Place == index
@@ -149,13 +131,13 @@ public sealed class QuizSessions
             return SessionOutcome.Succeeded;
         }
 
-        return await db.ExplainRefusal(user, session, _time.GetNow());
+        return await db.ExplainRefusal(user, session, time.GetNow());
     }
 
     private async Task<bool> ClearAnswer(InterviewDb db, Guid user, Guid session, int index)
     {
         await db.LockSession(session);
-        var exams = db.Sessions.WhereRunning(user, _time.GetNow()).Where(row => row.Mode == QuizMode.Exam);
+        var exams = db.Sessions.WhereRunning(user, time.GetNow()).Where(row => row.Mode == QuizMode.Exam);
         var deleted = await db.Attempts
             .Where(row => row.SessionId == session && row.Place == index && exams.Any(exam => exam.Id == session))
             .ExecuteDeleteAsync();
@@ -165,7 +147,7 @@ public sealed class QuizSessions
 
     private async Task<(SessionOutcome Outcome, bool HasCode)> Finish(InterviewDb db, Guid user, Guid session)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var ended = await db.Sessions
             .WhereRunning(user, now - TypedAnswers.Grace)
             .Where(row => row.Id == session)

@@ -17,7 +17,12 @@ namespace Interview.Data.Sessions;
 /// Autosaves typed answers. In an exam, the current text is always the answer, so nothing needs submitting when time
 /// runs out. In practice, it's a draft until the learner checks it.
 /// </summary>
-public sealed class TypedAnswers
+public sealed class TypedAnswers(
+    ITransactionRunner transactions,
+    IQuestionSource bank,
+    SiteHeartbeat heartbeat,
+    SaveMonitor saves,
+    TimeProvider time)
 {
     /// <summary>The maximum length of a typed answer's draft, in characters.</summary>
     public const int MaxTextLength = 2 * OpenQuestion.MaxLength;
@@ -25,25 +30,7 @@ public sealed class TypedAnswers
     /// <summary>The maximum length of a typed number with its unit, in characters.</summary>
     public const int MaxNumberLength = NumericKind.MaxLength;
 
-    private readonly ITransactionRunner _transactions;
-    private readonly QuestionSnapshots _questions;
-    private readonly SiteHeartbeat _heartbeat;
-    private readonly SaveMonitor _saves;
-    private readonly TimeProvider _time;
-
-    internal TypedAnswers(
-        ITransactionRunner transactions,
-        IQuestionSource bank,
-        SiteHeartbeat heartbeat,
-        SaveMonitor saves,
-        TimeProvider time)
-    {
-        _transactions = transactions;
-        _questions = new QuestionSnapshots(bank);
-        _heartbeat = heartbeat;
-        _saves = saves;
-        _time = time;
-    }
+    private readonly QuestionSnapshots _questions = new(bank);
 
     /// <summary>
     /// The grace period after the deadline, needed because the page sends its text when its timer hits zero.
@@ -76,9 +63,9 @@ public sealed class TypedAnswers
         DateTimeOffset? receivedAt = null,
         CancellationToken cancel = default)
     {
-        var arrival = receivedAt ?? _time.GetNow();
-        await _heartbeat.ConfirmDeadline(session, cancel);
-        return await _transactions.Run<SessionCommandResult<Draft>>(async db =>
+        var arrival = receivedAt ?? time.GetNow();
+        await heartbeat.ConfirmDeadline(session, cancel);
+        return await transactions.Run<SessionCommandResult<Draft>>(async db =>
         {
             if (draft.Text.Length > MaxTextLength)
             {
@@ -108,7 +95,7 @@ public sealed class TypedAnswers
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<SessionOutcome> Annotate(
         Guid user, Guid session, int index, Certainty? confidence, TimeSpan took, CancellationToken cancel = default) =>
-        _saves.Run(session, SaveKind.Progress, () => _transactions.Run(async db =>
+        saves.Run(session, SaveKind.Progress, () => transactions.Run(async db =>
         {
             if (await Find(db, user, session, index) is not var (row, item, _))
             {
@@ -120,7 +107,7 @@ public sealed class TypedAnswers
                 return SessionOutcome.WrongMode;
             }
 
-            if (!row.AcceptsText(_time.GetNow()))
+            if (!row.AcceptsText(time.GetNow()))
             {
                 return SessionOutcome.Closed;
             }
@@ -182,7 +169,7 @@ public sealed class TypedAnswers
         InterviewDb db, AskedItem asked, Draft draft, Func<Question, string, string> submission, DateTimeOffset arrival)
     {
         var (session, item, question) = asked;
-        var now = _time.GetNow();
+        var now = time.GetNow();
 
         // The grace period ends once the page has finished the session, because the score is visible from then on.
         var receivedAt = session.FinishedAt is null ? arrival - Grace : arrival;

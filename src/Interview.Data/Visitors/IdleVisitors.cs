@@ -8,25 +8,12 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Visitors;
 
 /// <summary>Deletes inactive learners who have no account.</summary>
-public sealed class IdleVisitors
+public sealed class IdleVisitors(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    ILogger<IdleVisitors> log)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly ILogger _log;
-
-    internal IdleVisitors(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        ILogger<IdleVisitors> log)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _log = log;
-    }
-
     /// <summary>
     /// Deletes the visitors who have saved nothing for the given period, along with all of their data.
     /// </summary>
@@ -35,13 +22,13 @@ public sealed class IdleVisitors
     /// <returns>The number of visitors deleted.</returns>
     public async Task<int> Delete(TimeSpan idle, CancellationToken cancel = default)
     {
-        var since = _time.GetNow() - idle;
+        var since = time.GetNow() - idle;
         var deleted = 0;
         foreach (var visitor in await ListWithoutAnswers(since, cancel))
         {
-            await WorkItem.Run(_log, visitor, async () =>
+            await WorkItem.Run(log, visitor, async () =>
             {
-                var wasDeleted = await _transactions.Run(db => TryDeleteIdle(db, visitor, since), cancel);
+                var wasDeleted = await transactions.Run(db => TryDeleteIdle(db, visitor, since), cancel);
                 if (wasDeleted)
                 {
                     deleted++;
@@ -54,7 +41,7 @@ public sealed class IdleVisitors
 
     private async Task<List<Guid>> ListWithoutAnswers(DateTimeOffset since, CancellationToken cancel)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.Users
             .Where(user => user.CreatedAt < since
                 && !db.Accounts.Any(account => account.Id == user.Id)
@@ -81,7 +68,7 @@ public sealed class IdleVisitors
         }
 
         // Inactivity isn't a withdrawal: a team keeps its candidates until its own deletion date.
-        var now = _time.GetNow();
+        var now = time.GetNow();
         await LearnerTables.Delete(db, visitor, now);
         await DeletionLog.Add(db, DeletionKind.IdleVisitor, visitor, now);
         return true;

@@ -7,26 +7,15 @@ namespace Interview.Data.Visitors;
 /// <summary>
 /// Creates user rows for learners without an account, so their progress can be saved and later merged.
 /// </summary>
-public sealed class VisitorAccounts
+public sealed class VisitorAccounts(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal VisitorAccounts(
-        ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
-
     /// <summary>Creates a visitor, and returns the ID to store in the cookie.</summary>
-    public Task<Guid> Create(CancellationToken cancel = default) => _transactions.Run(Add, cancel);
+    public Task<Guid> Create(CancellationToken cancel = default) => transactions.Run(Add, cancel);
 
     /// <summary>Creates a visitor under the ID that a browser already has, unless that ID was retired here.</summary>
     /// <returns>The ID to store in the cookie.</returns>
-    public Task<Guid> CreateWithId(Guid id, CancellationToken cancel = default) => _transactions.Run(
+    public Task<Guid> CreateWithId(Guid id, CancellationToken cancel = default) => transactions.Run(
         async db =>
         {
             var isRetired = await db.Accounts.AnyAsync(account => account.Id == id)
@@ -45,15 +34,15 @@ public sealed class VisitorAccounts
     /// <summary>Determines whether there is a visitor with this id.</summary>
     public async Task<bool> Exists(Guid id, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.Users.AnyAsync(user => user.Id == id, cancel);
     }
 
-    private Task<Guid> Add(InterviewDb db) => Insert(db, Guid.CreateVersion7(_time.GetNow()));
+    private Task<Guid> Add(InterviewDb db) => Insert(db, Guid.CreateVersion7(time.GetNow()));
 
     private async Task<Guid> Insert(InterviewDb db, Guid id)
     {
-        db.Users.Add(new UserRow { Id = id, CreatedAt = _time.GetNow() });
+        db.Users.Add(new UserRow { Id = id, CreatedAt = time.GetNow() });
         await db.SaveChangesAsync();
         return id;
     }

@@ -8,26 +8,15 @@ namespace Interview.Data.Visitors;
 
 /// <summary>Gives a visitor's history to a browser that lacks its cookie.</summary>
 /// <remarks>Nothing proves whose history it is, so this is only for the owner of a personal installation.</remarks>
-public sealed class VisitorHistories
+public sealed class VisitorHistories(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     private const int MaxListed = 3;
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal VisitorHistories(
-        ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
 
     /// <summary>Lists the longest histories, other than the current visitor's.</summary>
     public async Task<IReadOnlyList<VisitorHistory>> List(Guid? current, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var found = await QueryAvailable(db)
             .Where(user => user.Id != current)
             .Select(user => new
@@ -52,7 +41,7 @@ public sealed class VisitorHistories
     /// <summary>Adds the current visitor's data to a history, whose ID then stands for both.</summary>
     /// <returns>False if there's no such history, or if the current user has an account.</returns>
     public Task<bool> Continue(Guid history, Guid? current, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             foreach (var user in new[] { history, current ?? history }.Order())
             {
@@ -67,7 +56,7 @@ public sealed class VisitorHistories
 
             if (current is { } visitor && visitor != history)
             {
-                await LearnerMerge.MergeVisitor(db, visitor, history, _time.GetNow());
+                await LearnerMerge.MergeVisitor(db, visitor, history, time.GetNow());
             }
 
             return true;

@@ -8,32 +8,21 @@ namespace Interview.Data.Writing;
 /// A statement that changes no row fails if the database is read-only or locked. Only a real write shows that there's
 /// room, so the check makes one at first, after any write has failed, and while the disk is nearly full.
 /// </remarks>
-public sealed class WriteCheck
+public sealed class WriteCheck(ITransactionRunner transactions, PendingWrites writes, TimeProvider time)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly PendingWrites _writes;
-    private readonly TimeProvider _time;
-
     private long _failureCountAtLastWrite = -1;
-
-    internal WriteCheck(ITransactionRunner transactions, PendingWrites writes, TimeProvider time)
-    {
-        _transactions = transactions;
-        _writes = writes;
-        _time = time;
-    }
 
     /// <summary>Throws if the database isn't writable.</summary>
     public async Task Run(CancellationToken cancel = default)
     {
-        var failureCount = _writes.FailureCount;
+        var failureCount = writes.FailureCount;
         var isInDoubt = failureCount != Volatile.Read(ref _failureCountAtLastWrite);
-        await _transactions.Run(async db =>
+        await transactions.Run(async db =>
         {
             var id = Guid.NewGuid();
             if (isInDoubt || db.IsDiskNearlyFull())
             {
-                db.Users.Add(new UserRow { Id = id, CreatedAt = _time.GetNow() });
+                db.Users.Add(new UserRow { Id = id, CreatedAt = time.GetNow() });
                 await db.SaveChangesAsync();
             }
 

@@ -7,25 +7,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Finds the assessment behind a candidate's link.</summary>
-public sealed class AssessmentLinks
+public sealed class AssessmentLinks(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    SiteHeartbeat heartbeat,
+    TimeProvider time)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly SiteHeartbeat _heartbeat;
-    private readonly TimeProvider _time;
-
-    internal AssessmentLinks(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        SiteHeartbeat heartbeat,
-        TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _heartbeat = heartbeat;
-        _time = time;
-    }
-
     /// <summary>
     /// Returns the assessment details for a link, or null if it's invalid. Doesn't start the attempt.
     /// </summary>
@@ -34,8 +21,8 @@ public sealed class AssessmentLinks
     public async Task<AssessmentOffer?> Open(string key, Guid? browser, CancellationToken cancel = default)
     {
         var hash = LinkKey.Hash(key);
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var candidate = await db.Candidates.SingleOrDefaultAsync(row => row.KeyHash == hash, cancel);
         var assessment = await QueryLinkedAssessment(db, candidate, hash).SingleOrDefaultAsync(cancel);
         if (assessment is null)
@@ -44,7 +31,7 @@ public sealed class AssessmentLinks
         }
 
         var sessionId = candidate?.SessionId;
-        await _heartbeat.ConfirmDeadline(sessionId, cancel);
+        await heartbeat.ConfirmDeadline(sessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(row => row.Id == sessionId, cancel);
         var team = await db.Organizations.SingleAsync(row => row.Id == assessment.OrganizationId, cancel);
         var set = await TeamQueries.LoadSet(db, assessment, cancel);
@@ -74,10 +61,10 @@ public sealed class AssessmentLinks
     /// <returns>The secret part of the new link.</returns>
     public Task<TeamResult<string>> Enroll(
         string openKey, Guid browser, string name, string email, CancellationToken cancel = default) =>
-        _transactions.Run<TeamResult<string>>(async db =>
+        transactions.Run<TeamResult<string>>(async db =>
         {
             var hash = LinkKey.Hash(openKey);
-            var now = _time.GetNow();
+            var now = time.GetNow();
             var person = new NewCandidate(name, email);
             if (!Candidates.IsValid(person))
             {

@@ -7,19 +7,9 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Builds the results that candidates see after an attempt, as limited by the assessment's terms.</summary>
-public sealed class AssessmentResults
+public sealed class AssessmentResults(
+    IDbContextFactory<InterviewDb> contexts, TimeProvider time, GradedAttempts attempts)
 {
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly GradedAttempts _attempts;
-
-    internal AssessmentResults(IDbContextFactory<InterviewDb> contexts, TimeProvider time, GradedAttempts attempts)
-    {
-        _contexts = contexts;
-        _time = time;
-        _attempts = attempts;
-    }
-
     /// <summary>Returns the result of an attempt taken in this browser, or null if it hasn't ended.</summary>
     /// <remarks>
     /// A question is shown only once none of the team's candidates can get it or has it open. Reserved
@@ -27,8 +17,8 @@ public sealed class AssessmentResults
     /// </remarks>
     public async Task<AssessmentResult?> Find(Guid browser, Guid candidate, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var row = await db.Candidates.SingleOrDefaultAsync(
             row => row.Id == candidate && row.BrowserId == browser, cancel);
         if (row?.SessionId is not { } session)
@@ -38,7 +28,7 @@ public sealed class AssessmentResults
 
         var assessment =
             await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == row.AssessmentId, cancel);
-        if (await _attempts.Load(db, assessment, session, now, cancel) is not [var attempt])
+        if (await attempts.Load(db, assessment, session, now, cancel) is not [var attempt])
         {
             return null;
         }

@@ -9,29 +9,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Starts and resumes candidates' attempts. Each is bound to the browser that last claimed it.</summary>
-public sealed class AssessmentSeats
+public sealed class AssessmentSeats(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    CandidateQuestionSelector questions,
+    SiteHeartbeat heartbeat)
 {
     private const int MaxEvidenceEntries = 2000;
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly CandidateQuestionSelector _questions;
-    private readonly SiteHeartbeat _heartbeat;
-
-    internal AssessmentSeats(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        CandidateQuestionSelector questions,
-        SiteHeartbeat heartbeat)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _questions = questions;
-        _heartbeat = heartbeat;
-    }
 
     /// <summary>Starts the attempt with the extra time that the candidate chose, unless the team gave more.</summary>
     /// <remarks>Repeating it in the same browser changes nothing.</remarks>
@@ -39,7 +24,7 @@ public sealed class AssessmentSeats
     public async Task<TeamResult<Guid>> Start(
         string key, Guid browser, int extraMinutes, CancellationToken cancel = default)
     {
-        await using var reader = await _contexts.CreateDbContextAsync(cancel);
+        await using var reader = await contexts.CreateDbContextAsync(cancel);
         var assessment = await reader.QueryCandidateByLink(key)
             .Join(reader.Assessments, row => row.AssessmentId, row => row.Id, (_, row) => row)
             .SingleOrDefaultAsync(cancel);
@@ -49,8 +34,8 @@ public sealed class AssessmentSeats
         }
 
         // Draw before the transaction, because a write blocks other writers.
-        var plannedQuestions = await _questions.Draw(reader, assessment, cancel);
-        var started = await _transactions.Run(async db =>
+        var plannedQuestions = await questions.Draw(reader, assessment, cancel);
+        var started = await transactions.Run(async db =>
         {
             var result = await ApplyInBrowser(db, key, StartUnlessUpdated);
             if (result.Value?.Session is { } session && !await db.Sessions.AnyAsync(row => row.Id == session.Id))
@@ -77,8 +62,8 @@ public sealed class AssessmentSeats
     public async Task<TeamResult<Guid>> Continue(string key, Guid browser, CancellationToken cancel = default)
     {
         // Record any outage that has just ended first, so that its time isn't added to the restarted clock.
-        await _heartbeat.Beat(cancel);
-        var result = await _transactions.Run(
+        await heartbeat.Beat(cancel);
+        var result = await transactions.Run(
             db => ApplyInBrowser(db, key, invitation => invitation.Continue(browser)), cancel);
         return result.Map(invitation => invitation.Row.Id);
     }
@@ -86,8 +71,8 @@ public sealed class AssessmentSeats
     /// <summary>Returns a candidate's attempt if it's running in this browser; otherwise, null.</summary>
     public async Task<Seat?> Find(Guid browser, Guid candidate, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var row = await db.Candidates.SingleOrDefaultAsync(
             row => row.Id == candidate && row.BrowserId == browser, cancel);
         if (row is { LearnerId: { } learner, SessionId: { } session }
@@ -102,7 +87,7 @@ public sealed class AssessmentSeats
     /// <summary>Gets an attempt's clock, or null if the attempt has moved to another browser or was deleted.</summary>
     public async Task<AttemptClock?> FindClock(Seat seat, AttemptClock? known, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var deadline = await db.Sessions.Where(row => row.Id == seat.Session && row.UserId == seat.Learner)
             .Select(row => row.Deadline)
             .SingleOrDefaultAsync(cancel);
@@ -133,9 +118,9 @@ public sealed class AssessmentSeats
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> RecordEvidence(
         Guid browser, Guid candidate, EvidenceKind kind, int size, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
-            var now = _time.GetNow();
+            var now = time.GetNow();
             var running = db.Sessions.Where(session => session.FinishedAt == null && session.Deadline > now);
             var assessment = await db.Candidates
                 .Where(row => row.Id == candidate && row.BrowserId == browser)
@@ -182,7 +167,7 @@ public sealed class AssessmentSeats
     private async Task<TeamResult<Invitation>> ApplyInBrowser(
         InterviewDb db, string key, Func<Invitation, TeamResult<Invitation>> command)
     {
-        var result = await InvitationStore.Apply(db, db.QueryCandidateByLink(key), _time.GetNow(), command);
+        var result = await InvitationStore.Apply(db, db.QueryCandidateByLink(key), time.GetNow(), command);
         if (result.Value is { } invitation)
         {
             await ReleaseOthers(db, invitation.Row, invitation.Now);

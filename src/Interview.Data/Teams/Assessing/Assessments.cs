@@ -6,32 +6,23 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Creates, lists, and updates a team's assessments.</summary>
-public sealed class Assessments
+public sealed class Assessments(TeamAuthorizer authorizer, QuestionSets sets)
 {
     /// <summary>The maximum number of candidates who can join through a public link.</summary>
     public const int MaxPublicCandidates = 10_000;
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly QuestionSets _sets;
-
-    internal Assessments(TeamAuthorizer authorizer, QuestionSets sets)
-    {
-        _authorizer = authorizer;
-        _sets = sets;
-    }
 
     /// <summary>Publishes a set and creates its assessment.</summary>
     public async Task<TeamResult<Guid>> PublishAndCreate(
         Guid user, Guid teamId, FirstAssessment first, CancellationToken cancel = default)
     {
-        await _sets.PreloadQuestions(user, teamId, cancel);
-        return await _authorizer.Write(user, teamId, TeamRight.Curate, work => Add(work, _sets, first), cancel);
+        await sets.PreloadQuestions(user, teamId, cancel);
+        return await authorizer.Write(user, teamId, TeamRight.Curate, work => Add(work, sets, first), cancel);
     }
 
     /// <summary>Lists a team's assessments, newest first.</summary>
     public Task<IReadOnlyList<Assessment>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
             await SelectAssessments(work.Db, work.QueryAssessments().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
@@ -42,7 +33,7 @@ public sealed class Assessments
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<Assessment>?> ListPage(
         Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<Assessment>>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = work.QueryAssessments().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
             return await SelectAssessments(work.Db, rows).ToListAsync(cancel);
@@ -51,7 +42,7 @@ public sealed class Assessments
     /// <summary>Returns an assessment, or null if it doesn't exist or the user can't access it.</summary>
     public Task<Assessment?> Find(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(
+        authorizer.Read(
             user,
             teamId,
             TeamRight.Read,
@@ -61,7 +52,7 @@ public sealed class Assessments
     /// <summary>Returns the assessment that takes this one's invitations: itself, unless it was replaced.</summary>
     public Task<Assessment?> FindCurrent(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(
+        authorizer.Read(
             user,
             teamId,
             TeamRight.Read,
@@ -71,7 +62,7 @@ public sealed class Assessments
     /// <summary>Lists a set's assessments, newest first.</summary>
     public Task<IReadOnlyList<Assessment>?> ListForSet(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Assessment>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<Assessment>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (!await QuestionSets.QuerySet(work, set).AnyAsync(cancel))
             {
@@ -89,7 +80,7 @@ public sealed class Assessments
     /// <remarks>It refuses to shorten an invitation's deadline, which <see cref="EarlierDeadlines"/> does.</remarks>
     public Task<TeamOutcome> UpdateTerms(
         Guid user, Guid teamId, Guid assessment, AssessmentTerms terms, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var invited = work.QueryTeamCandidates().Where(row => row.AssessmentId == assessment);
@@ -107,7 +98,7 @@ public sealed class Assessments
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> CreatePublicLink(
         Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (await work.QueryCurrentAssessment(assessment).AnyAsync(row => row.OpenKeyHash != null))
@@ -121,13 +112,13 @@ public sealed class Assessments
     /// <summary>Creates a public link like <see cref="CreatePublicLink"/>. The previous one stops working.</summary>
     public Task<TeamResult<string>> ReplacePublicLink(
         Guid user, Guid teamId, Guid assessment, int maxCandidates, CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user, teamId, TeamRight.Curate, work => IssuePublicLink(work, assessment, maxCandidates), cancel);
 
     /// <summary>Revokes the public link. Candidates who already signed up keep their personal links.</summary>
     public Task<TeamOutcome> RevokePublicLink(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user,
             teamId,
             TeamRight.Curate,

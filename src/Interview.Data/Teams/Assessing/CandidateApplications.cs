@@ -7,19 +7,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>The job applications that a learner withdraws by deleting their data.</summary>
-public sealed class CandidateApplications
+public sealed class CandidateApplications(IDbContextFactory<InterviewDb> contexts)
 {
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal CandidateApplications(IDbContextFactory<InterviewDb> contexts)
-    {
-        _contexts = contexts;
-    }
-
     /// <summary>Lists the assessments that a learner started or signed up for.</summary>
     public async Task<IReadOnlyList<CandidateApplication>> ListForUser(Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await Query(db, user).ToListAsync(cancel);
     }
 

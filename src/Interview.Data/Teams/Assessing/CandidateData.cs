@@ -22,34 +22,19 @@ namespace Interview.Data.Teams.Assessing;
 /// Deletes a team's data about candidates. Question statistics keep an anonymous copy of the scores, without names,
 /// timestamps, or any text that the candidate wrote.
 /// </summary>
-public sealed class CandidateData
+public sealed class CandidateData(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    TeamAuthorizer authorizer,
+    GradedAttempts attempts,
+    ILogger<CandidateData> log)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _attempts;
-    private readonly ILogger<CandidateData> _log;
-
-    internal CandidateData(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        TeamAuthorizer authorizer,
-        GradedAttempts attempts,
-        ILogger<CandidateData> log)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _authorizer = authorizer;
-        _attempts = attempts;
-        _log = log;
-    }
+    private readonly GradedAttempts _attempts = attempts;
 
     /// <summary>Deletes all of a person's records. A running attempt leaves no anonymous copy.</summary>
     public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.QueryCandidate(candidate).AnyAsync())
             {
@@ -72,8 +57,8 @@ public sealed class CandidateData
     /// <returns>The number of candidates due for deletion.</returns>
     public async Task<int> DeleteDue(CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var due = await db.Candidates
             .Where(
                 row => db.Assessments.Any(
@@ -82,12 +67,12 @@ public sealed class CandidateData
             .ToListAsync(cancel);
         foreach (var candidate in due)
         {
-            await WorkItem.Run(_log, candidate, () => DeleteCandidate(candidate), cancel);
+            await WorkItem.Run(log, candidate, () => DeleteCandidate(candidate), cancel);
         }
 
         return due.Count;
 
-        Task DeleteCandidate(Guid candidate) => _transactions.Run(async writer =>
+        Task DeleteCandidate(Guid candidate) => transactions.Run(async writer =>
         {
             var row = await writer.Candidates.SingleOrDefaultAsync(candidateRow => candidateRow.Id == candidate);
             if (row is not null)

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Manages candidates' invitations to assessments. Each link is valid until its deadline.</summary>
-public sealed class Candidates
+public sealed class Candidates(TeamAuthorizer authorizer)
 {
     /// <summary>The maximum number of people who can be invited in one batch.</summary>
     public const int MaxInvitations = 1000;
@@ -21,13 +21,6 @@ public sealed class Candidates
 
     private const int MaxNameLength = 200;
 
-    private readonly TeamAuthorizer _authorizer;
-
-    internal Candidates(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
-
     /// <summary>
     /// Lists an assessment's candidates by number. Reviewers have no access, as they must not see names.
     /// </summary>
@@ -40,7 +33,7 @@ public sealed class Candidates
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<Candidate>?> ListPage(
         Guid user, Guid teamId, Guid assessment, int after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Candidate>?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<Candidate>?>(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {
@@ -58,7 +51,7 @@ public sealed class Candidates
     /// <summary>Returns an assessment's candidate, or null if not found or the user lacks access.</summary>
     public Task<Candidate?> Find(
         Guid user, Guid teamId, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             var series = work.Db.QuerySeries(assessment);
             var rows = work.QueryCandidate(candidate).Where(row => series.Contains(row.AssessmentId));
@@ -90,7 +83,7 @@ public sealed class Candidates
         int? extraMinutes,
         DateTimeOffset? deadline,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (deadline is { } startBy
@@ -151,7 +144,7 @@ public sealed class Candidates
         Func<Invitation, TeamResult<Invitation>> command,
         CancellationToken cancel)
     {
-        var result = await _authorizer.Write(
+        var result = await authorizer.Write(
             user, teamId, TeamRight.Curate, work => InvitationStore.Apply(work, candidate, command), cancel);
         return result.Outcome;
     }

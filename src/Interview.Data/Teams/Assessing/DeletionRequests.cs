@@ -6,26 +6,15 @@ namespace Interview.Data.Teams.Assessing;
 
 /// <summary>Tracks candidates' requests that a team delete their data.</summary>
 /// <remarks>A request is open until <see cref="CandidateData"/> deletes the candidate.</remarks>
-public sealed class DeletionRequests
+public sealed class DeletionRequests(ITransactionRunner transactions, TimeProvider time, TeamAuthorizer authorizer)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly TimeProvider _time;
-    private readonly TeamAuthorizer _authorizer;
-
-    internal DeletionRequests(ITransactionRunner transactions, TimeProvider time, TeamAuthorizer authorizer)
-    {
-        _transactions = transactions;
-        _time = time;
-        _authorizer = authorizer;
-    }
-
     /// <summary>Records a candidate's request to delete their data. The call is idempotent.</summary>
     /// <param name="key">The secret part of the candidate's link.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
-    public Task<TeamOutcome> Submit(string key, CancellationToken cancel = default) => _transactions.Run(
+    public Task<TeamOutcome> Submit(string key, CancellationToken cancel = default) => transactions.Run(
         async db =>
         {
-            var now = _time.GetNow();
+            var now = time.GetNow();
             var result = await InvitationStore.Apply(
                 db, db.QueryCandidateByLink(key), now, invitation => invitation.RequestDeletion());
 
@@ -46,7 +35,7 @@ public sealed class DeletionRequests
     /// <summary>Lists a team's open deletion requests, oldest first.</summary>
     public Task<IReadOnlyList<DeletionRequest>?> ListOpen(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DeletionRequest>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<DeletionRequest>>(user, teamId, TeamRight.Curate, async work =>
             await work.Db.Candidates
                 .Where(row => row.DeletionAskedAt != null)
                 .Join(

@@ -8,35 +8,20 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Interviews;
 
 /// <summary>Controls what a candidate's link shows during a live interview.</summary>
-public sealed class CandidateScreens
+public sealed class CandidateScreens(
+    TeamAuthorizer authorizer,
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    QuestionSnapshots snapshots,
+    TimeProvider time)
 {
     /// <summary>How long after the end the candidate's last strokes may still arrive.</summary>
     private static readonly TimeSpan GracePeriod = TimeSpan.FromMinutes(1);
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly QuestionSnapshots _snapshots;
-    private readonly TimeProvider _time;
-
-    internal CandidateScreens(
-        TeamAuthorizer authorizer,
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        QuestionSnapshots snapshots,
-        TimeProvider time)
-    {
-        _authorizer = authorizer;
-        _transactions = transactions;
-        _contexts = contexts;
-        _snapshots = snapshots;
-        _time = time;
-    }
-
     /// <summary>Shows a question, or none, and starts the clock if it isn't running or should restart.</summary>
     public Task<TeamOutcome> Show(
         Guid user, Guid teamId, Guid interview, ScreenChange change, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Read, work =>
+        authorizer.Write(user, teamId, TeamRight.Read, work =>
             LiveInterviewControls.Change(work, interview, async found =>
             {
                 await EnsureRunning(work, found);
@@ -51,7 +36,7 @@ public sealed class CandidateScreens
     /// <summary>Shows or hides the whiteboard. Hiding it keeps the drawing.</summary>
     public Task<TeamOutcome> ShowBoard(
         Guid user, Guid teamId, Guid interview, bool isShown, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Read, work =>
+        authorizer.Write(user, teamId, TeamRight.Read, work =>
             LiveInterviewControls.Change(work, interview, async found =>
             {
                 await EnsureRunning(work, found);
@@ -69,7 +54,7 @@ public sealed class CandidateScreens
     /// <summary>Returns an interview's screen, with the drawing even if the whiteboard is hidden.</summary>
     public Task<CandidateScreen?> FindForMember(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var found = await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
             if (found is null)
@@ -89,7 +74,7 @@ public sealed class CandidateScreens
     /// <summary>Returns the screen for a link's key, or null.</summary>
     public async Task<CandidateScreen?> Find(string key, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var interview = await QueryByKey(db, key).SingleOrDefaultAsync(cancel);
         if (interview is null)
         {
@@ -108,7 +93,7 @@ public sealed class CandidateScreens
     /// <summary>Returns what the holder of a link is told about the team and their data, or null.</summary>
     public async Task<LiveInterviewNotice?> FindNotice(string key, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var found = await (
             from interview in QueryByKey(db, key)
             join candidate in db.Candidates on interview.CandidateId equals candidate.Id
@@ -139,9 +124,9 @@ public sealed class CandidateScreens
     /// <summary>Replaces the candidate's drawing, unless it has changed since they saw it.</summary>
     /// <returns>The current drawing, or null if this one is too long, or if the link can't draw.</returns>
     public Task<Draft?> SaveBoard(string key, Draft drawing, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
-            var earliestEnd = _time.GetNow() - GracePeriod;
+            var earliestEnd = time.GetNow() - GracePeriod;
             var open = QueryByKey(db, key)
                 .Where(row => row.CanceledAt == null && (row.EndedAt == null || row.EndedAt > earliestEnd));
             var board = db.InterviewBoards.Where(row => open.Any(interview => interview.Id == row.InterviewId));
@@ -188,7 +173,7 @@ public sealed class CandidateScreens
 
     private async Task<CandidateScreen> Load(InterviewDb db, LiveInterviewRow interview, CancellationToken cancel)
     {
-        var clockTime = interview.EndedAt ?? interview.CanceledAt ?? _time.GetNow();
+        var clockTime = interview.EndedAt ?? interview.CanceledAt ?? time.GetNow();
         var status = LiveInterviewReader.GetStatus(interview);
         var screen = new CandidateScreen(clockTime - interview.StartedAt) { Status = status };
         if (status != LiveInterviewStatus.Running)
@@ -204,7 +189,7 @@ public sealed class CandidateScreens
             return screen;
         }
 
-        var question = await _snapshots.Load(db, item.Id, item.ContentHash, cancel);
+        var question = await snapshots.Load(db, item.Id, item.ContentHash, cancel);
         return screen with
         {
             Index = interview.ShownPlace,

@@ -5,24 +5,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Interviews;
 
 /// <summary>Reads frozen interviews. Another member's is hidden while the reader has the candidate to grade.</summary>
-public sealed class FrozenInterviews
+public sealed class FrozenInterviews(TeamAuthorizer authorizer, WrittenAnswers written)
 {
     private static readonly List<TeamRole> ReviewerRoles =
         [.. Enum.GetValues<TeamRole>().Where(role => role.Allows(TeamRight.Review))];
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly WrittenAnswers _written;
-
-    internal FrozenInterviews(TeamAuthorizer authorizer, WrittenAnswers written)
-    {
-        _authorizer = authorizer;
-        _written = written;
-    }
-
     /// <summary>Lists a candidate's frozen interviews, oldest first.</summary>
     public Task<IReadOnlyList<FrozenInterview>?> ListForCandidate(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<FrozenInterview>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<FrozenInterview>?>(user, teamId, TeamRight.Read, async work =>
         {
             var candidates = work.QueryCandidate(candidate);
             return await candidates.AnyAsync(cancel) ? await LoadVisible(work, candidates, cancel) : null;
@@ -31,7 +22,7 @@ public sealed class FrozenInterviews
     /// <summary>Lists the frozen interviews of an assessment's candidates, oldest first.</summary>
     public Task<IReadOnlyList<FrozenInterview>?> ListForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<FrozenInterview>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<FrozenInterview>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {
@@ -96,7 +87,7 @@ public sealed class FrozenInterviews
     {
         var rows = Query(work.Db).Where(row => candidates.Any(candidate => candidate.Id == row.CandidateId));
         var interviewed = candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
-        var hidden = await _written.ListBlindCandidates(work, interviewed, cancel);
+        var hidden = await written.ListBlindCandidates(work, interviewed, cancel);
         var visible = rows.Where(row => row.CreatedBy == work.User || !hidden.Contains(row.CandidateId));
         return await Load(work.Db, visible, work.Role.Allows(TeamRight.Review) ? work.User : null, cancel);
     }

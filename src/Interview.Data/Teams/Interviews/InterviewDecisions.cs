@@ -8,17 +8,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Interviews;
 
 /// <summary>Records the decisions on live interviews. They never change another round's.</summary>
-public sealed class InterviewDecisions
+public sealed class InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers written)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly WrittenAnswers _written;
-
-    internal InterviewDecisions(TeamAuthorizer authorizer, WrittenAnswers written)
-    {
-        _authorizer = authorizer;
-        _written = written;
-    }
-
     /// <summary>Records or reopens the decision on all of the interviews, or on none if one is refused.</summary>
     /// <remarks>They don't have to be finished: a candidate may not show up, or a colleague may be away.</remarks>
     public Task<TeamOutcome> Decide(
@@ -28,13 +19,13 @@ public sealed class InterviewDecisions
         Decision decision,
         string reason,
         CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user, teamId, TeamRight.Curate, work => SaveAll(work, interviewIds, decision, reason), cancel);
 
     /// <summary>Lists an interview's decisions, newest first, or none while they're hidden from the member.</summary>
     public Task<IReadOnlyList<DecisionEntry>?> ListForInterview(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = work.QueryInterviews().Where(row => row.Id == interview);
             if (await QueryCandidates(work, rows).SingleOrDefaultAsync(cancel) is not { } candidate)
@@ -54,7 +45,7 @@ public sealed class InterviewDecisions
     /// <summary>Counts each set's finished interviews that are waiting for the member's decision.</summary>
     public Task<IReadOnlyList<InterviewCount>?> CountUndecided(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<InterviewCount>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<InterviewCount>>(user, teamId, TeamRight.Curate, async work =>
         {
             var undecided = LiveInterviewPanels.QueryFinished(work)
                 .Where(row => row.Decision == Decision.Open)
@@ -153,7 +144,7 @@ public sealed class InterviewDecisions
             return TeamOutcome.ScorecardRequired;
         }
 
-        var ungraded = await _written.ListBlindCandidates(work, candidates, CancellationToken.None);
+        var ungraded = await written.ListBlindCandidates(work, candidates, CancellationToken.None);
         return ungraded.Count > 0 ? TeamOutcome.GradesRequired : rows;
     }
 
@@ -161,7 +152,7 @@ public sealed class InterviewDecisions
     private async Task<IQueryable<LiveInterviewRow>> ExcludeBlind(
         TeamContext work, IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
     {
-        var ungraded = await _written.ListBlindCandidates(work, QueryCandidates(work, rows), cancel);
+        var ungraded = await written.ListBlindCandidates(work, QueryCandidates(work, rows), cancel);
         var hidden = ungraded.Union(await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).ToList();
         return rows.Where(row => !hidden.Contains(row.CandidateId));
     }

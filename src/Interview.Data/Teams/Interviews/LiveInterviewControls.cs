@@ -6,23 +6,16 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Interviews;
 
 /// <summary>Changes a live interview after it was set up, and logs each change.</summary>
-public sealed class LiveInterviewControls
+public sealed class LiveInterviewControls(TeamAuthorizer authorizer)
 {
-    private readonly TeamAuthorizer _authorizer;
-
-    internal LiveInterviewControls(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
-
     /// <summary>Clears the candidate's screen, and tells them that the interview is over.</summary>
     public Task<TeamOutcome> End(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user, teamId, TeamRight.Read, work => Change(work, interview, row => End(work, row)), cancel);
 
     /// <summary>Cancels an interview for good. Submitted scorecards stay, and the others are no longer due.</summary>
     public Task<TeamOutcome> Cancel(Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
+        authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
         {
             var records = await CandidateIdentity.ListRecords(work, row.CandidateId);
             await DecisionEvents.PublishChanges(work, records, () =>
@@ -34,7 +27,7 @@ public sealed class LiveInterviewControls
     /// <summary>Gives the candidate a new link. The old one stops working.</summary>
     public Task<TeamOutcome> ReplaceLink(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
+        authorizer.Write(user, teamId, TeamRight.Review, work => Change(work, interview, async row =>
         {
             var key = LinkKey.Generate();
             await Query(work, row).ExecuteUpdateAsync(rows => rows.SetProperty(other => other.Key, key));
@@ -45,7 +38,7 @@ public sealed class LiveInterviewControls
     /// <summary>Sets the interviewers. Members who have submitted a scorecard always stay on the panel.</summary>
     public Task<TeamOutcome> SetPanel(
         Guid user, Guid teamId, Guid interview, IReadOnlyList<Guid> panel, CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user,
             teamId,
             TeamRight.Review,

@@ -9,32 +9,17 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Interviews;
 
 /// <summary>Draws a set's questions for live interviews. Everyone gets the same draw, so that scores compare.</summary>
-public sealed class LiveInterviewKits
+public sealed class LiveInterviewKits(
+    TeamAuthorizer authorizer,
+    QuestionSets sets,
+    QuestionSnapshots snapshots,
+    QuestionRevisions revisions,
+    IQuestionSource bank)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly QuestionSets _sets;
-    private readonly QuestionSnapshots _snapshots;
-    private readonly QuestionRevisions _revisions;
-    private readonly IQuestionSource _bank;
-
-    internal LiveInterviewKits(
-        TeamAuthorizer authorizer,
-        QuestionSets sets,
-        QuestionSnapshots snapshots,
-        QuestionRevisions revisions,
-        IQuestionSource bank)
-    {
-        _authorizer = authorizer;
-        _sets = sets;
-        _snapshots = snapshots;
-        _revisions = revisions;
-        _bank = bank;
-    }
-
     /// <summary>Returns the questions that the member's next interview would ask.</summary>
     public Task<TeamResult<LiveInterviewKit>> GetForSet(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read<TeamResult<LiveInterviewKit>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<TeamResult<LiveInterviewKit>>(user, teamId, TeamRight.Read, async work =>
         {
             var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -47,7 +32,7 @@ public sealed class LiveInterviewKits
                 return await Draw(work, row, version);
             }
 
-            if (await _sets.BuildSnapshot(work, set, cancel) is not { Faults.IsEmpty: true } draft)
+            if (await sets.BuildSnapshot(work, set, cancel) is not { Faults.IsEmpty: true } draft)
             {
                 return TeamOutcome.SetHasErrors;
             }
@@ -58,7 +43,7 @@ public sealed class LiveInterviewKits
     /// <summary>Returns the questions of an interview.</summary>
     public Task<LiveInterviewKit?> GetForInterview(
         Guid user, Guid teamId, Guid interview, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var found = await work.QueryInterviews().SingleOrDefaultAsync(row => row.Id == interview, cancel);
             if (found is null)
@@ -67,8 +52,8 @@ public sealed class LiveInterviewKits
             }
 
             var items = LiveInterviewItem.Deserialize(found.Items);
-            var loaded = await _snapshots.LoadAll(work.Db, items.Select(item => (item.Id, item.ContentHash)), cancel);
-            var revise = await _revisions.Load(work.Db, loaded.Values, cancel);
+            var loaded = await snapshots.LoadAll(work.Db, items.Select(item => (item.Id, item.ContentHash)), cancel);
+            var revise = await revisions.Load(work.Db, loaded.Values, cancel);
             var set = await work.Db.QuestionSets.SingleAsync(row => row.Id == found.SetId, cancel);
 
             // An interviewer may have no access to the team's sets.
@@ -87,7 +72,7 @@ public sealed class LiveInterviewKits
     {
         if (await CanPublish(work))
         {
-            return await _sets.EnsurePublished(work, set);
+            return await sets.EnsurePublished(work, set);
         }
 
         var version = await FindLatestVersion(work, set);
@@ -98,9 +83,9 @@ public sealed class LiveInterviewKits
     {
         var snapshot = (await QuestionSets.FindVersion(work, set.Id, version, CancellationToken.None))!;
         var picked = SetSampler.Pick(snapshot, GetSeed(set)).SelectMany(items => items);
-        var loaded = await _snapshots.LoadAll(
+        var loaded = await snapshots.LoadAll(
             work.Db, picked.Select(item => (item.Question, item.ContentHash)), CancellationToken.None);
-        var revise = await _revisions.Load(work.Db, loaded.Values, CancellationToken.None);
+        var revise = await revisions.Load(work.Db, loaded.Values, CancellationToken.None);
         var kit = Draw(set, snapshot, loaded.Values);
         return kit with { Questions = [.. kit.Questions.Select(drawn => (drawn.Item, revise(drawn.Question)))] };
     }
@@ -110,7 +95,7 @@ public sealed class LiveInterviewKits
     {
         // Rebuild each ID from the stage's name, which starts its title. Matching by prefix would give the mock "chat"
         // the stages of "chat-app".
-        return [.. _bank.MockQuestions.Where(stage => stage.Id == GetId(stage.Title.Split(':')[0]))];
+        return [.. bank.MockQuestions.Where(stage => stage.Id == GetId(stage.Title.Split(':')[0]))];
 
         string GetId(string stageName) => $"mocks/{mock}-{stageName.ToLowerInvariant().Replace(' ', '-')}";
     }

@@ -9,7 +9,7 @@ namespace Interview.Data.Teams.Interviews;
 
 /// <summary>Starts live interviews, and manages the records of candidates who took no test.</summary>
 /// <remarks>Those candidates belong to an interview-only assessment, so that the usual retention applies.</remarks>
-public sealed class LiveInterviews
+public sealed class LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets, LiveInterviewKits kits)
 {
     /// <summary>How long an interview-only assessment takes new candidates, who share its deletion date.</summary>
     private const int OpenDays = 30;
@@ -20,24 +20,13 @@ public sealed class LiveInterviews
     /// </summary>
     private const int MinRemainingDays = 30;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly QuestionSets _sets;
-    private readonly LiveInterviewKits _kits;
-
-    internal LiveInterviews(TeamAuthorizer authorizer, QuestionSets sets, LiveInterviewKits kits)
-    {
-        _authorizer = authorizer;
-        _sets = sets;
-        _kits = kits;
-    }
-
     /// <summary>Sets up an interview. A person has one for each set, unless that was canceled.</summary>
     /// <returns>Its ID.</returns>
     public async Task<TeamResult<Guid>> Start(
         Guid user, Guid teamId, Guid set, NewLiveInterview request, CancellationToken cancel = default)
     {
-        await _sets.PreloadQuestions(user, teamId, cancel);
-        return await _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async work =>
+        await sets.PreloadQuestions(user, teamId, cancel);
+        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Review, async work =>
         {
             await work.Lock();
             var setRow = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync();
@@ -75,7 +64,7 @@ public sealed class LiveInterviews
     /// <summary>Finds an interview-only assessment.</summary>
     public Task<Assessment?> FindRecords(
         Guid user, Guid teamId, Guid records, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, work => QueryInterviewOnly(work)
+        authorizer.Read(user, teamId, TeamRight.Read, work => QueryInterviewOnly(work)
             .Where(row => row.Id == records)
             .Select(row => new Assessment(row.Id, row.SetId, row.Version, row.Terms, null, 0, 0))
             .SingleOrDefaultAsync(cancel), cancel);
@@ -83,7 +72,7 @@ public sealed class LiveInterviews
     /// <summary>Changes when an interview-only assessment's candidates are deleted.</summary>
     public Task<TeamOutcome> SetDeletionDate(
         Guid user, Guid teamId, Guid records, DateTimeOffset date, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var query = QueryInterviewOnly(work).Where(row => row.Id == records);
             var assessment = await query.SingleOrDefaultAsync();
@@ -234,7 +223,7 @@ public sealed class LiveInterviews
             return TeamOutcome.InvalidPanel;
         }
 
-        if (request.Mock is { } mock && _kits.ListStages(mock).Count == 0)
+        if (request.Mock is { } mock && kits.ListStages(mock).Count == 0)
         {
             return TeamOutcome.InvalidChoice;
         }
@@ -250,17 +239,17 @@ public sealed class LiveInterviews
             return TeamOutcome.SetArchived;
         }
 
-        var version = await _kits.EnsureVersion(work, set.Id);
+        var version = await kits.EnsureVersion(work, set.Id);
         if (!version.Succeeded)
         {
             return version.Outcome;
         }
 
-        var kit = await _kits.Draw(work, set, version.Value);
+        var kit = await kits.Draw(work, set, version.Value);
         var items = kit.Questions.Select(entry => entry.Item).ToList();
         if (request.Mock is { } mock)
         {
-            items.AddRange(await _kits.SaveStages(work, mock));
+            items.AddRange(await kits.SaveStages(work, mock));
         }
 
         var interview = new LiveInterviewRow

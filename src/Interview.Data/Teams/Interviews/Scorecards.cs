@@ -6,24 +6,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Interviews;
 
 /// <summary>Stores scorecards, and hides them from an interviewer until they submit their own.</summary>
-public sealed class Scorecards
+public sealed class Scorecards(TeamAuthorizer authorizer, WrittenAnswers written)
 {
     /// <summary>The maximum length of an interviewer's notes, in characters.</summary>
     public const int MaxNotesLength = 50_000;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly WrittenAnswers _written;
-
-    internal Scorecards(TeamAuthorizer authorizer, WrittenAnswers written)
-    {
-        _authorizer = authorizer;
-        _written = written;
-    }
-
     /// <summary>Lists a team's live interviews with their scorecards, newest first.</summary>
     public Task<IReadOnlyList<LiveInterview>?> List(
         Guid user, Guid teamId, LiveInterviewFilter filter, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<LiveInterview>>(
+        authorizer.Read<IReadOnlyList<LiveInterview>>(
             user, teamId, TeamRight.Read, async work => await Load(work, filter.Apply(work), cancel), cancel);
 
     /// <summary>Returns a page of a team's live interviews with their scorecards, oldest first.</summary>
@@ -31,7 +22,7 @@ public sealed class Scorecards
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<LiveInterview>?> ListPage(
         Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<LiveInterview>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<LiveInterview>>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = work.QueryInterviews().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size);
             var interviews = await Load(work, rows, cancel);
@@ -42,7 +33,7 @@ public sealed class Scorecards
     /// <summary>Submits or amends an interviewer's scorecard. The panel's last scorecard ends the interview.</summary>
     public Task<TeamOutcome> Submit(
         Guid user, Guid teamId, Guid interview, Scorecard scorecard, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Read, work =>
+        authorizer.Write(user, teamId, TeamRight.Read, work =>
             LiveInterviewControls.Change(work, interview, row => Submit(work, row, scorecard)), cancel);
 
     private static async Task<TeamOutcome> Submit(TeamContext work, LiveInterviewRow interview, Scorecard scorecard)
@@ -134,7 +125,7 @@ public sealed class Scorecards
         TeamContext work, IQueryable<LiveInterviewRow> rows, CancellationToken cancel)
     {
         var candidates = work.Db.Candidates.Where(candidate => rows.Any(row => row.CandidateId == candidate.Id));
-        var ungraded = await _written.ListBlindCandidates(work, candidates, cancel);
+        var ungraded = await written.ListBlindCandidates(work, candidates, cancel);
         var unscored = await LiveInterviewPanels.ListUnscoredCandidates(work, cancel);
         return await new LiveInterviewReader(work, ungraded, unscored).Load(rows, cancel);
     }

@@ -7,35 +7,22 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Items;
 
 /// <summary>Saves a team's question while a member types, even if it isn't valid yet.</summary>
-public sealed class ItemAutosave
+public sealed class ItemAutosave(
+    TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items, QuestionRevisions revisions)
 {
     /// <summary>A member's edits within this time share one entry in the history and the audit log.</summary>
     private static readonly TimeSpan HistoryInterval = TimeSpan.FromMinutes(10);
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly ExerciseProofs _proofs;
-    private readonly TeamItems _items;
-    private readonly QuestionRevisions _revisions;
-
-    internal ItemAutosave(
-        TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items, QuestionRevisions revisions)
-    {
-        _authorizer = authorizer;
-        _proofs = proofs;
-        _items = items;
-        _revisions = revisions;
-    }
 
     /// <summary>Saves a valid question, unless someone else has changed it. The call is idempotent.</summary>
     public async Task<TeamOutcome> Save(Guid user, Guid teamId, AutosaveEdit edit, CancellationToken cancel = default)
     {
         var question = edit.Question;
-        if (!await _proofs.AreValid(user, [question], cancel))
+        if (!await proofs.AreValid(user, [question], cancel))
         {
-            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await FindUnchanged(work, question.Id, edit.Basis, question.Source);
             if (found.Value is not { } row)
@@ -52,7 +39,7 @@ public sealed class ItemAutosave
     /// <param name="basis">The <see cref="TeamItem.LatestSource"/> that the member edited.</param>
     public Task<TeamOutcome> SaveIncomplete(
         Guid user, Guid teamId, string id, string basis, string source, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await FindUnchanged(work, id, basis, source);
             if (found.Value is { } row)
@@ -89,7 +76,7 @@ public sealed class ItemAutosave
             return TeamOutcome.Succeeded;
         }
 
-        return await _items.SaveAndAudit(work, edit.Question);
+        return await items.SaveAndAudit(work, edit.Question);
     }
 
     /// <summary>Extends the member's latest edit, if it's recent and nothing has happened to it since.</summary>
@@ -119,7 +106,7 @@ public sealed class ItemAutosave
             .SetProperty(row => row.ChangedAt, work.Now));
         if (stateAfterEdit == ItemState.Published)
         {
-            await _revisions.ContinueEdit(work, question);
+            await revisions.ContinueEdit(work, question);
         }
 
         return true;

@@ -8,43 +8,32 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Items;
 
 /// <summary>Adds, updates, and retires many of a team's questions at once, all or none.</summary>
-public sealed class ItemBatches
+public sealed class ItemBatches(TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly ExerciseProofs _proofs;
-    private readonly TeamItems _items;
-
-    internal ItemBatches(TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items)
-    {
-        _authorizer = authorizer;
-        _proofs = proofs;
-        _items = items;
-    }
-
     /// <summary>Updates questions, and adds those that the team doesn't have yet.</summary>
     /// <returns>The team's ID for each question, in order.</returns>
     public async Task<TeamResult<IReadOnlyList<string>>> Save(
         Guid user, Guid teamId, ImmutableArray<ItemEdit> edits, CancellationToken cancel = default)
     {
-        if (!await _proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
+        if (!await proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
         {
-            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write(
+        return await authorizer.Write(
             user, teamId, TeamRight.Curate, work => Save(work, edits, comment: ""), cancel);
     }
 
     /// <summary>Retires questions, including drafts, unless one has changed since the member saw it.</summary>
     public Task<TeamOutcome> Retire(
         Guid user, Guid teamId, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user, teamId, TeamRight.Curate, work => SetState(work, questions, ItemState.Retired), cancel);
 
     /// <summary>Publishes questions, including retired ones, unless the team requires approval.</summary>
     public Task<TeamOutcome> Publish(
         Guid user, Guid teamId, ImmutableArray<Question> questions, CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user, teamId, TeamRight.Curate, work => SetState(work, questions, ItemState.Published), cancel);
 
     /// <summary>Saves edits, with a comment for each question's history.</summary>
@@ -63,7 +52,7 @@ public sealed class ItemBatches
 
         var updated = updates.ConvertAll(edit => edit.Question);
         var (added, idsByText) = DeduplicateNewQuestions(edits, rows, updated);
-        var outcome = await _items.Save(work, [.. updated, .. added], comment);
+        var outcome = await items.Save(work, [.. updated, .. added], comment);
         if (outcome != TeamOutcome.Succeeded)
         {
             return outcome;
@@ -138,7 +127,7 @@ public sealed class ItemBatches
         await query.ExecuteUpdateAsync(update => update.SetProperty(row => row.State, state));
         if (state == ItemState.Published)
         {
-            await _items.ReviseSnapshots(work, rows.Values);
+            await items.ReviseSnapshots(work, rows.Values);
         }
 
         await work.Db.SaveChangesAsync();

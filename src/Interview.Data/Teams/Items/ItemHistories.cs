@@ -4,24 +4,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Items;
 
 /// <summary>Reads and restores the earlier texts of a team's question.</summary>
-public sealed class ItemHistories
+public sealed class ItemHistories(TeamAuthorizer authorizer, OwnQuestions own, ItemAutosave autosave)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly OwnQuestions _own;
-    private readonly ItemAutosave _autosave;
-
-    internal ItemHistories(TeamAuthorizer authorizer, OwnQuestions own, ItemAutosave autosave)
-    {
-        _authorizer = authorizer;
-        _own = own;
-        _autosave = autosave;
-    }
-
     /// <summary>Lists a question's texts by their hashes, or returns null if it isn't found.</summary>
     /// <remarks>Of those that were replaced before data format 8, only a test's or a reviewer's was kept.</remarks>
     public Task<IReadOnlyDictionary<string, string>?> ListTexts(
         Guid user, Guid teamId, string id, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<string, string>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyDictionary<string, string>?>(user, teamId, TeamRight.Read, async work =>
         {
             var key = OwnQuestions.ParseKey(id);
             var texts = await TeamItems.QueryRows(work).Where(row => row.Id == key)
@@ -48,12 +37,12 @@ public sealed class ItemHistories
         Guid user, Guid teamId, string id, string basis, string contentHash, CancellationToken cancel = default)
     {
         var source = (await ListTexts(user, teamId, id, cancel))?.GetValueOrDefault(contentHash);
-        if (source is null || _own.Parse(id, source).Question is not { } question)
+        if (source is null || own.Parse(id, source).Question is not { } question)
         {
             return TeamOutcome.NotFound;
         }
 
         var edit = new AutosaveEdit(basis, question, OpenedAt: DateTimeOffset.MaxValue);
-        return await _autosave.Save(user, teamId, edit, cancel);
+        return await autosave.Save(user, teamId, edit, cancel);
     }
 }

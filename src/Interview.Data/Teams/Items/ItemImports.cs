@@ -7,24 +7,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Items;
 
 /// <summary>Saves the questions of an imported file, or undoes an import. Each operation is atomic.</summary>
-public sealed class ItemImports
+public sealed class ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs, ItemBatches batches, TeamItems items)
 {
     // Precedes the file name in a question's history. ListOrigins parses the name back out of that comment.
     private const string FileCommentPrefix = "Imported from ";
     private const int MaxFileNameLength = 255;
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly ExerciseProofs _proofs;
-    private readonly ItemBatches _batches;
-    private readonly TeamItems _items;
-
-    internal ItemImports(TeamAuthorizer authorizer, ExerciseProofs proofs, ItemBatches batches, TeamItems items)
-    {
-        _authorizer = authorizer;
-        _proofs = proofs;
-        _batches = batches;
-        _items = items;
-    }
 
     /// <summary>Updates questions, and adds those that the team doesn't have yet.</summary>
     /// <param name="fileName">The name of the file, or null for pasted text.</param>
@@ -35,13 +22,13 @@ public sealed class ItemImports
         ImmutableArray<ItemEdit> edits,
         CancellationToken cancel = default)
     {
-        if (!await _proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
+        if (!await proofs.AreValid(user, edits.Select(edit => edit.Question), cancel))
         {
-            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
         var comment = fileName is { Length: <= MaxFileNameLength } ? FileCommentPrefix + fileName : "";
-        return await _authorizer.Write(
+        return await authorizer.Write(
             user, teamId, TeamRight.Curate, work => Save(work, edits, comment), cancel);
     }
 
@@ -49,12 +36,12 @@ public sealed class ItemImports
     /// <returns>The number of added questions that were retired instead, because they're already in use.</returns>
     public Task<TeamResult<int>> Undo(
         Guid user, Guid teamId, ItemImport import, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, work => Undo(work, import), cancel);
+        authorizer.Write(user, teamId, TeamRight.Curate, work => Undo(work, import), cancel);
 
     /// <summary>Says where each of the team's questions came from, by its ID.</summary>
     public Task<IReadOnlyDictionary<string, ItemOrigin>?> ListOrigins(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<string, ItemOrigin>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyDictionary<string, ItemOrigin>>(user, teamId, TeamRight.Curate, async work =>
         {
             var events = await work.Db.ItemEvents
                 .Where(row => row.OrganizationId == teamId && row.Step == ItemStep.Written)
@@ -75,7 +62,7 @@ public sealed class ItemImports
     {
         await work.Lock();
         var previous = await TeamItems.QueryRows(work).AsNoTracking().ToDictionaryAsync(row => row.Id);
-        var saved = await _batches.Save(work, edits, comment);
+        var saved = await batches.Save(work, edits, comment);
         if (saved.Value is not { } ids)
         {
             return saved.Outcome;
@@ -123,7 +110,7 @@ public sealed class ItemImports
             Restore(work, previous, isRetired: rows[previous.Id].State == ItemState.Retired);
         }
 
-        await _items.ReviseSnapshots(work, restored.Where(row => row.State == ItemState.Published));
+        await items.ReviseSnapshots(work, restored.Where(row => row.State == ItemState.Published));
         var added = import.Changes.Where(change => change.Previous is null).Select(change => rows[change.Key]).ToList();
         var retiredCount = await Remove(work, added);
         await work.WriteAuditEntry(TeamAction.UndidImport, work.TeamId, $"{import.Changes.Length}");

@@ -10,28 +10,16 @@ namespace Interview.Data.Teams.Items;
 /// <summary>
 /// Manages teams' custom questions. <see cref="OwnQuestions"/> generates their IDs and parses their source.
 /// </summary>
-public sealed class TeamItems
+public sealed class TeamItems(
+    TeamAuthorizer authorizer, OwnQuestions own, ExerciseProofs proofs, QuestionRevisions revisions)
 {
     /// <summary>The maximum length of a comment, in characters.</summary>
     public const int MaxCommentLength = 4000;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly OwnQuestions _own;
-    private readonly ExerciseProofs _proofs;
-    private readonly QuestionRevisions _revisions;
-
-    internal TeamItems(TeamAuthorizer authorizer, OwnQuestions own, ExerciseProofs proofs, QuestionRevisions revisions)
-    {
-        _authorizer = authorizer;
-        _own = own;
-        _proofs = proofs;
-        _revisions = revisions;
-    }
-
     /// <summary>Lists a team's custom questions, oldest first.</summary>
     public Task<IReadOnlyList<TeamItem>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<TeamItem>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<TeamItem>>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = await QueryRows(work).OrderBy(row => row.Id).ToListAsync(cancel);
             return [.. rows.Select(ToItem).OfType<TeamItem>()];
@@ -39,7 +27,7 @@ public sealed class TeamItems
 
     /// <summary>Returns a team's question with its history, or null if not found.</summary>
     public Task<TeamItem?> Find(Guid user, Guid teamId, string id, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var key = OwnQuestions.ParseKey(id);
             var found = await QueryRows(work).SingleOrDefaultAsync(row => row.Id == key, cancel);
@@ -57,12 +45,12 @@ public sealed class TeamItems
     public async Task<TeamOutcome> Save(
         Guid user, Guid teamId, Question question, CancellationToken cancel = default)
     {
-        if (!await _proofs.AreValid(user, [question], cancel))
+        if (!await proofs.AreValid(user, [question], cancel))
         {
-            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write(
+        return await authorizer.Write(
             user, teamId, TeamRight.Curate, work => SaveAndAudit(work, question), cancel);
     }
 
@@ -73,12 +61,12 @@ public sealed class TeamItems
     public async Task<TeamOutcome> Replace(
         Guid user, Guid teamId, string basis, Question question, CancellationToken cancel = default)
     {
-        if (!await _proofs.AreValid(user, [question], cancel))
+        if (!await proofs.AreValid(user, [question], cancel))
         {
-            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var key = OwnQuestions.ParseKey(question.Id);
@@ -110,7 +98,7 @@ public sealed class TeamItems
         ItemStep step,
         string comment,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             if (ItemWorkflow.FindCommentRefusal(step, comment) is { } refusal)
             {
@@ -141,7 +129,7 @@ public sealed class TeamItems
     /// <summary>Publishes all drafts and questions in review, unless the team requires approval.</summary>
     /// <returns>The number of questions published.</returns>
     public Task<TeamResult<int>> PublishWaiting(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<int>>(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var waiting = QueryRows(work).Where(row => row.State == ItemState.Draft || row.State == ItemState.InReview);
@@ -209,7 +197,7 @@ public sealed class TeamItems
         await work.Db.SaveChangesAsync();
         if (state == ItemState.Published)
         {
-            await _revisions.Save(work, known.Keys.Select(key => byKey[key].Single()));
+            await revisions.Save(work, known.Keys.Select(key => byKey[key].Single()));
         }
 
         return TeamOutcome.Succeeded;
@@ -217,7 +205,7 @@ public sealed class TeamItems
 
     /// <summary>Calls <see cref="QuestionRevisions.Save"/> for the texts of rows that were just published.</summary>
     internal Task ReviseSnapshots(TeamContext work, IEnumerable<OwnQuestionRow> rows) =>
-        _revisions.Save(work, rows.Select(_own.ToQuestion).OfType<Question>());
+        revisions.Save(work, rows.Select(own.ToQuestion).OfType<Question>());
 
     /// <summary>Returns the team's questions that new versions of its sets can use.</summary>
     internal async Task<List<Question>> ListPublished(TeamContext work, CancellationToken cancel)
@@ -226,7 +214,7 @@ public sealed class TeamItems
             .Where(row => row.State == ItemState.Published && row.IncompleteSource == null)
             .OrderBy(row => row.Id)
             .ToListAsync(cancel);
-        return [.. rows.Select(_own.ToQuestion).OfType<Question>()];
+        return [.. rows.Select(own.ToQuestion).OfType<Question>()];
     }
 
     /// <summary>Returns the current text of one of the team's questions, unless it's retired.</summary>
@@ -235,7 +223,7 @@ public sealed class TeamItems
         var key = OwnQuestions.ParseKey(id);
         var found = await QueryRows(work)
             .SingleOrDefaultAsync(row => row.Id == key && row.State != ItemState.Retired, cancel);
-        return found is null ? null : _own.ToQuestion(found);
+        return found is null ? null : own.ToQuestion(found);
     }
 
     /// <summary>Queries the team's questions. A viewer who is restricted to some assessments gets none.</summary>
@@ -321,7 +309,7 @@ public sealed class TeamItems
     private async Task<TeamOutcome> SaveStep(
         TeamContext work, OwnQuestionRow item, ItemStep step, ItemState next, string comment)
     {
-        if (step == ItemStep.SentToReview && _own.ToQuestion(item) is { } question)
+        if (step == ItemStep.SentToReview && own.ToQuestion(item) is { } question)
         {
             await QuestionSnapshots.Save(work.Db, question);
         }
@@ -352,7 +340,7 @@ public sealed class TeamItems
 
     private TeamItem? ToItem(OwnQuestionRow row)
     {
-        var question = _own.ToQuestion(row);
+        var question = own.ToQuestion(row);
         if (question is null || row.State is null)
         {
             return null;

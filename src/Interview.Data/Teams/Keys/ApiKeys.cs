@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Keys;
 
 /// <summary>Creates, validates, and revokes teams' API keys.</summary>
-public sealed class ApiKeys
+public sealed class ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<InterviewDb> contexts)
 {
     /// <summary>The maximum length of a key's name, in characters.</summary>
     public const int MaxNameLength = 100;
@@ -19,20 +19,11 @@ public sealed class ApiKeys
 
     private const ApiScopes AllScopes = ApiScopes.ReadSets | ApiScopes.ManageCandidates | ApiScopes.ReadResults;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-
-    internal ApiKeys(TeamAuthorizer authorizer, IDbContextFactory<InterviewDb> contexts)
-    {
-        _authorizer = authorizer;
-        _contexts = contexts;
-    }
-
     /// <summary>Creates an API key.</summary>
     /// <returns>The secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> Create(
         Guid user, Guid teamId, string name, ApiScopes scopes, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
         {
             if (string.IsNullOrWhiteSpace(name) || name.Length > MaxNameLength)
             {
@@ -52,7 +43,7 @@ public sealed class ApiKeys
 
     /// <summary>Lists a team's active API keys, oldest first.</summary>
     public Task<IReadOnlyList<ApiKey>?> ListForTeam(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<ApiKey>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<ApiKey>>(user, teamId, TeamRight.Manage, async work =>
         {
             var rows = await QueryActive(work).OrderBy(row => row.Id).ToListAsync(cancel);
             var creators = await CreatorLookup.Load(work, cancel);
@@ -62,13 +53,13 @@ public sealed class ApiKeys
 
     /// <summary>Revokes an API key.</summary>
     public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid key, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, work => Withdraw(work, key), cancel);
+        authorizer.Write(user, teamId, TeamRight.Manage, work => Withdraw(work, key), cancel);
 
     /// <summary>Returns the caller for an API key, or null if the key is unknown, revoked, or suspended.</summary>
     public async Task<ApiCaller?> Find(string key, CancellationToken cancel = default)
     {
         var hash = LinkKey.Hash(key);
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var suspended = SuspendedKeys.QueryCreationEntries(db);
         return await db.ApiKeys
             .Where(row => row.KeyHash == hash)

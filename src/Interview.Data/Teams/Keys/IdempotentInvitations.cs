@@ -13,20 +13,11 @@ namespace Interview.Data.Teams.Keys;
 /// Creates invitations idempotently, so that callers can retry when they don't know a request's outcome. The emails and
 /// the result are stored in the same transaction as the invitations.
 /// </summary>
-public sealed class IdempotentInvitations
+public sealed class IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue emails, QuestionSets sets)
 {
     private static readonly TimeSpan Retention = TimeSpan.FromHours(24);
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly EmailQueue _emails;
-    private readonly QuestionSets _sets;
-
-    internal IdempotentInvitations(TeamAuthorizer authorizer, EmailQueue emails, QuestionSets sets)
-    {
-        _authorizer = authorizer;
-        _emails = emails;
-        _sets = sets;
-    }
+    private readonly EmailQueue _emails = emails;
 
     /// <summary>Invites people, or replays the result of the same request from the last 24 hours.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
@@ -34,7 +25,7 @@ public sealed class IdempotentInvitations
         Guid user, Guid teamId, Guid assessment, InvitationRequest inviting, CancellationToken cancel = default)
     {
         var batch = Prepare(inviting, $"{assessment}");
-        return _authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
+        return authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (batch is null)
             {
@@ -74,8 +65,8 @@ public sealed class IdempotentInvitations
     {
         var invitesAgain = inviting.InvitesAgain || first.OpenTest is null;
         var batch = Prepare(inviting with { InvitesAgain = invitesAgain }, first.Set.Title);
-        await _sets.PreloadQuestions(user, teamId, cancel);
-        return await _authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
+        await sets.PreloadQuestions(user, teamId, cancel);
+        return await authorizer.Write<TeamResult<InvitationAnswer>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (batch is null)
             {
@@ -87,7 +78,7 @@ public sealed class IdempotentInvitations
                 return replay;
             }
 
-            var assessment = await Assessments.Add(work, _sets, first);
+            var assessment = await Assessments.Add(work, sets, first);
             if (!assessment.Succeeded)
             {
                 return assessment.Outcome;

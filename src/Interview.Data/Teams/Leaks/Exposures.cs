@@ -7,21 +7,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Leaks;
 
 /// <summary>Measures question exposure and detects leaks across all of a team's assessments.</summary>
-public sealed class Exposures
+public sealed class Exposures(TeamAuthorizer authorizer, ExposureCounts counts, QuestionSnapshots questions)
 {
     /// <summary>The maximum number of a team's recent attempts that are checked for a leak.</summary>
     public const int MaxAttempts = 300;
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly ExposureCounts _counts;
-    private readonly QuestionSnapshots _questions;
-
-    internal Exposures(TeamAuthorizer authorizer, ExposureCounts counts, QuestionSnapshots questions)
-    {
-        _authorizer = authorizer;
-        _counts = counts;
-        _questions = questions;
-    }
 
     /// <summary>
     /// Returns the exposure of each question that the team has asked, keyed by ID. Answers are included only for the
@@ -29,7 +18,7 @@ public sealed class Exposures
     /// </summary>
     public Task<IReadOnlyDictionary<string, Exposure>?> GetForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyDictionary<string, Exposure>?>(user, teamId, TeamRight.Read, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -48,9 +37,9 @@ public sealed class Exposures
             var sessions = db.Sessions.Where(session => quizzes.Contains(session.Quiz) && session.Deadline != null);
             var attempts = sessions.Where(session =>
                 !db.Candidates.Any(candidateRow => candidateRow.SessionId == session.Id && candidateRow.IsColleague));
-            var askedCounts = await _counts.Load(work, sessions, attempts, cancel);
+            var askedCounts = await counts.Load(work, sessions, attempts, cancel);
             var set = await TeamQueries.LoadSet(db, row, cancel);
-            var autoGraded = await _questions.ListAutoGraded(db, set.Items, cancel);
+            var autoGraded = await questions.ListAutoGraded(db, set.Items, cancel);
             var answers = await LoadAnswers(work, attempts, autoGraded.ConvertAll(item => item.Question), cancel);
             return askedCounts.ToDictionary(
                 entry => entry.Key, entry => Exposure.Of(entry.Value, [.. answers[entry.Key]]), StringComparer.Ordinal);

@@ -8,19 +8,9 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Leaks;
 
 /// <summary>Flags written answers and code that match a public model answer, or their own question's.</summary>
-public sealed class ModelAnswerMatches
+public sealed class ModelAnswerMatches(TeamAuthorizer authorizer, GradedAttempts attempts, IQuestionSource bank)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _attempts;
-    private readonly IQuestionSource _bank;
     private volatile ModelAnswerIndex _index = new([]);
-
-    internal ModelAnswerMatches(TeamAuthorizer authorizer, GradedAttempts attempts, IQuestionSource bank)
-    {
-        _authorizer = authorizer;
-        _attempts = attempts;
-        _bank = bank;
-    }
 
     /// <summary>Finds the model answer that a response matches, or returns null.</summary>
     public ModelAnswerMatch? Find(Question question, string? response)
@@ -43,7 +33,7 @@ public sealed class ModelAnswerMatches
         Guid user, Guid teamId, Guid assessment, IEnumerable<Guid> candidates, CancellationToken cancel = default)
     {
         var ids = candidates.ToList();
-        var stored = await _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        var stored = await authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -64,7 +54,7 @@ public sealed class ModelAnswerMatches
             var finished = work.Db.Sessions.Select(session => session.Id).Where(id => finishedIds.Contains(id));
 
             // Older sets don't record question kinds, so a question without a kind may have a model answer.
-            return await _attempts.LoadStored(
+            return await attempts.LoadStored(
                 work.Db, row, finished, item => item.Kind is null or "open" or "code", cancel);
         }, cancel);
         return stored?.Grade(drawsVariants: true)
@@ -79,7 +69,7 @@ public sealed class ModelAnswerMatches
     /// <summary>Builds the index on first use, and again after the content changes.</summary>
     private ModelAnswerIndex GetIndex()
     {
-        var questions = _bank.QuestionsWithRetired.Concat(_bank.MockQuestions).Where(HasModelAnswer).ToImmutableArray();
+        var questions = bank.QuestionsWithRetired.Concat(bank.MockQuestions).Where(HasModelAnswer).ToImmutableArray();
         if (!_index.Questions.SequenceEqual(questions))
         {
             _index = new ModelAnswerIndex(questions);

@@ -16,26 +16,17 @@ namespace Interview.Data.Teams.Lines;
 /// Stores members' independent estimates of how borderline candidates would do on each question. The passing score is
 /// derived from them.
 /// </summary>
-public sealed class Estimates
+public sealed class Estimates(TeamAuthorizer authorizer, GradedAttempts attempts)
 {
     private const int MaxExamples = 3;
     private const int MaxPending = 5;
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _attempts;
-
-    internal Estimates(TeamAuthorizer authorizer, GradedAttempts attempts)
-    {
-        _authorizer = authorizer;
-        _attempts = attempts;
-    }
 
     /// <summary>
     /// Returns a member's estimates, plus the others' once at least three members, and all who started, have finished.
     /// </summary>
     public Task<EstimateOverview?> GetSheet(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read(user, teamId, TeamRight.Review, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -50,7 +41,7 @@ public sealed class Estimates
     /// <summary>Saves one estimate. Completing a sheet, or changing a completed sheet, is audited.</summary>
     public Task<TeamOutcome> Save(
         Guid user, Guid teamId, Guid assessment, int slot, int estimate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             await work.Lock();
             if (estimate is < 0 or > CutScore.OutOf)
@@ -77,7 +68,7 @@ public sealed class Estimates
     /// <summary>Deletes a member's incomplete estimates, so that others no longer wait for them.</summary>
     public Task<TeamOutcome> Withdraw(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             await work.Lock();
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
@@ -103,7 +94,7 @@ public sealed class Estimates
     /// <summary>Lists recent active assessments where estimating has started and still needs this member.</summary>
     public Task<IReadOnlyList<(Guid Assessment, string Title)>?> ListPending(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<(Guid Assessment, string Title)>>(
+        authorizer.Read<IReadOnlyList<(Guid Assessment, string Title)>>(
             user, teamId, TeamRight.Review, async work => await LoadPending(work, cancel), cancel);
 
     /// <summary>Determines whether any candidate has finished, not counting colleagues.</summary>
@@ -175,7 +166,7 @@ public sealed class Estimates
 
     /// <summary>Loads the set and its corrections without any attempts.</summary>
     private Task<StoredAttempts> LoadWithoutAttempts(TeamContext work, AssessmentRow row, CancellationToken cancel) =>
-        _attempts.LoadStored(
+        attempts.LoadStored(
             work.Db, row, GradedAttempts.QueryFinishedIds(work.Db, row.Id, work.Now), only: _ => false, cancel);
 
     private async Task<List<(Guid, string)>> LoadPending(TeamContext work, CancellationToken cancel)
@@ -246,7 +237,7 @@ public sealed class Estimates
             var corrections = stored.GetCorrections(pool[index].ContentHash);
             if (corrections.IsEmpty)
             {
-                questions.Add(await _attempts.LoadQuestion(db, pool[index], cancel));
+                questions.Add(await attempts.LoadQuestion(db, pool[index], cancel));
             }
             else
             {

@@ -8,23 +8,14 @@ namespace Interview.Data.Teams.Lines;
 
 /// <summary>Stores a team's manually entered passing score, which overrides the estimated one.</summary>
 /// <remarks>It's stored out of the whole set's points, so excluding a question keeps the same percentage.</remarks>
-public sealed class TypedPassingScores
+public sealed class TypedPassingScores(TeamAuthorizer authorizer, GradedAttempts attempts)
 {
     private const int DecimalPlaces = 2;
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _attempts;
-
-    internal TypedPassingScores(TeamAuthorizer authorizer, GradedAttempts attempts)
-    {
-        _authorizer = authorizer;
-        _attempts = attempts;
-    }
 
     /// <summary>Sets or clears the passing score, which must be above 0 and at most the maximum.</summary>
     public Task<TeamOutcome> Save(
         Guid user, Guid teamId, Guid assessment, double? points, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var query = work.QueryAssessment(assessment);
@@ -35,7 +26,7 @@ public sealed class TypedPassingScores
             }
 
             var finished = GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now);
-            var stored = await _attempts.LoadStored(work.Db, row, finished, only: _ => false, CancellationToken.None);
+            var stored = await attempts.LoadStored(work.Db, row, finished, only: _ => false, CancellationToken.None);
             var maxPoints = Math.Round(stored.Slots.Sum(slot => slot.Points), DecimalPlaces);
             var rounded = Round(points);
             var isValid = rounded is null || (rounded > 0 && rounded <= maxPoints);

@@ -6,29 +6,18 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Marking;
 
 /// <summary>Grades answers question by question, with names, scores, and others' grades hidden.</summary>
-public sealed class BlindGrading
+public sealed class BlindGrading(
+    TeamAuthorizer authorizer, GradedAttempts attempts, WrittenAnswers written, CohortCache cohorts)
 {
     /// <summary>Up to this size, reading assessments together is cheaper than checking each one's cache.</summary>
     private const int MaxBatchedCandidates = 200;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _attempts;
-    private readonly CohortCache _cohorts;
-    private readonly WrittenAnswers _written;
-
-    internal BlindGrading(
-        TeamAuthorizer authorizer, GradedAttempts attempts, WrittenAnswers written, CohortCache cohorts)
-    {
-        _cohorts = cohorts;
-        _authorizer = authorizer;
-        _attempts = attempts;
-        _written = written;
-    }
+    private readonly GradedAttempts _attempts = attempts;
 
     /// <summary>Lists the assessments with answers that a member needs to grade, newest first.</summary>
     public Task<IReadOnlyList<PendingGrades>?> ListPending(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<PendingGrades>>(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read<IReadOnlyList<PendingGrades>>(user, teamId, TeamRight.Review, async work =>
         {
             var assessments = Graders.QueryAssignedAssessments(work).Where(row => row.Terms.KeepUntil > work.Now);
             var large = await assessments.Where(row => work.Db.Candidates.Any(
@@ -42,7 +31,7 @@ public sealed class BlindGrading
                 stored => stored.Grade(drawsVariants: false).Sum(graded => graded.ListAwaitingGrade(user).Count()));
             foreach (var row in large)
             {
-                counts[row] = (await _cohorts.Load(work, row, cancel)).CountAwaitingGrade(user);
+                counts[row] = (await cohorts.Load(work, row, cancel)).CountAwaitingGrade(user);
             }
 
             return
@@ -57,7 +46,7 @@ public sealed class BlindGrading
     /// <summary>Lists the answers that a member has graded or can grade, grouped by question in set order.</summary>
     public Task<IReadOnlyList<GradingBatch>?> ListByQuestion(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<GradingBatch>?>(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read<IReadOnlyList<GradingBatch>?>(user, teamId, TeamRight.Review, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -65,7 +54,7 @@ public sealed class BlindGrading
                 return null;
             }
 
-            var attempts = await _written.Load(work.Db, row, work.Now, cancel);
+            var attempts = await written.Load(work.Db, row, work.Now, cancel);
             return GroupByQuestion(await _attempts.Revise(work.Db, attempts, cancel), user);
         }, cancel);
 
@@ -79,7 +68,7 @@ public sealed class BlindGrading
         Guid attempt,
         RubricGrade mark,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync();
             if (row is null)

@@ -7,21 +7,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Marking;
 
 /// <summary>Manages an assessment's graders and the number of grades that each answer needs.</summary>
-public sealed class GradingTeams
+public sealed class GradingTeams(TeamAuthorizer authorizer, WrittenAnswers written)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly WrittenAnswers _written;
-
-    internal GradingTeams(TeamAuthorizer authorizer, WrittenAnswers written)
-    {
-        _authorizer = authorizer;
-        _written = written;
-    }
-
     /// <summary>Returns the graders' progress and rate of agreement for an assessment.</summary>
     public Task<GradingReport?> GetReport(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var row = await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -42,7 +33,7 @@ public sealed class GradingTeams
         Guid marker,
         bool isWanted,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             var removesAnother = !isWanted && marker != user;
             if (removesAnother
@@ -66,7 +57,7 @@ public sealed class GradingTeams
     /// <summary>Sets whether one grade per answer is enough. Existing grades still count.</summary>
     public Task<TeamOutcome> SetOneReviewer(
         Guid user, Guid teamId, Guid assessment, bool isWanted, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var updated = await work.QueryAssessment(assessment).Where(row => row.HasOneReviewer != isWanted)
                 .ExecuteUpdateAsync(rows => rows.SetProperty(row => row.HasOneReviewer, isWanted));
@@ -109,7 +100,7 @@ public sealed class GradingTeams
 
     private async Task<GradingReport> BuildReport(TeamContext work, AssessmentRow assessment, CancellationToken cancel)
     {
-        var attempts = await _written.Load(work.Db, assessment, work.Now, cancel);
+        var attempts = await written.Load(work.Db, assessment, work.Now, cancel);
         var answers = attempts.SelectMany(attempt => attempt.Items).Where(item => item.TakesMarks).ToList();
         var graders = await Graders.QueryIds(work.Db, assessment.Id).ToHashSetAsync(cancel);
         var members = await Graders.QueryEligible(work.Db, assessment.Id)

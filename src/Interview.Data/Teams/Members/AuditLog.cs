@@ -5,29 +5,22 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Members;
 
 /// <summary>A team's log of who did what and when. Members can't edit it.</summary>
-public sealed class AuditLog
+public sealed class AuditLog(TeamAuthorizer authorizer)
 {
     private const int MaxPageSize = 100;
-
-    private readonly TeamAuthorizer _authorizer;
-
-    internal AuditLog(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
 
     /// <summary>Returns a page of a team's audit log, newest first.</summary>
     /// <param name="page">The one-based page number.</param>
     /// <param name="size">The page size, from 1 to 100.</param>
     public Task<IReadOnlyList<AuditEntry>?> ListPage(
         Guid user, Guid teamId, int page, int size, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Manage, work =>
+        authorizer.Read(user, teamId, TeamRight.Manage, work =>
             LoadEntries(work, Paginate(QueryRows(work, assessment: null), page, size), cancel), cancel);
 
     /// <summary>Returns a page of audit entries about an assessment and its candidates, newest first.</summary>
     public Task<IReadOnlyList<AuditEntry>?> ListPageForAssessment(
         Guid user, Guid teamId, Guid assessment, int page, int size, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read(user, teamId, TeamRight.Manage, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {
@@ -41,7 +34,7 @@ public sealed class AuditLog
     public async Task<IReadOnlyList<AuditEntry>?> Export(
         Guid user, Guid teamId, Guid? assessment, CancellationToken cancel = default)
     {
-        var outcome = await _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        var outcome = await authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             if (assessment is { } id && !await work.QueryAssessment(id).AnyAsync())
             {
@@ -56,14 +49,14 @@ public sealed class AuditLog
             return null;
         }
 
-        return await _authorizer.Read(user, teamId, TeamRight.Manage, work =>
+        return await authorizer.Read(user, teamId, TeamRight.Manage, work =>
             LoadEntries(work, QueryRows(work, assessment), cancel), cancel);
     }
 
     /// <summary>Logs that a member downloaded the team's scorecards, an assessment's data, or a question set.</summary>
     public Task<TeamOutcome> RecordDownload(
         Guid user, Guid teamId, Guid subject, Download download, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Read, async work =>
+        authorizer.Write(user, teamId, TeamRight.Read, async work =>
         {
             var canSeeSubject = subject == teamId
                 || await work.QueryAssessment(subject).AnyAsync()

@@ -11,23 +11,12 @@ namespace Interview.Data.Teams.Members;
 /// A user can set a rule only for a provider and domain that they've signed in with, so no one can claim another
 /// company's domain.
 /// </remarks>
-public sealed class JoinRules
+public sealed class JoinRules(ITransactionRunner transactions, TimeProvider time, TeamAuthorizer authorizer)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly TimeProvider _time;
-    private readonly TeamAuthorizer _authorizer;
-
-    internal JoinRules(ITransactionRunner transactions, TimeProvider time, TeamAuthorizer authorizer)
-    {
-        _transactions = transactions;
-        _time = time;
-        _authorizer = authorizer;
-    }
-
     /// <summary>Lists a team's join rules, oldest first.</summary>
     public Task<IReadOnlyList<JoinRule>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<JoinRule>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<JoinRule>>(user, teamId, TeamRight.Manage, async work =>
             await QueryForTeam(work)
                 .OrderBy(row => row.Id)
                 .Select(row => new JoinRule(row.Id, new CompanySignIn(row.Provider, row.Domain), row.Role))
@@ -36,7 +25,7 @@ public sealed class JoinRules
     /// <summary>Lists the provider and domain pairs for which this owner can set a join rule.</summary>
     public Task<IReadOnlyList<CompanySignIn>?> ListEligibleCompanies(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CompanySignIn>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<CompanySignIn>>(user, teamId, TeamRight.Manage, async work =>
         {
             var known = await work.Db.SignIns
                 .Where(row => row.AccountId == user && row.Provider != null && row.Domain != null)
@@ -57,7 +46,7 @@ public sealed class JoinRules
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> Set(
         Guid user, Guid teamId, CompanySignIn company, TeamRole role, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var (provider, domain) = company;
             if (!Enum.IsDefined(role) || role == TeamRole.Owner)
@@ -92,7 +81,7 @@ public sealed class JoinRules
 
     /// <summary>Removes a join rule. Members who joined through it stay.</summary>
     public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid rule, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, work => Remove(work, rule), cancel);
+        authorizer.Write(user, teamId, TeamRight.Manage, work => Remove(work, rule), cancel);
 
     /// <summary>Records a sign-in's verified company domain, and adds the user to teams with a matching rule.</summary>
     /// <param name="signIn">The sign-in ID returned by <see cref="Accounts.SignIns.Begin"/>.</param>
@@ -103,7 +92,7 @@ public sealed class JoinRules
     /// <returns>The number of teams joined.</returns>
     public Task<int> Apply(
         Guid signIn, string provider, string key, string? email, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             // The provider's claim applies only to the account that owns this login.
             var logins = db.Set<IdentityUserLogin<Guid>>()
@@ -127,7 +116,7 @@ public sealed class JoinRules
             var joined = 0;
             foreach (var rule in rules)
             {
-                if (await TryJoin(db, user, rule, _time.GetNow()))
+                if (await TryJoin(db, user, rule, time.GetNow()))
                 {
                     joined++;
                 }

@@ -6,26 +6,19 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Members;
 
 /// <summary>Lets owners keep or withdraw the keys, links, and rules of former, demoted, or blocked members.</summary>
-public sealed class OrphanedGrants
+public sealed class OrphanedGrants(TeamAuthorizer authorizer)
 {
-    private readonly TeamAuthorizer _authorizer;
-
-    internal OrphanedGrants(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
-
     /// <summary>
     /// Lists the keys, links, webhooks, and rules that outlived their creator's role and need an owner's decision.
     /// </summary>
     public Task<IReadOnlyList<OrphanedGrant>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<OrphanedGrant>>(
+        authorizer.Read<IReadOnlyList<OrphanedGrant>>(
             user, teamId, TeamRight.Manage, async work => await ListUnresolved(work, cancel), cancel);
 
     /// <summary>Revokes the access that a former, demoted, or blocked member created.</summary>
     public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user,
             teamId,
             TeamRight.Manage,
@@ -40,7 +33,7 @@ public sealed class OrphanedGrants
 
     /// <summary>Approves keeping the access that a former, demoted, or blocked member created.</summary>
     public Task<TeamOutcome> Keep(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user,
             teamId,
             TeamRight.Manage,

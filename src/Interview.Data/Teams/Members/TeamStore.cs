@@ -9,7 +9,12 @@ namespace Interview.Data.Teams.Members;
 /// <summary>
 /// Manages hiring teams and their members. Members need accounts, so a lost cookie can't lose a team.
 /// </summary>
-public sealed class TeamStore
+public sealed class TeamStore(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    TeamAuthorizer authorizer,
+    ReservedQuestionPolicy reserved)
 {
     /// <summary>The maximum length of a team's name, in characters.</summary>
     public const int MaxNameLength = 100;
@@ -19,35 +24,15 @@ public sealed class TeamStore
 
     private static readonly TimeSpan InvitationLifetime = TimeSpan.FromDays(7);
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly TeamAuthorizer _authorizer;
-    private readonly ReservedQuestionPolicy _reserved;
-
-    internal TeamStore(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        TeamAuthorizer authorizer,
-        ReservedQuestionPolicy reserved)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _authorizer = authorizer;
-        _reserved = reserved;
-    }
-
     /// <summary>Creates a team with its first owner.</summary>
     /// <returns>The team's ID.</returns>
     public Task<TeamResult<Guid>> Create(Guid user, string name, CancellationToken cancel = default) =>
-        _transactions.Run(db => Add(db, user, name), cancel);
+        transactions.Run(db => Add(db, user, name), cancel);
 
     /// <summary>Creates a team that has the reserved questions for good. The caller decides who may.</summary>
     /// <returns>The team's ID.</returns>
     public Task<TeamResult<Guid>> CreateWithReservedQuestions(
-        Guid user, string name, CancellationToken cancel = default) => _transactions.Run(async db =>
+        Guid user, string name, CancellationToken cancel = default) => transactions.Run(async db =>
         {
             var team = await Add(db, user, name);
             if (team.Succeeded)
@@ -62,7 +47,7 @@ public sealed class TeamStore
     /// <summary>Lists the teams that a user belongs to, ordered by name.</summary>
     public async Task<IReadOnlyList<Membership>> ListForUser(Guid user, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.Members
             .Where(member => member.UserId == user)
             .Join(
@@ -79,7 +64,7 @@ public sealed class TeamStore
     public async Task<SiteUsage> GetUsage(Guid user, CancellationToken cancel = default)
     {
         const string TrialPrefix = TrialRuns.Slug + "-";
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var hasStudiedPerTeam = await db.Members
             .Where(member => member.UserId == user)
             .Select(member => db.StudyPlans.Any(row => row.UserId == user)
@@ -98,7 +83,7 @@ public sealed class TeamStore
 
     /// <summary>Returns a team and its members, or null if the user can't access it.</summary>
     public Task<Team?> Find(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var memberRows = await work.Db.Members
                 .Where(member => member.OrganizationId == teamId)
@@ -122,14 +107,14 @@ public sealed class TeamStore
             {
                 ReviewsSets = row.ReviewsSets,
                 ReviewsQuestions = !row.SkipsQuestionApproval,
-                HasReservedQuestions = _reserved.Allows(row),
+                HasReservedQuestions = reserved.Allows(row),
                 SeesAll = work.VisibleAssessments is null,
             };
         }, cancel);
 
     /// <summary>Renames a team.</summary>
     public Task<TeamOutcome> Rename(Guid user, Guid teamId, string name, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             if (!IsValidName(name))
             {
@@ -153,7 +138,7 @@ public sealed class TeamStore
     /// <summary>Sets whether a second person has to approve questions and question sets.</summary>
     public Task<TeamOutcome> RequireApproval(
         Guid user, Guid teamId, bool isWanted, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var updated = await work.Db.Organizations.Where(row => row.Id == teamId)
                 .ExecuteUpdateAsync(rows => rows
@@ -171,12 +156,12 @@ public sealed class TeamStore
     /// <summary>Creates a single-use link to join the team, valid for a week.</summary>
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<string?> Invite(Guid user, Guid teamId, TeamRole role, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, work => Invite(work, role, LinkKey.Generate()), cancel);
+        authorizer.Write(user, teamId, TeamRight.Manage, work => Invite(work, role, LinkKey.Generate()), cancel);
 
     /// <summary>Lists a team's valid member invitations, oldest first.</summary>
     public Task<IReadOnlyList<MemberInvitation>?> ListInvitations(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<MemberInvitation>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<MemberInvitation>>(user, teamId, TeamRight.Manage, async work =>
         {
             var rows = await TeamOffboarding.QueryAuthorizedInvitations(work.Db)
                 .Where(row => row.OrganizationId == teamId && row.ExpiresAt > work.Now)
@@ -190,7 +175,7 @@ public sealed class TeamStore
     /// <summary>Revokes a member invitation.</summary>
     public Task<TeamOutcome> Withdraw(
         Guid user, Guid teamId, Guid invitation, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var deleted = await work.Db.MemberInvitations
                 .Where(row => row.OrganizationId == teamId && row.Id == invitation)
@@ -208,7 +193,7 @@ public sealed class TeamStore
     /// <summary>Returns the team and role for an invitation key, or null if it's invalid or expired.</summary>
     public async Task<MemberOffer?> FindOffer(string key, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryOpenInvitation(db, key)
             .Join(
                 db.Organizations,
@@ -220,7 +205,7 @@ public sealed class TeamStore
 
     /// <summary>Redeems an invitation link to join a team. An existing member keeps their role.</summary>
     /// <returns>The team's ID, or null if the link is invalid or the user has no account.</returns>
-    public Task<Guid?> Join(Guid user, string key, CancellationToken cancel = default) => _transactions.Run(
+    public Task<Guid?> Join(Guid user, string key, CancellationToken cancel = default) => transactions.Run(
         async db =>
         {
             var invitation = await QueryOpenInvitation(db, key).SingleOrDefaultAsync();
@@ -243,7 +228,7 @@ public sealed class TeamStore
                 return null;
             }
 
-            var now = _time.GetNow();
+            var now = time.GetNow();
             db.Members.Add(CreateMemberRow(teamId, user, invitation.Role, now));
             await new TeamContext(db, user, teamId, invitation.Role, now).WriteAuditEntry(
                 TeamAction.Joined, user);
@@ -254,7 +239,7 @@ public sealed class TeamStore
     /// <summary>Changes a member's role, unless no owner would remain.</summary>
     public Task<TeamOutcome> ChangeRole(
         Guid user, Guid teamId, Guid member, TeamRole role, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             await work.Lock();
             var before = await work.Db.Members
@@ -281,7 +266,7 @@ public sealed class TeamStore
 
     /// <summary>Removes a member, who may be the caller, unless no owner would remain.</summary>
     public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid member, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, member == user ? TeamRight.Read : TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, member == user ? TeamRight.Read : TeamRight.Manage, async work =>
         {
             await work.Lock();
             if (!await HasOtherOwner(work.Db, teamId, member))
@@ -340,7 +325,7 @@ public sealed class TeamStore
     private IQueryable<MemberInvitationRow> QueryOpenInvitation(InterviewDb db, string key)
     {
         var hash = LinkKey.Hash(key);
-        var now = _time.GetNow();
+        var now = time.GetNow();
         return TeamOffboarding.QueryAuthorizedInvitations(db).Where(row => row.KeyHash == hash && row.ExpiresAt > now);
     }
 
@@ -362,7 +347,7 @@ public sealed class TeamStore
             return TeamOutcome.TooManyTeams;
         }
 
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var id = Guid.CreateVersion7(now);
         db.Organizations.Add(new OrganizationRow
         {

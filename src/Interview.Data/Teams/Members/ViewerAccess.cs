@@ -5,17 +5,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Members;
 
 /// <summary>Controls which assessments viewers can see. New viewers see none until an owner grants access.</summary>
-public sealed class ViewerAccess
+public sealed class ViewerAccess(TeamAuthorizer authorizer)
 {
     /// <summary>An empty assessment list, as stored in a member's row.</summary>
     internal const string EmptyJson = "[]";
-
-    private readonly TeamAuthorizer _authorizer;
-
-    internal ViewerAccess(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
 
     /// <summary>Sets the assessments that a viewer can see.</summary>
     /// <param name="member">The viewer.</param>
@@ -29,7 +22,7 @@ public sealed class ViewerAccess
         Guid member,
         IReadOnlyList<Guid>? assessments,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var viewerQuery = work.Db.Members.Where(
                 row => row.OrganizationId == teamId && row.UserId == member && row.Role == TeamRole.Viewer);

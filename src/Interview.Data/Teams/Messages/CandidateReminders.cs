@@ -9,29 +9,14 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Reminds candidates who haven't started, once, two days before their deadline.</summary>
-public sealed class CandidateReminders
+public sealed class CandidateReminders(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    EmailQueue emails,
+    ILogger<CandidateReminders> log)
 {
     internal static readonly TimeSpan LeadTime = TimeSpan.FromDays(2);
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly EmailQueue _emails;
-    private readonly ILogger<CandidateReminders> _log;
-
-    internal CandidateReminders(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        EmailQueue emails,
-        ILogger<CandidateReminders> log)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _emails = emails;
-        _log = log;
-    }
 
     /// <summary>Determines whether an invitation sent now would precede its reminder by at least a day.</summary>
     public static bool IsEarlyEnough(AssessmentTerms terms, DateTimeOffset now, DateTimeOffset? deadline = null)
@@ -44,10 +29,10 @@ public sealed class CandidateReminders
     /// <returns>The number of reminders queued.</returns>
     public async Task<int> SendDue(Func<Addressee, Email> write, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var sent = 0;
         var latestDeadline = now + LeadTime;
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var reminding = db.Assessments.Where(row => row.Terms.Reminds && row.Terms.OpensAt <= now);
         var due = await InvitationRecord.Query(db, QueryAwaitingReminder(db), now)
             .Where(invitation => invitation.Deadline > now && invitation.Deadline <= latestDeadline)
@@ -55,7 +40,7 @@ public sealed class CandidateReminders
             .ToListAsync(cancel);
         foreach (var invitation in due)
         {
-            await WorkItem.Run(_log, invitation.Row.Id, () => Remind(invitation.Row, invitation.Deadline), cancel);
+            await WorkItem.Run(log, invitation.Row.Id, () => Remind(invitation.Row, invitation.Deadline), cancel);
         }
 
         return sent;
@@ -63,8 +48,8 @@ public sealed class CandidateReminders
         async Task Remind(CandidateRow row, DateTimeOffset deadline)
         {
             var assessment = await db.Assessments.SingleAsync(other => other.Id == row.AssessmentId, cancel);
-            var addressee = await Addressee.Load(db, assessment, row, _emails.UnprotectKey(row.LockedKey), cancel);
-            var email = _emails.Protect(write(addressee));
+            var addressee = await Addressee.Load(db, assessment, row, emails.UnprotectKey(row.LockedKey), cancel);
+            var email = emails.Protect(write(addressee));
             if (await TryEnqueue(row, email, deadline, cancel))
             {
                 sent++;
@@ -83,11 +68,11 @@ public sealed class CandidateReminders
 
     private Task<bool> TryEnqueue(
         CandidateRow candidate, byte[] email, DateTimeOffset deadline, CancellationToken cancel) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             var id = candidate.Id;
             var hash = candidate.KeyHash;
-            var now = _time.GetNow();
+            var now = time.GetNow();
             var unchanged = QueryAwaitingReminder(db).Where(row => row.Id == id && row.KeyHash == hash);
             var cleared = await InvitationStore.ClearReminder(unchanged);
             if (cleared == 0)

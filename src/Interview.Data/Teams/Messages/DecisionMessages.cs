@@ -10,26 +10,17 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Tells candidates the decision on a test or an interview, with the team's message, not its reason.</summary>
-public sealed class DecisionMessages
+public sealed class DecisionMessages(TeamAuthorizer authorizer, EmailQueue emails, WrittenAnswers written)
 {
     /// <summary>The maximum length of a decision message, in characters.</summary>
     public const int MaxMessageLength = 4000;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly EmailQueue _emails;
-    private readonly WrittenAnswers _written;
-
-    internal DecisionMessages(TeamAuthorizer authorizer, EmailQueue emails, WrittenAnswers written)
-    {
-        _authorizer = authorizer;
-        _emails = emails;
-        _written = written;
-    }
+    private readonly EmailQueue _emails = emails;
 
     /// <summary>Lists those of the given rounds whose decision the member can see, or null if there's none.</summary>
     public Task<IReadOnlyList<DecisionRecipient>?> ListRecipients(
         Guid user, Guid teamId, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DecisionRecipient>?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<DecisionRecipient>?>(user, teamId, TeamRight.Curate, async work =>
         {
             var recipients = new List<DecisionRecipient>();
             foreach (var status in await ListStatuses(work, roundIds, cancel))
@@ -46,9 +37,9 @@ public sealed class DecisionMessages
     /// <summary>Counts the candidates who are waiting to be told, for each test or set that has any.</summary>
     public Task<IReadOnlyDictionary<RoundSource, int>?> CountUntold(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<RoundSource, int>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyDictionary<RoundSource, int>>(user, teamId, TeamRight.Curate, async work =>
         {
-            var waiting = await new DecisionStatusReader(work, _written, cancel).ListWaiting();
+            var waiting = await new DecisionStatusReader(work, written, cancel).ListWaiting();
             return waiting.CountBy(status => status.Source).ToDictionary();
         }, cancel);
 
@@ -60,17 +51,17 @@ public sealed class DecisionMessages
     {
         if (!letter.IsValid)
         {
-            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidMessage, cancel);
         }
 
-        var emails = await _authorizer.Read(
+        var emails = await authorizer.Read(
             user, teamId, TeamRight.Curate, work => BuildEmails(work, letter, cancel), cancel);
         if (emails is null)
         {
             return TeamOutcome.NotFound;
         }
 
-        return await _authorizer.Write(user, teamId, TeamRight.Curate, work => TellAll(work, letter, emails), cancel);
+        return await authorizer.Write(user, teamId, TeamRight.Curate, work => TellAll(work, letter, emails), cancel);
     }
 
     /// <summary>Stops asking the team to tell these candidates, if they still have this decision.</summary>
@@ -80,7 +71,7 @@ public sealed class DecisionMessages
         IReadOnlyCollection<Guid> roundIds,
         Decision decision,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var statuses = await ListStatuses(work, roundIds, CancellationToken.None);
@@ -108,7 +99,7 @@ public sealed class DecisionMessages
 
     private Task<List<DecisionStatus>> ListStatuses(
         TeamContext work, IEnumerable<Guid> ids, CancellationToken cancel) =>
-        new DecisionStatusReader(work, _written, cancel).List([.. ids]);
+        new DecisionStatusReader(work, written, cancel).List([.. ids]);
 
     private async Task<DecisionRecipient> LoadRecipient(
         TeamContext work, DecisionStatus status, CancellationToken cancel)

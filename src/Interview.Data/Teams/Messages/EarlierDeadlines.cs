@@ -7,16 +7,9 @@ namespace Interview.Data.Teams.Messages;
 
 /// <summary>Shortens deadlines once a member has confirmed that, and tells the people who lose time.</summary>
 /// <remarks>It emails those whose invitation was emailed. The member has to tell the others.</remarks>
-public sealed class EarlierDeadlines
+public sealed class EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue emails)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly EmailQueue _emails;
-
-    internal EarlierDeadlines(TeamAuthorizer authorizer, EmailQueue emails)
-    {
-        _authorizer = authorizer;
-        _emails = emails;
-    }
+    private readonly EmailQueue _emails = emails;
 
     /// <summary>Saves terms like <see cref="Assessments.UpdateTerms"/>, even if they close the test earlier.</summary>
     /// <param name="writeEmail">Builds a person's email, or null if email isn't available.</param>
@@ -120,12 +113,12 @@ public sealed class EarlierDeadlines
         var emails = new Dictionary<Affected, byte[]>();
         if (writeEmail is not null)
         {
-            var expected = await _authorizer.Read(user, teamId, TeamRight.Curate, list, cancel) ?? [];
+            var expected = await authorizer.Read(user, teamId, TeamRight.Curate, list, cancel) ?? [];
             emails = expected.Where(person => person.IsInvitedByEmail)
                 .ToDictionary(person => person, person => _emails.Protect(writeEmail(person.To)));
         }
 
-        return await _authorizer.Write<TeamResult<List<DeadlineRecipient>>>(
+        return await authorizer.Write<TeamResult<List<DeadlineRecipient>>>(
             user, teamId, TeamRight.Curate, async work =>
             {
                 await work.Lock();

@@ -6,23 +6,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Emails sample invitations, reissued candidate links, and invitations to new members.</summary>
-public sealed class InvitationCopies
+public sealed class InvitationCopies(TeamAuthorizer authorizer, EmailQueue emails)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly EmailQueue _emails;
-
-    internal InvitationCopies(TeamAuthorizer authorizer, EmailQueue emails)
-    {
-        _authorizer = authorizer;
-        _emails = emails;
-    }
-
     /// <summary>Emails a sample invitation to a member's own confirmed address.</summary>
     public Task<TeamOutcome> SendSample(Guid user, Guid teamId, Email sample, CancellationToken cancel = default)
     {
-        var encrypted = _emails.Protect(sample);
+        var encrypted = emails.Protect(sample);
         var address = sample.Address;
-        return _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        return authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.Db.Accounts.AnyAsync(row => row.Id == user && row.EmailConfirmed && row.Email == address))
             {
@@ -50,8 +41,8 @@ public sealed class InvitationCopies
         Guid user, Guid teamId, TeamRole role, Func<string, Email> write, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
-        var encrypted = _emails.Protect(write(key));
-        return _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        var encrypted = emails.Protect(write(key));
+        return authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var issuedKey = await TeamStore.Invite(work, role, key);
             if (issuedKey is null)
@@ -77,8 +68,8 @@ public sealed class InvitationCopies
         Guid user, Guid teamId, Guid candidate, Func<string, Email> write, CancellationToken cancel = default)
     {
         var key = LinkKey.Generate();
-        var email = EncryptedInvitation.Of(_emails, write(key), key);
-        return _authorizer.Write<TeamResult<RenewedLink>>(user, teamId, TeamRight.Curate, async work =>
+        var email = EncryptedInvitation.Of(emails, write(key), key);
+        return authorizer.Write<TeamResult<RenewedLink>>(user, teamId, TeamRight.Curate, async work =>
         {
             var renewed = await InvitationStore.Apply(work, candidate, invitation => invitation.Renew(key));
             if (!renewed.Succeeded)

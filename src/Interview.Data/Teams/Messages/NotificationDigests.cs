@@ -8,41 +8,26 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Batches a member's pending notifications into one email.</summary>
-public sealed class NotificationDigests
+public sealed class NotificationDigests(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    EmailQueue emails,
+    ILogger<NotificationDigests> log)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly EmailQueue _emails;
-    private readonly ILogger<NotificationDigests> _log;
-
-    internal NotificationDigests(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        EmailQueue emails,
-        ILogger<NotificationDigests> log)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _emails = emails;
-        _log = log;
-    }
-
     /// <summary>Queues a digest for each member with due notifications, exactly once across all servers.</summary>
     /// <param name="write">
     /// Builds the email, or returns null if there's nothing left to report or email isn't available.
     /// </param>
     public async Task SendDue(Func<Digest, Task<Email?>> write, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var due = await db.Notices.Where(row => row.DueAt <= now)
             .Select(row => new { row.OrganizationId, row.UserId }).ToListAsync(cancel);
         foreach (var (teamId, user) in due.Select(item => (item.OrganizationId, item.UserId)).Distinct())
         {
-            await WorkItem.Run(_log, user, () => SendDigest(teamId, user), cancel);
+            await WorkItem.Run(log, user, () => SendDigest(teamId, user), cancel);
         }
 
         async Task SendDigest(Guid teamId, Guid user)
@@ -56,7 +41,7 @@ public sealed class NotificationDigests
             {
                 var digest = await LoadDigest(db, notices, cancel);
                 var email = digest is null ? null : await write(digest);
-                var encrypted = email is null ? null : _emails.Protect(email);
+                var encrypted = email is null ? null : emails.Protect(email);
                 await TryEnqueueDigest(notices, encrypted, cancel);
             }
         }
@@ -91,11 +76,11 @@ public sealed class NotificationDigests
     }
 
     private Task<bool> TryEnqueueDigest(List<NoticeRow> notices, byte[]? email, CancellationToken cancel) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             var first = notices[0];
             var ids = notices.ConvertAll(notice => notice.Id);
-            var now = _time.GetNow();
+            var now = time.GetNow();
             var included = QueryNotices(db, first.OrganizationId, first.UserId).Where(row => ids.Contains(row.Id));
 
             // Lock the member's row, so that if two servers race, the second finds nothing to send.

@@ -4,18 +4,11 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Stores each member's email notification preferences.</summary>
-public sealed class NotificationPreferences
+public sealed class NotificationPreferences(TeamAuthorizer authorizer)
 {
     private const NoticeKinds ForReviewers = NoticeKinds.MarksDue | NoticeKinds.ApprovalDue;
     private const NoticeKinds ForCurators =
         NoticeKinds.ChangesWanted | NoticeKinds.DeletionAsked | NoticeKinds.InvitationProblems;
-
-    private readonly TeamAuthorizer _authorizer;
-
-    internal NotificationPreferences(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
 
     /// <summary>Returns the notifications available to a role.</summary>
     public static NoticeKinds GetAvailable(TeamRole role)
@@ -36,7 +29,7 @@ public sealed class NotificationPreferences
 
     /// <summary>Returns the notifications that a member is subscribed to, or null if they aren't a member.</summary>
     public Task<NoticeKinds?> GetForMember(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var member = await QueryCurrentMember(work).SingleOrDefaultAsync(cancel);
             return member is null ? (NoticeKinds?)null : GetSubscriptions(member);
@@ -47,7 +40,7 @@ public sealed class NotificationPreferences
     /// </summary>
     public Task<TeamOutcome> Save(
         Guid user, Guid teamId, NoticeKinds wanted, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Read, async work =>
+        authorizer.Write(user, teamId, TeamRight.Read, async work =>
         {
             var offered = GetAvailable(work.Role);
             var forHigherRoles = GetAvailable(TeamRole.Owner) & ~offered;

@@ -6,21 +6,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Messages;
 
 /// <summary>Finds the questions and question sets that a member needs to approve or revise.</summary>
-public sealed class OpenReviews
+public sealed class OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly OwnQuestions _own;
-
-    internal OpenReviews(TeamAuthorizer authorizer, OwnQuestions own)
-    {
-        _authorizer = authorizer;
-        _own = own;
-    }
-
     /// <summary>Lists the question sets, then the questions, that a member needs to approve or revise.</summary>
     public Task<IReadOnlyList<OpenReview>?> ListForMember(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<OpenReview>>(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read<IReadOnlyList<OpenReview>>(user, teamId, TeamRight.Review, async work =>
         {
             var db = work.Db;
             var found = new List<OpenReview?>();
@@ -93,7 +84,7 @@ public sealed class OpenReviews
             return null;
         }
 
-        var question = _own.ToQuestion(row);
+        var question = own.ToQuestion(row);
         return question is null ? null : new OpenReview(kind, row.Id, question.Title, IsSet: false);
     }
 }

@@ -8,26 +8,17 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.People;
 
 /// <summary>Finds, corrects, and merges a team's candidates as people.</summary>
-public sealed class CandidateProfiles
+public sealed class CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers written)
 {
     private const int MaxSimilarRecords = 20;
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly WrittenAnswers _written;
-
-    internal CandidateProfiles(TeamAuthorizer authorizer, WrittenAnswers written)
-    {
-        _authorizer = authorizer;
-        _written = written;
-    }
 
     /// <summary>Lists the people whom the member can see, newest first.</summary>
     public Task<IReadOnlyList<CandidateProfile>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
         {
             var rows = work.QueryTeamCandidates();
-            var reader = await ProfileReader.Load(work, rows, _written, cancel);
+            var reader = await ProfileReader.Load(work, rows, written, cancel);
             var profiles = (await CandidateIdentity.ListPeople(work, rows)).SelectMany(reader.ListProfiles);
             return [.. profiles.OrderByDescending(profile => profile.Records[0].Id)];
         }, cancel);
@@ -35,11 +26,11 @@ public sealed class CandidateProfiles
     /// <summary>Returns the person who has a record, or null if the member can't see that record.</summary>
     public Task<CandidateProfile?> Find(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var ids = await CandidateIdentity.ListRecords(work, candidate);
             var rows = work.QueryTeamCandidates().Where(row => ids.Contains(row.Id));
-            var reader = await ProfileReader.Load(work, rows, _written, cancel);
+            var reader = await ProfileReader.Load(work, rows, written, cancel);
             return reader.ListProfiles(ids).Find(profile => profile.Records.Any(record => record.Id == candidate));
         }, cancel);
 
@@ -47,14 +38,14 @@ public sealed class CandidateProfiles
     /// <param name="search">A name or an email address.</param>
     public Task<IReadOnlyList<CandidateProfile>?> ListSimilar(
         Guid user, Guid teamId, string search, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<CandidateProfile>>(user, teamId, TeamRight.Read, async work =>
         {
             var matches = search.Contains('@', StringComparison.Ordinal)
                 ? await ListRecordsWithAddress(work, search)
                 : await ListSimilarRecords(work, search, cancel);
             var ids = await CandidateIdentity.ListRecords(work, matches);
             var rows = work.QueryTeamCandidates().Where(row => ids.Contains(row.Id));
-            var reader = await ProfileReader.Load(work, rows, _written, cancel);
+            var reader = await ProfileReader.Load(work, rows, written, cancel);
 
             // A hidden name must not be found by guessing it.
             var profiles = (await CandidateIdentity.ListPeople(work, rows)).SelectMany(reader.ListProfiles)
@@ -65,7 +56,7 @@ public sealed class CandidateProfiles
     /// <summary>Lists those whose address has only other names, in the team or earlier in the list.</summary>
     public Task<IReadOnlyList<NameConflict>?> ListNameConflicts(
         Guid user, Guid teamId, IReadOnlyList<NewCandidate> people, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<NameConflict>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<NameConflict>>(user, teamId, TeamRight.Curate, async work =>
         {
             var emails = people.Select(person => person.Email);
             var known = await CandidateAddresses.Query(work.QueryTeamCandidates().ExceptUnproven(), emails)
@@ -78,7 +69,7 @@ public sealed class CandidateProfiles
     /// <summary>Corrects a record's address, also in the records with the same name and address.</summary>
     public Task<TeamOutcome> CorrectEmail(
         Guid user, Guid teamId, Guid candidate, string email, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (!await HasName(work, candidate))
@@ -107,7 +98,7 @@ public sealed class CandidateProfiles
     /// <summary>Corrects a person's name in all of their records.</summary>
     public Task<TeamOutcome> Rename(
         Guid user, Guid teamId, Guid candidate, string name, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await HasName(work, candidate))
             {
@@ -128,7 +119,7 @@ public sealed class CandidateProfiles
     /// <summary>Merges two people under the first one's name. Each record keeps its ID and its address.</summary>
     public Task<TeamOutcome> Merge(
         Guid user, Guid teamId, Guid candidate, Guid duplicate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (!await HasName(work, candidate) || !await HasName(work, duplicate))

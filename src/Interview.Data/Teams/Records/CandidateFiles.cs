@@ -10,38 +10,21 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Records;
 
 /// <summary>Exports a team's data about a candidate, for the team or for the candidate.</summary>
-public sealed class CandidateFiles
+public sealed class CandidateFiles(
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    TeamAuthorizer authorizer,
+    GradedAttempts attempts,
+    WrittenAnswers written,
+    SiteHeartbeat heartbeat)
 {
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _attempts;
-    private readonly WrittenAnswers _written;
-    private readonly SiteHeartbeat _heartbeat;
-
-    internal CandidateFiles(
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        TeamAuthorizer authorizer,
-        GradedAttempts attempts,
-        WrittenAnswers written,
-        SiteHeartbeat heartbeat)
-    {
-        _contexts = contexts;
-        _time = time;
-        _authorizer = authorizer;
-        _attempts = attempts;
-        _written = written;
-        _heartbeat = heartbeat;
-    }
-
     /// <summary>
     /// Exports all of a person's records, and logs the download. Returns null if the member must grade or score them
     /// first.
     /// </summary>
     public Task<CandidateFile?> Export(
         Guid user, Guid teamId, Guid candidate, FileCopy copy, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             var records = await CandidateIdentity.ListRecords(work, candidate);
             var personRows = work.QueryTeamCandidates().Where(row => records.Contains(row.Id) && !row.IsColleague);
@@ -49,7 +32,7 @@ public sealed class CandidateFiles
             // The requested record sorts first, and becomes the main file.
             var rows = await personRows.OrderBy(row => row.Id != candidate).ThenBy(row => row.Id).ToListAsync(cancel);
             if (rows.Count == 0
-                || (await _written.ListBlindCandidates(work, personRows, cancel)).Count > 0
+                || (await written.ListBlindCandidates(work, personRows, cancel)).Count > 0
                 || (await LiveInterviewPanels.ListUnscoredCandidates(work, cancel)).Contains(candidate))
             {
                 return null;
@@ -77,7 +60,7 @@ public sealed class CandidateFiles
     public async Task<CandidateFile?> FindOwn(Guid browser, string key, CancellationToken cancel = default)
     {
         var hash = LinkKey.Hash(key);
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var row = await db.Candidates
             .SingleOrDefaultAsync(
                 candidateRow => candidateRow.KeyHash == hash && candidateRow.BrowserId == browser, cancel);
@@ -92,7 +75,7 @@ public sealed class CandidateFiles
     /// <summary>Lists a learner's own files for all assessments that they participated in, oldest first.</summary>
     public async Task<IReadOnlyList<CandidateFile>> ListOwn(Guid browser, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var files = new List<CandidateFile>();
         var rows = await db.Candidates
             .Where(candidateRow => candidateRow.BrowserId == browser)
@@ -155,7 +138,7 @@ public sealed class CandidateFiles
 
     private Task<TeamOutcome> LogDownload(
         Guid user, Guid teamId, List<Guid> records, FileCopy copy, CancellationToken cancel) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             foreach (var record in records)
             {
@@ -169,11 +152,11 @@ public sealed class CandidateFiles
     {
         var assessment =
             await db.Assessments.SingleAsync(assessmentRow => assessmentRow.Id == row.AssessmentId, cancel);
-        var work = new TeamContext(db, row.Id, assessment.OrganizationId, TeamRole.Viewer, _time.GetNow());
+        var work = new TeamContext(db, row.Id, assessment.OrganizationId, TeamRole.Viewer, time.GetNow());
         var view = await LoadCandidateView(work, cancel);
 
         // Hide the score while typed text still counts, or a candidate could try answers until one is right.
-        await _heartbeat.ConfirmDeadline(row.SessionId, cancel);
+        await heartbeat.ConfirmDeadline(row.SessionId, cancel);
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var showsScore = assessment.Terms.Shows != CandidateView.Nothing && session?.AcceptsText(work.Now) == false;
         return await Load(
@@ -191,7 +174,7 @@ public sealed class CandidateFiles
         var session = await db.Sessions.SingleOrDefaultAsync(sessionRow => sessionRow.Id == row.SessionId, cancel);
         var attempt = session is null
             ? null
-            : (await _attempts.Load(db, assessment, session.Id, work.Now, cancel)).SingleOrDefault();
+            : (await attempts.Load(db, assessment, session.Id, work.Now, cancel)).SingleOrDefault();
         var saveTimes = (await db.Attempts
             .Where(attemptRow => attemptRow.SessionId != null && attemptRow.SessionId == row.SessionId)
             .Select(attemptRow => new { attemptRow.Place, attemptRow.At }).ToListAsync(cancel))

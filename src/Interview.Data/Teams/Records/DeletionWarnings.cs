@@ -7,49 +7,34 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Teams.Records;
 
 /// <summary>Warns a team before the names and answers of an assessment are deleted.</summary>
-public sealed class DeletionWarnings
+public sealed class DeletionWarnings(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    TeamAuthorizer authorizer,
+    EmailQueue emails,
+    ILogger<DeletionWarnings> log)
 {
     /// <summary>The number of days before deletion that the warning starts.</summary>
     public const int Days = 14;
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly TeamAuthorizer _authorizer;
-    private readonly EmailQueue _emails;
-    private readonly ILogger<DeletionWarnings> _log;
-
-    internal DeletionWarnings(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        TeamAuthorizer authorizer,
-        EmailQueue emails,
-        ILogger<DeletionWarnings> log)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-        _authorizer = authorizer;
-        _emails = emails;
-        _log = log;
-    }
+    private readonly EmailQueue _emails = emails;
 
     /// <summary>Lists the assessments whose candidate data will be deleted soon, earliest first.</summary>
     public Task<IReadOnlyList<DeletionWarning>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DeletionWarning>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<DeletionWarning>>(user, teamId, TeamRight.Curate, async work =>
             await QueryDueSoon(work.Db, work.QueryAllAssessments(), work.Now).ToListAsync(cancel), cancel);
 
     /// <summary>Emails a warning to each affected team's owners, once per deletion date.</summary>
     /// <param name="write">Builds the email for a warning and a recipient address.</param>
     public async Task Send(Func<DeletionWarning, string, Email> write, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         foreach (var warning in await QueryDueSoon(db, QueryUnwarned(db), now).ToListAsync(cancel))
         {
-            await WorkItem.Run(_log, warning.Assessment, () => WarnOwners(warning), cancel);
+            await WorkItem.Run(log, warning.Assessment, () => WarnOwners(warning), cancel);
         }
 
         async Task WarnOwners(DeletionWarning warning)
@@ -61,7 +46,7 @@ public sealed class DeletionWarnings
                 .Select(account => new { account.Id, account.Email })
                 .ToListAsync(cancel);
             var emails = owners.ConvertAll(owner => (owner.Id, Locked: _emails.Protect(write(warning, owner.Email!))));
-            await _transactions.Run(async writer =>
+            await transactions.Run(async writer =>
             {
                 // If two servers race, only one updates the row.
                 var updated = await QueryUnwarned(writer).Where(row => row.Id == warning.Assessment)

@@ -9,29 +9,18 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Records;
 
 /// <summary>Tallies the demographic survey that candidates answer after a decision. Only counts are stored.</summary>
-public sealed class DemographicSurveys
+public sealed class DemographicSurveys(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TeamAuthorizer authorizer)
 {
     /// <summary>The name of the counter for candidates who received a decision and were later deleted.</summary>
     private const string DeletedCounter = "";
-
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TeamAuthorizer _authorizer;
-
-    internal DemographicSurveys(
-        ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TeamAuthorizer authorizer)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _authorizer = authorizer;
-    }
 
     /// <summary>
     /// Returns whether a link's candidate has answered the demographic survey, or null if not eligible.
     /// </summary>
     public async Task<bool?> HasAnswered(string key, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await QueryEligibleCandidate(db, key)
             .Select(row => (bool?)row.HasAnsweredGroups)
             .SingleOrDefaultAsync(cancel);
@@ -43,7 +32,7 @@ public sealed class DemographicSurveys
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task<TeamOutcome> Submit(
         string key, IReadOnlyDictionary<string, string> answers, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
             var counters = GroupQuestion.All
                 .Where(question => answers.TryGetValue(question.Name, out var group)
@@ -77,7 +66,7 @@ public sealed class DemographicSurveys
     /// </summary>
     public Task<IReadOnlyList<GroupTable>?> GetRates(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<GroupTable>?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<GroupTable>?>(user, teamId, TeamRight.Curate, async work =>
         {
             if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } found)
             {

@@ -6,28 +6,19 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Records;
 
 /// <summary>Builds a table of points by candidate and question, for teams with their own demographic data.</summary>
-public sealed class PointTables
+public sealed class PointTables(TeamAuthorizer authorizer, CohortCache cohorts)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly CohortCache _cohorts;
-
-    internal PointTables(TeamAuthorizer authorizer, CohortCache cohorts)
-    {
-        _authorizer = authorizer;
-        _cohorts = cohorts;
-    }
-
     /// <summary>Returns per-question points for all finished candidates, ordered by number and without names.</summary>
     public Task<PointTable?> GetForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             if (await work.QueryAssessment(assessment).SingleOrDefaultAsync(cancel) is not { } row)
             {
                 return null;
             }
 
-            var board = await Scoreboard.Load(_cohorts, work, row, cancel);
+            var board = await Scoreboard.Load(cohorts, work, row, cancel);
             var attempts = board.Attempts.OrderBy(attempt => attempt.Candidate!.Number).ToList();
             var records = work.Db.Candidates.Where(record => record.AssessmentId == assessment);
             var results = await LatestDecisions.Apply(work, attempts.Select(board.Rank), records, cancel);

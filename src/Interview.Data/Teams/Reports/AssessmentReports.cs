@@ -7,26 +7,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Builds rankings, question statistics, and candidate reports for a team's assessments.</summary>
-public sealed class AssessmentReports
+public sealed class AssessmentReports(
+    TeamAuthorizer authorizer, GradedAttempts attempts, CohortCache cohorts, QuestionRevisions revisions)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly GradedAttempts _attempts;
-    private readonly CohortCache _cohorts;
-    private readonly QuestionRevisions _revisions;
-
-    internal AssessmentReports(
-        TeamAuthorizer authorizer, GradedAttempts attempts, CohortCache cohorts, QuestionRevisions revisions)
-    {
-        _authorizer = authorizer;
-        _attempts = attempts;
-        _cohorts = cohorts;
-        _revisions = revisions;
-    }
-
     /// <summary>Lists the candidates who have finished, highest score first, with their latest decisions.</summary>
     public Task<IReadOnlyList<RankedCandidate>?> GetRanking(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<RankedCandidate>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<RankedCandidate>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (await LoadScoreboard(work, assessment, cancel) is not { } board)
             {
@@ -40,7 +27,7 @@ public sealed class AssessmentReports
     /// <summary>Returns an assessment's ranking, with its statistics, passing score, and trial results.</summary>
     public Task<AssessmentOverview?> GetOverview(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var board = await LoadScoreboard(work, assessment, cancel);
             if (board is null)
@@ -57,14 +44,14 @@ public sealed class AssessmentReports
     /// </remarks>
     public Task<AssessmentStatistics?> GetStatistics(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             if (await LoadScoreboard(work, assessment, cancel) is not { Statistics: var statistics })
             {
                 return null;
             }
 
-            var revise = await _revisions.Load(work.Db, statistics.Items.Select(item => item.Question), cancel);
+            var revise = await revisions.Load(work.Db, statistics.Items.Select(item => item.Question), cancel);
             var items = statistics.Items.Select(item => item with { Question = revise(item.Question) });
             return statistics with { Items = [.. items] };
         }, cancel);
@@ -74,7 +61,7 @@ public sealed class AssessmentReports
     /// </summary>
     public Task<CandidateReport?> GetReport(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var row = await work.QueryCandidate(candidate).SingleOrDefaultAsync(cancel);
             if (row is not { SessionId: { } session, IsColleague: false })
@@ -83,7 +70,7 @@ public sealed class AssessmentReports
             }
 
             var assessment = await work.QueryAssessment(row.AssessmentId).SingleAsync(cancel);
-            if (await _attempts.Load(work.Db, assessment, session, work.Now, cancel) is not [var attempt])
+            if (await attempts.Load(work.Db, assessment, session, work.Now, cancel) is not [var attempt])
             {
                 return null;
             }
@@ -93,7 +80,7 @@ public sealed class AssessmentReports
 
     /// <summary>Loads all attempts as the viewer is allowed to see them.</summary>
     internal Task<Scoreboard> LoadScoreboard(TeamContext work, AssessmentRow assessment, CancellationToken cancel) =>
-        Scoreboard.Load(_cohorts, work, assessment, cancel);
+        Scoreboard.Load(cohorts, work, assessment, cancel);
 
     private static async Task<CandidateReport> BuildReport(
         TeamContext work, Scoreboard board, GradedAttempt attempt, CancellationToken cancel)

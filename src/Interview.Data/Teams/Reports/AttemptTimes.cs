@@ -4,19 +4,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Reads the start and end times of candidates' attempts.</summary>
-public sealed class AttemptTimes
+public sealed class AttemptTimes(TeamAuthorizer authorizer)
 {
-    private readonly TeamAuthorizer _authorizer;
-
-    internal AttemptTimes(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
-
     /// <summary>Returns the timing of an assessment's finished attempts, keyed by candidate ID.</summary>
     public Task<IReadOnlyDictionary<Guid, AttemptTime>?> ListForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyDictionary<Guid, AttemptTime>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {

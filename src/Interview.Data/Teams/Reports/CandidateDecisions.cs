@@ -9,7 +9,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Records a team's hiring decisions and their reasons.</summary>
-public sealed class CandidateDecisions
+public sealed class CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers written, InterviewDecisions interviews)
 {
     /// <summary>The maximum length of a decision's reason, in characters.</summary>
     public const int MaxReasonLength = 2000;
@@ -17,16 +17,7 @@ public sealed class CandidateDecisions
     /// <summary>The maximum number of tests and interviews that one command decides on.</summary>
     public const int MaxRounds = 200;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly WrittenAnswers _written;
-    private readonly InterviewDecisions _interviews;
-
-    internal CandidateDecisions(TeamAuthorizer authorizer, WrittenAnswers written, InterviewDecisions interviews)
-    {
-        _authorizer = authorizer;
-        _written = written;
-        _interviews = interviews;
-    }
+    private readonly InterviewDecisions _interviews = interviews;
 
     /// <summary>Records or reopens the decision on a candidate's test.</summary>
     public Task<TeamOutcome> Decide(
@@ -36,7 +27,7 @@ public sealed class CandidateDecisions
         Decision decision,
         string reason,
         CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (FindRefusal(decision, reason, roundCount: 1) is { } refusal)
             {
@@ -62,7 +53,7 @@ public sealed class CandidateDecisions
         Decision decision,
         string reason,
         CancellationToken cancel = default) =>
-        _authorizer.Write(
+        authorizer.Write(
             user,
             teamId,
             TeamRight.Curate,
@@ -74,14 +65,14 @@ public sealed class CandidateDecisions
     /// </summary>
     public Task<IReadOnlyList<DecisionEntry>?> ListForCandidate(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<DecisionEntry>?>(user, teamId, TeamRight.Read, async work =>
         {
             if (!await work.QueryCandidate(candidate).AnyAsync(cancel))
             {
                 return null;
             }
 
-            var ungraded = await _written.ListBlindCandidates(work, work.QueryCandidate(candidate), cancel);
+            var ungraded = await written.ListBlindCandidates(work, work.QueryCandidate(candidate), cancel);
             var seesAll = ungraded.Count == 0 && !await NeedsScorecard(work, [candidate]);
             return await work.Db.Decisions
                 .Where(row => row.CandidateId == candidate && (seesAll || row.By == user))

@@ -7,29 +7,20 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Provides candidates' assessment results to external systems.</summary>
-public sealed class CandidateResults
+public sealed class CandidateResults(TeamAuthorizer authorizer, CohortCache cohorts)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly CohortCache _cohorts;
-
-    internal CandidateResults(TeamAuthorizer authorizer, CohortCache cohorts)
-    {
-        _authorizer = authorizer;
-        _cohorts = cohorts;
-    }
-
     /// <summary>Returns a page of finished candidates' results, ordered by candidate number.</summary>
     /// <param name="after">The last candidate number on the previous page, or 0.</param>
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<CandidateResult>?> ListPage(
         Guid user, Guid teamId, Guid assessment, int after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, work =>
+        authorizer.Read(user, teamId, TeamRight.Read, work =>
             LoadResults(work, assessment, work.Db.Candidates.Where(row => row.Number > after), size, cancel), cancel);
 
     /// <summary>Returns a candidate's result, or null if their attempt hasn't ended.</summary>
     public Task<CandidateResult?> Find(
         Guid user, Guid teamId, Guid assessment, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var results = await LoadResults(work, assessment, work.QueryCandidate(candidate), size: 1, cancel);
             return results is [var result] ? result : null;
@@ -95,7 +86,7 @@ public sealed class CandidateResults
             return [];
         }
 
-        var board = await Scoreboard.Load(_cohorts, work, row, cancel);
+        var board = await Scoreboard.Load(cohorts, work, row, cancel);
         return
         [
             .. from session in sessions

@@ -17,35 +17,18 @@ namespace Interview.Data.Teams.Reports;
 /// Regrades answers against a corrected question or answer key, or excludes the question. Answers and their original
 /// scores never change: each correction is a separate entry, and undoing it removes the entry.
 /// </summary>
-public sealed class Corrections
+public sealed class Corrections(
+    TeamAuthorizer authorizer,
+    TeamItems items,
+    IQuestionSource bank,
+    ReservedQuestionPolicy reserved,
+    QuestionSnapshots questions,
+    GradedAttempts attempts)
 {
     /// <summary>The maximum length of a correction's reason, in characters.</summary>
     public const int MaxReasonLength = 500;
 
     private const int MaxAttempts = 10;
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly TeamItems _items;
-    private readonly IQuestionSource _bank;
-    private readonly ReservedQuestionPolicy _reserved;
-    private readonly QuestionSnapshots _questions;
-    private readonly GradedAttempts _attempts;
-
-    internal Corrections(
-        TeamAuthorizer authorizer,
-        TeamItems items,
-        IQuestionSource bank,
-        ReservedQuestionPolicy reserved,
-        QuestionSnapshots questions,
-        GradedAttempts attempts)
-    {
-        _authorizer = authorizer;
-        _items = items;
-        _bank = bank;
-        _reserved = reserved;
-        _questions = questions;
-        _attempts = attempts;
-    }
 
     private delegate Task Commit(TeamContext work);
 
@@ -56,7 +39,7 @@ public sealed class Corrections
         Guid assessment,
         CorrectionRequest correction,
         CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             if (await Plan(work, assessment, correction, cancel) is not var (_, _, preview))
             {
@@ -110,7 +93,7 @@ public sealed class Corrections
         string contentHash,
         int number,
         CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read(user, teamId, TeamRight.Curate, async work =>
         {
             var planner = await FindUndoable(work, assessment, contentHash, number, cancel);
             if (planner is null)
@@ -226,15 +209,15 @@ public sealed class Corrections
     {
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            var version = await _authorizer.Read(
+            var version = await authorizer.Read(
                 user, teamId, TeamRight.Curate, work => ScoreVersion.Load(work, assessment, cancel), cancel);
-            var planned = await _authorizer.Read(user, teamId, TeamRight.Curate, plan, cancel);
+            var planned = await authorizer.Read(user, teamId, TeamRight.Curate, plan, cancel);
             if (planned.Value is not { } commit)
             {
                 return planned.Outcome;
             }
 
-            var outcome = await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+            var outcome = await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
             {
                 await work.Lock();
                 if (await ScoreVersion.Load(work, assessment, CancellationToken.None) != version)
@@ -265,9 +248,9 @@ public sealed class Corrections
         }
 
         var id = planner.Asked.Id;
-        var published = _bank.FindPublic(id)
-            ?? (await _reserved.ListAllowed(work, _bank, cancel)).FirstOrDefault(question => question.Id == id)
-            ?? (await _items.ListPublished(work, cancel)).Find(question => question.Id == id);
+        var published = bank.FindPublic(id)
+            ?? (await reserved.ListAllowed(work, bank, cancel)).FirstOrDefault(question => question.Id == id)
+            ?? (await items.ListPublished(work, cancel)).Find(question => question.Id == id);
         planner = planner with { Running = running };
         return planner.PlanNext(request, published) is var (next, preview) ? (planner, next, preview) : null;
     }
@@ -302,8 +285,8 @@ public sealed class Corrections
         }
 
         return new CorrectionPlanner(
-            await _questions.Load(work.Db, asked.Question, hash, cancel),
-            await _attempts.LoadStored(
+            await questions.Load(work.Db, asked.Question, hash, cancel),
+            await attempts.LoadStored(
                 work.Db, row, GradedAttempts.QueryFinishedIds(work.Db, assessment, work.Now), only: null, cancel),
             await StoredEstimates.Load(work.Db, assessment, cancel));
     }

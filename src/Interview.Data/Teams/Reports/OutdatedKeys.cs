@@ -9,25 +9,14 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Finds a team's questions whose answer key was changed in an assessment, but not in the question.</summary>
-public sealed class OutdatedKeys
+public sealed class OutdatedKeys(TeamAuthorizer authorizer, TeamItems items, QuestionSnapshots snapshots)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly TeamItems _items;
-    private readonly QuestionSnapshots _snapshots;
-
-    internal OutdatedKeys(TeamAuthorizer authorizer, TeamItems items, QuestionSnapshots snapshots)
-    {
-        _authorizer = authorizer;
-        _items = items;
-        _snapshots = snapshots;
-    }
-
     /// <summary>
     /// Lists the questions with an outdated answer key. A question's latest correction applies until its prompt or
     /// options change.
     /// </summary>
     public Task<IReadOnlyList<OutdatedKey>?> List(Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<OutdatedKey>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<OutdatedKey>>(user, teamId, TeamRight.Read, async work =>
         {
             var assessments = work.QueryAssessments().Select(row => row.Id);
             var rows = await work.Db.Corrections
@@ -73,12 +62,12 @@ public sealed class OutdatedKeys
             return null;
         }
 
-        if (await _items.FindQuestion(work, corrections.Key, cancel) is not ChoiceQuestion current)
+        if (await items.FindQuestion(work, corrections.Key, cancel) is not ChoiceQuestion current)
         {
             return null;
         }
 
-        var snapshot = await _snapshots.Load(work.Db, current.Id, latest.CorrectedHash, cancel);
+        var snapshot = await snapshots.Load(work.Db, current.Id, latest.CorrectedHash, cancel);
         return snapshot is ChoiceQuestion asked ? Compare(asked, latest.Key, current) : null;
     }
 }

@@ -7,30 +7,15 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Reports;
 
 /// <summary>Manages the links that share an assessment's results with people outside the team.</summary>
-public sealed class ReportLinks
+public sealed class ReportLinks(
+    IDbContextFactory<InterviewDb> contexts,
+    TimeProvider time,
+    TeamAuthorizer authorizer,
+    CohortCache cohorts,
+    FrozenInterviews interviews)
 {
     /// <summary>The maximum lifetime of a link, in days.</summary>
     public const int MaxDays = 90;
-
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-    private readonly TeamAuthorizer _authorizer;
-    private readonly CohortCache _cohorts;
-    private readonly FrozenInterviews _interviews;
-
-    internal ReportLinks(
-        IDbContextFactory<InterviewDb> contexts,
-        TimeProvider time,
-        TeamAuthorizer authorizer,
-        CohortCache cohorts,
-        FrozenInterviews interviews)
-    {
-        _contexts = contexts;
-        _time = time;
-        _authorizer = authorizer;
-        _cohorts = cohorts;
-        _interviews = interviews;
-    }
 
     /// <summary>Creates a link that shares an assessment's results.</summary>
     /// <param name="days">The link's lifetime, from 1 to <see cref="MaxDays"/>.</param>
@@ -38,7 +23,7 @@ public sealed class ReportLinks
     /// <returns>The link's secret key, which is returned only once.</returns>
     public Task<TeamResult<string>> Share(
         Guid user, Guid teamId, Guid assessment, int days, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (days is < 1 or > MaxDays)
             {
@@ -65,7 +50,7 @@ public sealed class ReportLinks
     /// <summary>Lists an assessment's unexpired share links, oldest first.</summary>
     public Task<IReadOnlyList<ReportLink>?> ListForAssessment(
         Guid user, Guid teamId, Guid assessment, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<ReportLink>?>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Read<IReadOnlyList<ReportLink>?>(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync(cancel))
             {
@@ -89,7 +74,7 @@ public sealed class ReportLinks
 
     /// <summary>Revokes a share link.</summary>
     public Task<TeamOutcome> Withdraw(Guid user, Guid teamId, Guid link, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, work => Withdraw(work, link), cancel);
+        authorizer.Write(user, teamId, TeamRight.Curate, work => Withdraw(work, link), cancel);
 
     /// <summary>Returns the shared report for a link, or null if the link is invalid or expired.</summary>
     /// <param name="key">The secret part of the link.</param>
@@ -99,8 +84,8 @@ public sealed class ReportLinks
     public async Task<SharedReport?> Open(string key, Guid? reader, CancellationToken cancel = default)
     {
         var hash = LinkKey.Hash(key);
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var link = await db.ReportLinks.SingleOrDefaultAsync(row => row.KeyHash == hash && row.ExpiresAt > now, cancel);
         if (link is null)
         {
@@ -116,8 +101,8 @@ public sealed class ReportLinks
         var work = new TeamContext(db, reader ?? Guid.Empty, team.Id, role ?? TeamRole.Viewer, now);
         var candidates = db.Candidates.Where(row => row.AssessmentId == assessment.Id);
         var board = role is null
-            ? await Scoreboard.LoadForNonMember(_cohorts, work with { User = Guid.Empty }, assessment, cancel)
-            : await Scoreboard.Load(_cohorts, work, assessment, cancel);
+            ? await Scoreboard.LoadForNonMember(cohorts, work with { User = Guid.Empty }, assessment, cancel)
+            : await Scoreboard.Load(cohorts, work, assessment, cancel);
         var unnamed = board.Ranking.Where(result => result is { IsForReader: true, Name: null })
             .Select(result => result.Id)
             .ToList();
@@ -128,7 +113,7 @@ public sealed class ReportLinks
             assessment.Terms.Title,
             link.ExpiresAt,
             [.. ranking.Select(candidate => candidate with { Email = null })],
-            [.. await _interviews.LoadVisible(work, named, cancel)])
+            [.. await interviews.LoadVisible(work, named, cancel)])
         {
             Scale = board.Scale,
         };

@@ -10,26 +10,13 @@ namespace Interview.Data.Teams.Rounds;
 
 /// <summary>Lists a team's candidates with their tests and interviews.</summary>
 /// <remarks>Rounds are redacted first, so that no filter, count, or order can depend on a hidden value.</remarks>
-public sealed class CandidateLists
+public sealed class CandidateLists(
+    TeamAuthorizer authorizer, AssessmentReports reports, WrittenAnswers written, QuestionSnapshots snapshots)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly AssessmentReports _reports;
-    private readonly WrittenAnswers _written;
-    private readonly QuestionSnapshots _snapshots;
-
-    internal CandidateLists(
-        TeamAuthorizer authorizer, AssessmentReports reports, WrittenAnswers written, QuestionSnapshots snapshots)
-    {
-        _authorizer = authorizer;
-        _reports = reports;
-        _written = written;
-        _snapshots = snapshots;
-    }
-
     /// <summary>Returns a page of candidates, or null if the member can't see the query's test or set.</summary>
     public Task<CandidateList?> ListPage(
         Guid user, Guid teamId, CandidateQuery query, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var reader = await CreateReader(work, cancel);
             var rounds = await ListRounds(work, reader, query, cancel);
@@ -39,7 +26,7 @@ public sealed class CandidateLists
     /// <summary>Lists those of the given rounds that the member can see, or returns null if there's none.</summary>
     public Task<IReadOnlyList<CandidateRound>?> FindRounds(
         Guid user, Guid teamId, IReadOnlyCollection<Guid> roundIds, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<CandidateRound>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<CandidateRound>?>(user, teamId, TeamRight.Read, async work =>
         {
             var interviewed = await work.QueryInterviews().Where(row => roundIds.Contains(row.Id))
                 .Select(row => row.CandidateId)
@@ -60,7 +47,7 @@ public sealed class CandidateLists
 
         if (query.Set is { } set)
         {
-            var ranker = new InterviewRanker(work, _snapshots, cancel);
+            var ranker = new InterviewRanker(work, snapshots, cancel);
             var exists = await work.QuerySets().AnyAsync(row => row.Id == set, cancel);
             return exists ? await ranker.Rank(await reader.ListInterviews(new(Set: set))) : null;
         }
@@ -75,7 +62,7 @@ public sealed class CandidateLists
         List<CandidateRound> rounds,
         CancellationToken cancel)
     {
-        var statuses = new DecisionStatusReader(work, _written, cancel);
+        var statuses = new DecisionStatusReader(work, written, cancel);
         rounds = await MarkUntold(rounds, statuses);
         var loader = new ListedCandidateLoader(work, reader, cancel);
         var selection = new CandidateSelection(query, query.IsRanking
@@ -132,5 +119,5 @@ public sealed class CandidateLists
     }
 
     private async Task<RoundReader> CreateReader(TeamContext work, CancellationToken cancel) =>
-        new(work, await work.QueryAssessments().ToListAsync(cancel), _reports, _written, cancel);
+        new(work, await work.QueryAssessments().ToListAsync(cancel), reports, written, cancel);
 }

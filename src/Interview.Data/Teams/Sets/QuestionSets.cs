@@ -9,29 +9,18 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Sets;
 
 /// <summary>Manages teams' question sets: editable drafts and immutable published versions.</summary>
-public sealed class QuestionSets
+public sealed class QuestionSets(
+    TeamAuthorizer authorizer, TeamItems items, IQuestionSource bank, ReservedQuestionPolicy reserved)
 {
     /// <summary>The maximum length of a title, in characters.</summary>
     public const int MaxTitleLength = 200;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly TeamItems _items;
-    private readonly IQuestionSource _bank;
-    private readonly ReservedQuestionPolicy _reserved;
-
-    internal QuestionSets(
-        TeamAuthorizer authorizer, TeamItems items, IQuestionSource bank, ReservedQuestionPolicy reserved)
-    {
-        _authorizer = authorizer;
-        _items = items;
-        _bank = bank;
-        _reserved = reserved;
-    }
+    private readonly ReservedQuestionPolicy _reserved = reserved;
 
     /// <summary>Lists a team's question sets, newest first.</summary>
     public Task<IReadOnlyList<SetSummary>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async work =>
             await SelectSummaries(work.Db, work.QuerySets().OrderByDescending(row => row.Id))
                 .ToListAsync(cancel), cancel);
 
@@ -40,14 +29,14 @@ public sealed class QuestionSets
     /// <param name="size">The maximum number of results.</param>
     public Task<IReadOnlyList<SetSummary>?> ListPage(
         Guid user, Guid teamId, Guid after, int size, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<SetSummary>>(user, teamId, TeamRight.Read, async work =>
             await SelectSummaries(
                 work.Db, work.QuerySets().Where(row => row.Id > after).OrderBy(row => row.Id).Take(size))
                 .ToListAsync(cancel), cancel);
 
     /// <summary>Returns a question set with its draft and versions, or null if not found.</summary>
     public Task<QuestionSet?> Find(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             if (await QuerySet(work, set).SingleOrDefaultAsync(cancel) is not { } row)
             {
@@ -68,7 +57,7 @@ public sealed class QuestionSets
     /// <summary>Creates an empty question set.</summary>
     public Task<TeamResult<Guid>> Create(
         Guid user, Guid teamId, string title, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (!IsValidTitle(title))
             {
@@ -83,7 +72,7 @@ public sealed class QuestionSets
     /// </summary>
     public Task<TeamResult<SetSaveResult>> Merge(
         Guid user, Guid teamId, Guid set, SetDraft basis, SetDraft changed, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<SetSaveResult>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<SetSaveResult>>(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (!IsValidTitle(changed.Title))
@@ -111,13 +100,13 @@ public sealed class QuestionSets
 
     /// <summary>Validates a set's draft, and returns its question counts and errors.</summary>
     public Task<SetCheck?> Check(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
             (await BuildSnapshot(work, set, cancel))?.Check(version: null), cancel);
 
     /// <summary>Draws a sample of one candidate's questions from the draft, or returns null if it has errors.</summary>
     public Task<IReadOnlyList<QuizSection>?> Draw(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<QuizSection>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<QuizSection>?>(user, teamId, TeamRight.Read, async work =>
         {
             var draft = await BuildSnapshot(work, set, cancel);
             return draft is { Faults.IsEmpty: true } ? draft.Draw(SetSampler.GenerateSeed()) : null;
@@ -130,7 +119,7 @@ public sealed class QuestionSets
     public async Task<SetCheck?> Publish(Guid user, Guid teamId, Guid set, CancellationToken cancel = default)
     {
         await PreloadQuestions(user, teamId, cancel);
-        return await _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await SetReviews.AreRequired(work))
             {
@@ -150,14 +139,14 @@ public sealed class QuestionSets
     /// <summary>Returns the contents of a set's published version, or null if not found.</summary>
     public Task<SetSnapshot?> GetVersion(
         Guid user, Guid teamId, Guid set, int number, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, work => FindVersion(work, set, number, cancel), cancel);
+        authorizer.Read(user, teamId, TeamRight.Read, work => FindVersion(work, set, number, cancel), cancel);
 
     /// <summary>Lists the differences between a published version and a later version or the draft.</summary>
     /// <param name="from">The number of the earlier version.</param>
     /// <param name="to">The number of the later version; null for the draft.</param>
     public Task<IReadOnlyList<SetChange>?> Compare(
         Guid user, Guid teamId, Guid set, int from, int? to, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<SetChange>?>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<SetChange>?>(user, teamId, TeamRight.Read, async work =>
         {
             var before = await FindVersion(work, set, from, cancel);
             var after = to is { } number
@@ -215,7 +204,7 @@ public sealed class QuestionSets
 
     /// <summary>Parses and caches the team's questions, which is too slow for the transaction that publishes.</summary>
     internal Task PreloadQuestions(Guid user, Guid teamId, CancellationToken cancel) =>
-        _authorizer.Read(user, teamId, TeamRight.Review, work => _items.ListPublished(work, cancel), cancel);
+        authorizer.Read(user, teamId, TeamRight.Review, work => items.ListPublished(work, cancel), cancel);
 
     /// <summary>Publishes the draft as the next version, unless it has errors.</summary>
     internal async Task<SetCheck?> Publish(TeamContext work, Guid set)
@@ -264,9 +253,9 @@ public sealed class QuestionSets
             return TeamOutcome.ApprovalRequired;
         }
 
-        var stages = _bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
-        var reserved = await _reserved.ListAllowed(work, _bank, CancellationToken.None);
-        var builder = SnapshotBuilder.Build(draft.Definition, [.. stages, .. _bank.QuestionsWithRetired, .. reserved]);
+        var stages = bank.MockQuestions.Where(draft.Definition.HasFixedQuestion);
+        var reserved = await _reserved.ListAllowed(work, bank, CancellationToken.None);
+        var builder = SnapshotBuilder.Build(draft.Definition, [.. stages, .. bank.QuestionsWithRetired, .. reserved]);
         if (!builder.Faults.IsEmpty)
         {
             return TeamOutcome.SetHasErrors;
@@ -331,9 +320,9 @@ public sealed class QuestionSets
 
         // A draw never takes a stage of a mock interview, which needs more time than other questions.
         var draft = ParseDraft(row);
-        var stages = _bank.MockQuestions.Where(draft.HasFixedQuestion);
-        var reserved = await _reserved.ListAllowed(work, _bank, cancel);
-        var own = await _items.ListPublished(work, cancel);
-        return SnapshotBuilder.Build(draft, [.. own, .. stages, .. _bank.QuestionsWithRetired, .. reserved]);
+        var stages = bank.MockQuestions.Where(draft.HasFixedQuestion);
+        var reserved = await _reserved.ListAllowed(work, bank, cancel);
+        var own = await items.ListPublished(work, cancel);
+        return SnapshotBuilder.Build(draft, [.. own, .. stages, .. bank.QuestionsWithRetired, .. reserved]);
     }
 }

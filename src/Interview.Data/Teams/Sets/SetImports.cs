@@ -8,33 +8,20 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Sets;
 
 /// <summary>Imports a team's question sets from files.</summary>
-public sealed class SetImports
+public sealed class SetImports(TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items, OwnQuestions own)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly ExerciseProofs _proofs;
-    private readonly TeamItems _items;
-    private readonly OwnQuestions _own;
-
-    internal SetImports(TeamAuthorizer authorizer, ExerciseProofs proofs, TeamItems items, OwnQuestions own)
-    {
-        _authorizer = authorizer;
-        _proofs = proofs;
-        _items = items;
-        _own = own;
-    }
-
     /// <summary>Saves a set's draft and its questions atomically.</summary>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     /// <returns>The id of the set.</returns>
     public async Task<TeamResult<Guid>> Save(
         Guid user, Guid teamId, ImportedSet imported, CancellationToken cancel = default)
     {
-        if (!await _proofs.AreValid(user, imported.Questions, cancel))
+        if (!await proofs.AreValid(user, imported.Questions, cancel))
         {
-            return await _authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
+            return await authorizer.Refuse(user, teamId, TeamRight.Curate, TeamOutcome.InvalidExercise, cancel);
         }
 
-        return await _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (!QuestionSets.IsValidTitle(imported.Title))
             {
@@ -47,7 +34,7 @@ public sealed class SetImports
                 return TeamOutcome.EditConflict;
             }
 
-            var outcome = await _items.Save(work, imported.Questions);
+            var outcome = await items.Save(work, imported.Questions);
             if (outcome != TeamOutcome.Succeeded)
             {
                 return outcome;
@@ -79,7 +66,7 @@ public sealed class SetImports
         var draft = stored is null ? null : new SetDraft(stored.Title, QuestionSets.ParseDraft(stored));
         var keys = expected.Sources.Keys.Select(question => OwnQuestions.ParseKey(question)!.Value).ToList();
         var rows = await TeamItems.QueryRows(work).Where(row => keys.Contains(row.Id)).ToListAsync();
-        var sources = rows.Select(row => row.IncompleteSource ?? _own.ToQuestion(row)?.Source ?? "");
+        var sources = rows.Select(row => row.IncompleteSource ?? own.ToQuestion(row)?.Source ?? "");
         return SetMerge.AreEqual(draft, expected.Draft)
             && sources.ToHashSet(StringComparer.Ordinal).SetEquals(expected.Sources.Values);
     }

@@ -5,19 +5,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Sets;
 
 /// <summary>Duplicates, archives, and deletes question sets.</summary>
-public sealed class SetLifecycle
+public sealed class SetLifecycle(TeamAuthorizer authorizer)
 {
-    private readonly TeamAuthorizer _authorizer;
-
-    internal SetLifecycle(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
-
     /// <summary>Copies a set's rows, but not its candidates or approval. Both sets ask the same questions.</summary>
     public Task<TeamResult<Guid>> Duplicate(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row)
             {
@@ -32,7 +25,7 @@ public sealed class SetLifecycle
     /// <summary>Archives or restores a set. Those who are already invited can take their test either way.</summary>
     public Task<TeamOutcome> SetArchived(
         Guid user, Guid teamId, Guid set, bool isArchived, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             var query = QuestionSets.QuerySet(work, set);
@@ -53,7 +46,7 @@ public sealed class SetLifecycle
 
     /// <summary>Deletes a set that has no test or interview. Its questions stay.</summary>
     public Task<TeamOutcome> Delete(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync() is not { } row)

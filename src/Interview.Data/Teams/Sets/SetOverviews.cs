@@ -3,19 +3,12 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Sets;
 
 /// <summary>Lists a team's question sets with their rows and their use.</summary>
-public sealed class SetOverviews
+public sealed class SetOverviews(TeamAuthorizer authorizer)
 {
-    private readonly TeamAuthorizer _authorizer;
-
-    internal SetOverviews(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
-
     /// <summary>Lists the sets, most recently edited first.</summary>
     public Task<IReadOnlyList<SetOverview>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<SetOverview>>(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read<IReadOnlyList<SetOverview>>(user, teamId, TeamRight.Read, async work =>
         {
             var tests = work.QueryAllAssessments();
             var interviews = work.QueryInterviews();

@@ -7,22 +7,11 @@ namespace Interview.Data.Teams.Sets;
 
 /// <summary>Handles second-person approval of question sets, for teams that require it.</summary>
 /// <remarks><see cref="QuestionSets.Publish(Guid, Guid, Guid, CancellationToken)"/> requests the approval.</remarks>
-public sealed class SetReviews
+public sealed class SetReviews(TeamAuthorizer authorizer, QuestionSets sets, SetUpdatePlanner planner)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly QuestionSets _sets;
-    private readonly SetUpdatePlanner _planner;
-
-    internal SetReviews(TeamAuthorizer authorizer, QuestionSets sets, SetUpdatePlanner planner)
-    {
-        _authorizer = authorizer;
-        _sets = sets;
-        _planner = planner;
-    }
-
     /// <summary>Returns the approval status of a set's draft, or null if the set isn't found.</summary>
     public Task<SetReview?> Find(Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
             var row = await QuestionSets.QuerySet(work, set).SingleOrDefaultAsync(cancel);
             if (row is null)
@@ -58,12 +47,12 @@ public sealed class SetReviews
         SetUpdatePlan? plan = null;
         if (step == ItemStep.Published)
         {
-            await _sets.PreloadQuestions(user, teamId, cancel);
-            plan = await _authorizer.Read(
-                user, teamId, TeamRight.Review, work => _planner.PlanRequested(work, set, cancel), cancel);
+            await sets.PreloadQuestions(user, teamId, cancel);
+            plan = await authorizer.Read(
+                user, teamId, TeamRight.Review, work => planner.PlanRequested(work, set, cancel), cancel);
         }
 
-        return await _authorizer.Write(user, teamId, TeamRight.Review, async work =>
+        return await authorizer.Write(user, teamId, TeamRight.Review, async work =>
         {
             await Lock(work, set);
             if (ItemWorkflow.FindCommentRefusal(step, comment) is { } refusal)
@@ -118,7 +107,7 @@ public sealed class SetReviews
     {
         if (set.RequestedUpdate is null || !await work.QueryOpenTests(set.Id).AnyAsync())
         {
-            var check = await _sets.Publish(work, set.Id);
+            var check = await sets.Publish(work, set.Id);
             return check?.Version is null ? TeamOutcome.SetHasErrors : TeamOutcome.Succeeded;
         }
 
@@ -127,7 +116,7 @@ public sealed class SetReviews
             return TeamOutcome.EditConflict;
         }
 
-        return (await _planner.Commit(work, plan)).Outcome;
+        return (await planner.Commit(work, plan)).Outcome;
     }
 
     private async Task<TeamOutcome> SaveStep(

@@ -6,20 +6,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Trackers;
 
 /// <summary>Links candidates to their applications in an applicant tracking system.</summary>
-public sealed class TrackedCandidates
+public sealed class TrackedCandidates(TeamAuthorizer authorizer)
 {
-    private readonly TeamAuthorizer _authorizer;
-
-    internal TrackedCandidates(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
-
     /// <summary>Finds an application's invitation, and subscribes the tracking system to its updates.</summary>
     /// <remarks>Manually sent invitations also match, so that no one gets a second attempt by accident.</remarks>
     public Task<Tracking?> Link(
         Guid user, Guid teamId, Guid assessment, Application application, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             if (!await work.QueryAssessment(assessment).AnyAsync())
             {
@@ -58,14 +51,14 @@ public sealed class TrackedCandidates
     /// <summary>Returns a candidate's assessment ID, or null if they aren't found or are a colleague.</summary>
     public Task<Guid?> FindAssessment(
         Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Curate, work => work.QueryCandidate(candidate)
+        authorizer.Read(user, teamId, TeamRight.Curate, work => work.QueryCandidate(candidate)
             .Where(row => !row.IsColleague)
             .Select(row => (Guid?)row.AssessmentId)
             .SingleOrDefaultAsync(cancel), cancel);
 
     /// <summary>Stops sending a candidate's updates to the applicant tracking system.</summary>
     public Task<TeamOutcome> Unlink(Guid user, Guid teamId, Guid candidate, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             var updated = await InvitationStore.ClearTracker(work.QueryCandidate(candidate));
             return updated == 1 ? TeamOutcome.Succeeded : TeamOutcome.NotFound;

@@ -10,21 +10,12 @@ namespace Interview.Data.Teams.Trackers;
 /// <summary>
 /// Manages connections to applicant tracking systems. Each has an API key, and ends when it's revoked.
 /// </summary>
-public sealed class TrackerConnections
+public sealed class TrackerConnections(
+    TeamAuthorizer authorizer, IDbContextFactory<InterviewDb> contexts, IDataProtectionProvider protection)
 {
     private const ApiScopes Scopes = ApiScopes.ManageCandidates | ApiScopes.ReadResults;
 
-    private readonly TeamAuthorizer _authorizer;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly IDataProtector _protector;
-
-    internal TrackerConnections(
-        TeamAuthorizer authorizer, IDbContextFactory<InterviewDb> contexts, IDataProtectionProvider protection)
-    {
-        _authorizer = authorizer;
-        _contexts = contexts;
-        _protector = protection.CreateProtector("applicant tracking systems");
-    }
+    private readonly IDataProtector _protector = protection.CreateProtector("applicant tracking systems");
 
     /// <summary>Connects a tracking system or rotates its key.</summary>
     /// <param name="address">This site's URL, for links to reports.</param>
@@ -43,7 +34,7 @@ public sealed class TrackerConnections
     {
         var key = ApiKeys.Generate();
         var encrypted = _protector.Protect(secret ?? key);
-        return _authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
+        return authorizer.Write<TeamResult<string>>(user, teamId, TeamRight.Manage, async work =>
         {
             if (!Enum.IsDefined(tracker))
             {
@@ -57,7 +48,7 @@ public sealed class TrackerConnections
     /// <summary>Lists a team's connected applicant tracking systems.</summary>
     public Task<IReadOnlyList<TrackerConnection>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<TrackerConnection>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<TrackerConnection>>(user, teamId, TeamRight.Manage, async work =>
             await WebhookEndpoints.QueryWithTrackers(work)
                 .Where(row => row.Tracker != null)
                 .Select(row => new TrackerConnection(row.Tracker!.Value, row.Id, row.CreatedAt))
@@ -66,7 +57,7 @@ public sealed class TrackerConnections
     /// <summary>Determines whether an API key was issued to the given applicant tracking system.</summary>
     public async Task<bool> IsTrackerKey(Tracker tracker, Guid key, CancellationToken cancel = default)
     {
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         return await db.Webhooks.AnyAsync(row => row.Id == key && row.Tracker == tracker, cancel);
     }
 
@@ -77,7 +68,7 @@ public sealed class TrackerConnections
     public async Task<TrackerCall?> PrepareCall(DueDelivery delivery, CancellationToken cancel = default)
     {
         var id = WebhookEvents.ParseData(delivery.Body).CandidateId;
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var candidate = await db.Candidates.SingleOrDefaultAsync(row => row.Id == id, cancel);
         var connection = await db.Webhooks.SingleOrDefaultAsync(
             row => db.Deliveries.Any(deliveryRow => deliveryRow.Id == delivery.Id && deliveryRow.WebhookId == row.Id),

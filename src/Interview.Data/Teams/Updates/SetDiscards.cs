@@ -9,26 +9,13 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Updates;
 
 /// <summary>Returns a set and its questions to what its invited candidates get.</summary>
-public sealed class SetDiscards
+public sealed class SetDiscards(TeamAuthorizer authorizer, PendingEditLoader loader, OwnQuestions own, TeamItems items)
 {
-    private readonly TeamAuthorizer _authorizer;
-    private readonly PendingEditLoader _loader;
-    private readonly OwnQuestions _own;
-    private readonly TeamItems _items;
-
-    internal SetDiscards(TeamAuthorizer authorizer, PendingEditLoader loader, OwnQuestions own, TeamItems items)
-    {
-        _authorizer = authorizer;
-        _loader = loader;
-        _own = own;
-        _items = items;
-    }
-
     /// <summary>Discards the pending edits, unless there are newer ones. A retired question stays retired.</summary>
     /// <param name="basis">The <see cref="PendingUpdate.Basis"/> that the member saw.</param>
     public Task<TeamResult<DiscardedEdits>> Discard(
         Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<DiscardedEdits>>(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write<TeamResult<DiscardedEdits>>(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await LockAndLoad(work, set, basis);
             if (found.Value is not { } pending)
@@ -46,18 +33,18 @@ public sealed class SetDiscards
         Guid user, Guid teamId, Guid set, string basis, CancellationToken cancel = default)
     {
         // Parsing the copies is too slow for the transaction.
-        var seen = await _authorizer.Read(
-            user, teamId, TeamRight.Curate, work => _loader.Load(work, set, cancel), cancel);
+        var seen = await authorizer.Read(
+            user, teamId, TeamRight.Curate, work => loader.Load(work, set, cancel), cancel);
         if (seen is null || seen.Basis != basis)
         {
             return seen is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
         }
 
         var copies = CopyEditedQuestions(seen);
-        return await _authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
+        return await authorizer.Write<TeamResult<Guid>>(user, teamId, TeamRight.Curate, async work =>
         {
             var found = await LockAndLoad(work, set, basis);
-            var outcome = found.Succeeded ? await _items.Save(work, copies.Values) : found.Outcome;
+            var outcome = found.Succeeded ? await items.Save(work, copies.Values) : found.Outcome;
             if (outcome != TeamOutcome.Succeeded)
             {
                 return outcome;
@@ -75,7 +62,7 @@ public sealed class SetDiscards
     /// <summary>Brings discarded edits back, unless the set or one of those questions was edited since.</summary>
     public Task<TeamOutcome> Undo(
         Guid user, Guid teamId, DiscardedEdits discarded, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
             if (await QuestionSets.QuerySet(work, discarded.Set.Id).SingleOrDefaultAsync() is not { } set)
@@ -145,10 +132,10 @@ public sealed class SetDiscards
             .Where(edit => edit.Summary.Effect != EditEffect.None && edit.Summary.Part!.IsQuestion(edit.Before.Id))
             .Select(edit => edit.After);
         var copies = new Dictionary<string, Question>(StringComparer.Ordinal);
-        foreach (var (question, id) in edited.Zip(_own.NewIds()))
+        foreach (var (question, id) in edited.Zip(own.NewIds()))
         {
             var source = question.Source.Replace(question.Id, id, StringComparison.Ordinal);
-            if (_own.Parse(id, source).Question is { } copy)
+            if (own.Parse(id, source).Question is { } copy)
             {
                 copies[question.Id] = copy;
             }
@@ -160,7 +147,7 @@ public sealed class SetDiscards
     private async Task<TeamResult<PendingEdits>> LockAndLoad(TeamContext work, Guid set, string basis)
     {
         await work.Lock();
-        if (await _loader.Load(work, set, CancellationToken.None) is not { } pending)
+        if (await loader.Load(work, set, CancellationToken.None) is not { } pending)
         {
             return TeamOutcome.NotFound;
         }

@@ -7,27 +7,16 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Updates;
 
 /// <summary>Gives a set's edits to the invited candidates who haven't started.</summary>
-public sealed class SetUpdates
+public sealed class SetUpdates(TeamAuthorizer authorizer, PendingEditLoader loader, SetUpdatePlanner planner)
 {
     private const int MaxAttempts = 10;
-
-    private readonly TeamAuthorizer _authorizer;
-    private readonly PendingEditLoader _loader;
-    private readonly SetUpdatePlanner _planner;
-
-    internal SetUpdates(TeamAuthorizer authorizer, PendingEditLoader loader, SetUpdatePlanner planner)
-    {
-        _authorizer = authorizer;
-        _loader = loader;
-        _planner = planner;
-    }
 
     /// <summary>Lists the edits that the set's open test doesn't have, or returns null if there's no test.</summary>
     public Task<PendingUpdate?> FindPending(
         Guid user, Guid teamId, Guid set, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Read, async work =>
+        authorizer.Read(user, teamId, TeamRight.Read, async work =>
         {
-            var pending = await _loader.Load(work, set, cancel);
+            var pending = await loader.Load(work, set, cancel);
             return pending is null ? null : await Summarize(work, pending, cancel);
         }, cancel);
 
@@ -35,9 +24,9 @@ public sealed class SetUpdates
     /// <param name="update">The member's choices so far. Its basis may be outdated.</param>
     public Task<SetUpdatePreview?> Preview(
         Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
-        _authorizer.Read(user, teamId, TeamRight.Review, async work =>
+        authorizer.Read(user, teamId, TeamRight.Review, async work =>
         {
-            if (await _planner.Plan(work, set, update, cancel) is not { } plan)
+            if (await planner.Plan(work, set, update, cancel) is not { } plan)
             {
                 return null;
             }
@@ -64,27 +53,27 @@ public sealed class SetUpdates
         TeamResult<AppliedUpdate> result = TeamOutcome.EditConflict;
         for (var attempt = 0; attempt < MaxAttempts && result.Outcome == TeamOutcome.EditConflict; attempt++)
         {
-            var plan = await _authorizer.Read(user, teamId, TeamRight.Curate, Plan, cancel);
+            var plan = await authorizer.Read(user, teamId, TeamRight.Curate, Plan, cancel);
             if (plan is null || plan.Request != update || plan.HasOutdatedChoice)
             {
                 return plan is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
             }
 
-            result = await _authorizer.Write(user, teamId, TeamRight.Curate, work => Commit(work, plan), cancel);
+            result = await authorizer.Write(user, teamId, TeamRight.Curate, work => Commit(work, plan), cancel);
         }
 
         return result;
 
-        Task<SetUpdatePlan?> Plan(TeamContext work) => _planner.Plan(work, set, update, cancel);
+        Task<SetUpdatePlan?> Plan(TeamContext work) => planner.Plan(work, set, update, cancel);
     }
 
     /// <summary>Asks for a second member's approval, which applies the update.</summary>
     public Task<TeamOutcome> RequestApproval(
         Guid user, Guid teamId, Guid set, SetUpdateRequest update, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, async work =>
+        authorizer.Write(user, teamId, TeamRight.Curate, async work =>
         {
             await work.Lock();
-            var pending = await _loader.Load(work, set, CancellationToken.None);
+            var pending = await loader.Load(work, set, CancellationToken.None);
             if (pending is null || pending.Basis != update.Basis)
             {
                 return pending is null ? TeamOutcome.NotFound : TeamOutcome.EditConflict;
@@ -109,7 +98,7 @@ public sealed class SetUpdates
     /// <summary>Undoes an update, unless someone has started or changed the test since. The edits stay.</summary>
     public Task<TeamOutcome> Undo(
         Guid user, Guid teamId, AppliedUpdate applied, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Curate, applied.Undo, cancel);
+        authorizer.Write(user, teamId, TeamRight.Curate, applied.Undo, cancel);
 
     private static EarlierText HideNames(EarlierText text) =>
         text with { Changes = [.. text.Changes.Select(change => change with { Name = "A candidate" })] };
@@ -164,12 +153,12 @@ public sealed class SetUpdates
         }
 
         return requested.Choices.Any(choice => choice.ConfirmedBasis is not null)
-            && await _planner.Plan(work, pending.Set.Id, requested, cancel) is { HasOutdatedChoice: true };
+            && await planner.Plan(work, pending.Set.Id, requested, cancel) is { HasOutdatedChoice: true };
     }
 
     private async Task<TeamResult<AppliedUpdate>> Commit(TeamContext work, SetUpdatePlan plan)
     {
         await work.Lock();
-        return await SetReviews.AreRequired(work) ? TeamOutcome.ApprovalRequired : await _planner.Commit(work, plan);
+        return await SetReviews.AreRequired(work) ? TeamOutcome.ApprovalRequired : await planner.Commit(work, plan);
     }
 }

@@ -6,7 +6,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Webhooks;
 
 /// <summary>The webhook outbox. Each event is delivered at least once, or abandoned after the final attempt.</summary>
-public sealed class DeliveryQueue
+public sealed class DeliveryQueue(
+    ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
 {
     /// <summary>The delay after each failed attempt, almost four days in total.</summary>
     private static readonly ImmutableArray<TimeSpan> RetryDelays =
@@ -24,23 +25,12 @@ public sealed class DeliveryQueue
     /// <summary>How long a sender holds an event exclusively. After a crash, the event is redelivered.</summary>
     private static readonly TimeSpan LeaseDuration = TimeSpan.FromMinutes(5);
 
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly TimeProvider _time;
-
-    internal DeliveryQueue(ITransactionRunner transactions, IDbContextFactory<InterviewDb> contexts, TimeProvider time)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _time = time;
-    }
-
     /// <summary>Leases the deliveries that are due, so that no other sender gets them.</summary>
     /// <param name="maxCount">The maximum number to return, most overdue first.</param>
     public async Task<IReadOnlyList<DueDelivery>> Take(int maxCount, CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        var now = time.GetNow();
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var due = await db.Deliveries
             .Where(row => row.DueAt <= now)
             .OrderBy(row => row.DueAt)
@@ -59,7 +49,7 @@ public sealed class DeliveryQueue
             return [];
         }
 
-        return await _transactions.Run(
+        return await transactions.Run(
             async work =>
             {
                 var taken = new List<DueDelivery>();
@@ -84,9 +74,9 @@ public sealed class DeliveryQueue
     /// <param name="delivery">The id of the delivery.</param>
     /// <param name="cancel">Cancels the wait. A queued write still commits.</param>
     public Task RecordOutcome(Guid delivery, DeliveryOutcome outcome, CancellationToken cancel = default) =>
-        _transactions.Run(async db =>
+        transactions.Run(async db =>
         {
-            var now = _time.GetNow();
+            var now = time.GetNow();
             var deliveryQuery = db.Deliveries.Where(row => row.Id == delivery);
             var tries = await deliveryQuery.Select(row => row.Tries).SingleOrDefaultAsync();
             var dueAt = GetRetryTime(outcome, tries, now);

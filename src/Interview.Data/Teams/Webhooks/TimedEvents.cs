@@ -10,44 +10,23 @@ using Microsoft.Extensions.Logging;
 namespace Interview.Data.Teams.Webhooks;
 
 /// <summary>Publishes the events that time causes: attempts that time out, and assessments that close.</summary>
-public sealed class TimedEvents
+public sealed class TimedEvents(
+    ITransactionRunner transactions,
+    IDbContextFactory<InterviewDb> contexts,
+    SessionCode code,
+    FinalResultPublisher results,
+    InvitationStatusPublisher statuses,
+    SiteHeartbeat heartbeat,
+    TimeProvider time,
+    ILogger<TimedEvents> log)
 {
-    private readonly ITransactionRunner _transactions;
-    private readonly IDbContextFactory<InterviewDb> _contexts;
-    private readonly SessionCode _code;
-    private readonly FinalResultPublisher _results;
-    private readonly InvitationStatusPublisher _statuses;
-    private readonly SiteHeartbeat _heartbeat;
-    private readonly TimeProvider _time;
-    private readonly ILogger<TimedEvents> _log;
-
-    internal TimedEvents(
-        ITransactionRunner transactions,
-        IDbContextFactory<InterviewDb> contexts,
-        SessionCode code,
-        FinalResultPublisher results,
-        InvitationStatusPublisher statuses,
-        SiteHeartbeat heartbeat,
-        TimeProvider time,
-        ILogger<TimedEvents> log)
-    {
-        _transactions = transactions;
-        _contexts = contexts;
-        _code = code;
-        _results = results;
-        _statuses = statuses;
-        _heartbeat = heartbeat;
-        _time = time;
-        _log = log;
-    }
-
     /// <summary>Publishes the events that are due, including final results.</summary>
     public async Task PublishDue(CancellationToken cancel = default)
     {
-        var now = _time.GetNow();
+        var now = time.GetNow();
         var graceCutoff = now - TypedAnswers.Grace;
-        await _heartbeat.BeatIfNeeded(cancel);
-        await using var db = await _contexts.CreateDbContextAsync(cancel);
+        await heartbeat.BeatIfNeeded(cancel);
+        await using var db = await contexts.CreateDbContextAsync(cancel);
         var sessions = await db.Candidates
             .Where(row => row.SessionId != null && !row.IsFinished)
             .Join(db.Sessions, row => row.SessionId, session => (Guid?)session.Id, (_, session) => session)
@@ -60,25 +39,25 @@ public sealed class TimedEvents
             .ToListAsync(cancel);
         foreach (var session in sessions)
         {
-            await WorkItem.Run(_log, session, () => FinishAttempt(session, now, cancel), cancel);
+            await WorkItem.Run(log, session, () => FinishAttempt(session, now, cancel), cancel);
         }
 
         foreach (var assessment in assessments)
         {
-            await WorkItem.Run(_log, assessment, () => CloseAssessment(assessment, now, cancel), cancel);
+            await WorkItem.Run(log, assessment, () => CloseAssessment(assessment, now, cancel), cancel);
         }
 
-        await _results.PublishChanges(cancel);
-        await _statuses.PublishChanges(cancel);
+        await results.PublishChanges(cancel);
+        await statuses.PublishChanges(cancel);
     }
 
     private async Task FinishAttempt(Guid session, DateTimeOffset now, CancellationToken cancel)
     {
-        await _heartbeat.ConfirmDeadline(session, cancel);
-        await _code.TryJudge(session, cancel);
-        await _transactions.Run(db => AttemptCompletion.TryPublish(db, session, now), cancel);
+        await heartbeat.ConfirmDeadline(session, cancel);
+        await code.TryJudge(session, cancel);
+        await transactions.Run(db => AttemptCompletion.TryPublish(db, session, now), cancel);
     }
 
     private Task CloseAssessment(Guid assessment, DateTimeOffset now, CancellationToken cancel) =>
-        _transactions.Run(db => WebhookEvents.PublishClosed(db, assessment, now), cancel);
+        transactions.Run(db => WebhookEvents.PublishClosed(db, assessment, now), cancel);
 }

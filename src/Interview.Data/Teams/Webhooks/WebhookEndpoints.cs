@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Interview.Data.Teams.Webhooks;
 
 /// <summary>Manages teams' webhook endpoints and their delivery history.</summary>
-public sealed class WebhookEndpoints
+public sealed class WebhookEndpoints(TeamAuthorizer authorizer)
 {
     /// <summary>The maximum number of webhook endpoints per team.</summary>
     public const int MaxEndpoints = 10;
@@ -20,17 +20,10 @@ public sealed class WebhookEndpoints
     private const string SecretPrefix = "whsec_";
     private const int SecretBytes = 32;
 
-    private readonly TeamAuthorizer _authorizer;
-
-    internal WebhookEndpoints(TeamAuthorizer authorizer)
-    {
-        _authorizer = authorizer;
-    }
-
     /// <summary>Adds a webhook endpoint.</summary>
     public Task<TeamResult<NewWebhook>> Add(
         Guid user, Guid teamId, string address, CancellationToken cancel = default) =>
-        _authorizer.Write<TeamResult<NewWebhook>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write<TeamResult<NewWebhook>>(user, teamId, TeamRight.Manage, async work =>
         {
             if (address.Length > MaxUrlLength || !Uri.IsWellFormedUriString(address, UriKind.Absolute))
             {
@@ -59,7 +52,7 @@ public sealed class WebhookEndpoints
     /// <summary>Lists a team's webhook endpoints, oldest first.</summary>
     public Task<IReadOnlyList<Webhook>?> ListForTeam(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Webhook>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<Webhook>>(user, teamId, TeamRight.Manage, async work =>
             await QueryWebhooks(work)
                 .OrderBy(row => row.Id)
                 .Select(row => new Webhook(row.Id, row.Address, row.CreatedAt))
@@ -67,12 +60,12 @@ public sealed class WebhookEndpoints
 
     /// <summary>Deletes a webhook endpoint, along with its past and pending deliveries.</summary>
     public Task<TeamOutcome> Remove(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, work => Remove(work, webhook), cancel);
+        authorizer.Write(user, teamId, TeamRight.Manage, work => Remove(work, webhook), cancel);
 
     /// <summary>Lists the most recent deliveries across a team's endpoints, newest first.</summary>
     public Task<IReadOnlyList<Delivery>?> ListDeliveries(
         Guid user, Guid teamId, CancellationToken cancel = default) =>
-        _authorizer.Read<IReadOnlyList<Delivery>>(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Read<IReadOnlyList<Delivery>>(user, teamId, TeamRight.Manage, async work =>
             await work.Db.Deliveries
                 .Join(
                     QueryWithTrackers(work),
@@ -95,7 +88,7 @@ public sealed class WebhookEndpoints
     /// <summary>Requeues a delivery with its retry count reset, even if it was already delivered.</summary>
     public Task<TeamOutcome> SendAgain(
         Guid user, Guid teamId, Guid delivery, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             var webhookIds = QueryWithTrackers(work).Select(webhook => webhook.Id);
             var updated = await work.Db.Deliveries
@@ -109,7 +102,7 @@ public sealed class WebhookEndpoints
 
     /// <summary>Creates a test delivery with no candidate data. The caller sends it and records the outcome.</summary>
     public Task<DueDelivery?> Test(Guid user, Guid teamId, Guid webhook, CancellationToken cancel = default) =>
-        _authorizer.Write(user, teamId, TeamRight.Manage, async work =>
+        authorizer.Write(user, teamId, TeamRight.Manage, async work =>
         {
             if (await QueryWebhooks(work).SingleOrDefaultAsync(row => row.Id == webhook) is not { } found)
             {
